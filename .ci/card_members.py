@@ -18,12 +18,19 @@ from typing import Optional
 PREFIX = "499973152864"
 TIMEOUT_SECONDS = 180
 BACKUP_INTERVAL_SECONDS = 10
+PAWL = Path(__file__).resolve().parent.parent / "app" / "pawl"
 JAVA = Path(os.environ["JAVA_HOME"], "bin", "java") if "JAVA_HOME" in os.environ else "java"
 
 
 def check(condition, problem):
     if not condition:
         raise AssertionError(problem)
+
+
+def pawl(*arguments):
+    result = subprocess.run([PAWL, *arguments], capture_output=True, text=True)
+    check(result.returncode == 0, result.stderr)
+    return result.stdout
 
 
 def await_true(attempt, subject):
@@ -68,7 +75,7 @@ class Member:
     def __str__(self):
         return self.name
 
-    def start(self, jar, *command, clustered=True):
+    def start(self, jar, clustered=True):
         settings = {
             "server.port": self.port,
             "pawl.kek": self.kek,
@@ -88,7 +95,7 @@ class Member:
             }
         # The optimizing compiler costs more CPU time than it saves in so short a run.
         options = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xms128m", "-Xmx256m"]
-        arguments = [*command, *(f"--{name}={value}" for name, value in settings.items())]
+        arguments = [f"--{name}={value}" for name, value in settings.items()]
         self.process = subprocess.Popen(
             [JAVA, *options, f"-Djava.io.tmpdir={self.home / 'tmp'}", "-jar", jar, *arguments],
             cwd=self.home,
@@ -101,18 +108,18 @@ class Member:
         self.logger.start()
         return self
 
-    def run(self, jar, *command, clustered=True, status=0):
+    def run(self, jar, clustered, status):
         """Runs a process that must exit by itself, and returns its output."""
         start = self.log.stat().st_size if self.log.exists() else 0
-        actual = self.start(jar, *command, clustered=clustered).process.wait(TIMEOUT_SECONDS)
+        actual = self.start(jar, clustered).process.wait(TIMEOUT_SECONDS)
         self.logger.join()
         check(actual == status, f"{self} has exited with {actual}, not {status}")
         return self.log.read_bytes()[start:].decode()
 
-    def new_database(self, jar, *command, clustered=True):
+    def new_database(self, *command):
         """Runs a command that writes a database, and returns the ID that it has printed."""
-        output = self.run(jar, *command, clustered=clustered)
-        (database,) = re.findall(r"^pawl\.database=(\w+)$", output, re.M)
+        options = [f"--node={self.name}", f"--data={self.data}", "--store=mvstore", f"--kek={self.kek}"]
+        (database,) = re.findall(r"^Database ID: (\w+)$", pawl("database", *command, *options), re.M)
         return database
 
     def lose_volume(self):

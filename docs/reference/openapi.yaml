@@ -1443,8 +1443,15 @@ components:
         disk: {$ref: '#/components/schemas/DiskSpace'}
         rows: {$ref: '#/components/schemas/RowCount'}
         writes_refused: {type: string, description: 'Present while any member is known to be short of disk space or memory. Says which, and what to do.'}
-        key_ring_warning: {type: string, description: Present while the key ring is more than half full. Says what to do.}
+        warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
         origin: {$ref: '#/components/schemas/Origin'}
+    Warning:
+      description: A condition that leads to an outage or to a loss if nobody acts.
+      type: object
+      required: [kind, message]
+      properties:
+        kind: {type: string, description: 'Such as `backup_failing`. A later release may add kinds.'}
+        message: {type: string, description: 'What is wrong, and what to do.'}
     Backups:
       type: object
       required: [interval_seconds, failures, failing]

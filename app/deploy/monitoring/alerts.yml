@@ -35,12 +35,12 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} has met a node of another cluster, so clients may see two sets of secrets. Its log says what to do."}
       - alert: PawlDiskSpaceLow
-        expr: pawl_disk_free_bytes < 2 * pawl_disk_reserve_bytes
+        expr: pawl_warning{kind="disk_space_low"} == 1
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} is running out of disk space, and the cluster will soon refuse writes."}
       - alert: PawlHeapAlmostFull
-        expr: jvm_memory_used_bytes{job="pawl",area="heap"} / jvm_memory_max_bytes{job="pawl",area="heap"} > 0.95 or pawl_store_rows > 0.9 * pawl_store_row_limit
+        expr: jvm_memory_used_bytes{job="pawl",area="heap"} / jvm_memory_max_bytes{job="pawl",area="heap"} > 0.95 or pawl_warning{kind="row_limit_near"} == 1
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} is running out of heap. Raise -Xmx in PAWL_JAVA_OPTS."}
@@ -72,10 +72,10 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "The {{ $labels.purpose }} key is older than the rotation period. Check the leader's log."}
       - alert: PawlKeyRingFillingUp
-        expr: max(pawl_key_ring_keys > 0.5 * pawl_key_ring_limit)
+        expr: max(pawl_warning{kind="key_ring_filling_up"}) == 1
         for: 10m
         labels: {severity: warning}
-        annotations: {summary: "The key ring holds {{ $value }} keys, and rotation stops when it is full. Retire old keys with `pawl keys retire`."}
+        annotations: {summary: "The key ring is more than half full, and rotation stops when it is full. Retire old keys with `pawl keys retire`."}
       - alert: PawlKeyEpochsLow
         expr: min by (purpose) (pawl_key_epochs_left) < 256
         for: 5m
@@ -101,24 +101,29 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "The clock of {{ $labels.instance }} differs from Prometheus' by more than three seconds. Check NTP."}
       - alert: PawlCertificateExpiringSoon
-        expr: pawl_certificate_expiry - time() < 7 * 86400
+        expr: pawl_warning{kind="certificate_expiring"} == 1
         labels: {severity: warning}
         annotations: {summary: "The certificate of {{ $labels.instance }}, that of its CA, or its --public-cert expires within a week. Renew it, or connections will fail."}
       - alert: PawlCertificateInvalid
-        expr: pawl_certificate_warning == 1
+        expr: pawl_warning{kind="certificate_invalid"} == 1
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "The TLS files of {{ $labels.instance }} are unfit for a member. Its log says why. Fix them before you restart it."}
       - alert: PawlBackupFailing
-        expr: pawl_backup_failing == 1
+        expr: pawl_warning{kind="backup_failing"} == 1
         for: 15m
         labels: {severity: warning}
         annotations: {summary: "The backups of {{ $labels.instance }} are failing. Its log says why."}
       - alert: PawlBackupOverdue
-        expr: time() - max(pawl_backup_last_success_timestamp_seconds) > 2 * min(pawl_backup_interval_seconds)
+        expr: sum(pawl_warning{kind="backup_overdue"}) == count(pawl_backup_interval_seconds)
         for: 15m
         labels: {severity: critical}
         annotations: {summary: "No member has written a backup for two intervals. Check their logs, and run `pawl backup create`."}
+      - alert: PawlChangeUnfinished
+        expr: max by (kind) (pawl_warning{kind=~"upgrade_unfinished|kek_replacement_unfinished"}) == 1
+        for: 7d
+        labels: {severity: warning}
+        annotations: {summary: "A member has reported {{ $labels.kind }} for a week. `pawl members list` says what is left to do."}
       - alert: PawlAuditLogOverrun
         expr: increase(pawl_audit_files_deleted_total[1h]) > 16
         labels: {severity: warning}

@@ -41,6 +41,7 @@ public record SecretStore(KekLocation kek, Security security, @Nullable AuditDes
     PrometheusMetrics metrics = new PrometheusMetrics();
     Build build =
         new Build(
+            "secret-store",
             Release.version(),
             Features.CATALOG,
             new RatisEngine(),

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app;
 
-import static java.util.stream.Collectors.joining;
-
-import com.google.common.base.Suppliers;
 import io.pawl.core.internal.node.capacity.ShortagePolicy;
+import io.pawl.core.internal.node.frontend.BackupSpool;
+import io.pawl.core.internal.node.frontend.ClusterHeaders;
 import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.monitor.Readiness;
 import io.pawl.core.internal.node.repair.Scrubber;
@@ -15,14 +14,12 @@ import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.secrets.console.ConsoleFiles;
-import io.pawl.secrets.server.BackupSpool;
 import io.pawl.secrets.server.Server;
 import io.pawl.secrets.server.audit.AuditLog;
 import io.pawl.secrets.server.audit.file.AuditDestination;
 import io.pawl.secrets.server.audit.file.FileAuditLog;
 import io.pawl.secrets.server.http.HttpServer;
 import io.pawl.secrets.server.http.OriginCheck;
-import io.pawl.secrets.server.http.Response;
 import io.pawl.secrets.server.http.Router;
 import io.pawl.secrets.server.http.v1.NativeApi;
 import io.pawl.secrets.server.http.vault.VaultApi;
@@ -40,7 +37,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +44,6 @@ import org.slf4j.LoggerFactory;
 final class SecretStoreFrontend implements Frontend {
   private static final Logger LOG = LoggerFactory.getLogger(SecretStoreFrontend.class);
   private static final Duration AUDIT_CHECK_INTERVAL = Duration.ofMillis(250);
-  private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
 
   private final SecretStore settings;
   private final Context node;
@@ -153,11 +148,7 @@ final class SecretStoreFrontend implements Frontend {
 
   @Override
   public void attach(Replica replica, Readiness readiness, ResourceStack resources) {
-    BackupSpool spool =
-        new BackupSpool(node.spool(), replica.applier(), node.settings()::diskSpace);
-    resources.add(
-        node.scheduler()
-            .repeat(() -> spool.discardIfAbandoned(System.nanoTime()), SPOOL_CHECK_INTERVAL));
+    BackupSpool spool = node.newSpool(replica, resources);
     Server server =
         resources.add(
             new Server(
@@ -166,12 +157,13 @@ final class SecretStoreFrontend implements Frontend {
                 environment,
                 new Server.Platform(readiness, spool, init, localNode)));
     server.jobs().forEach(it -> resources.add(node.scheduler().repeat(it.action(), it.interval())));
+    ClusterHeaders headers = new ClusterHeaders(replica);
     memberRouter =
         new Router(
             server.pipeline(),
             List.of(ConsoleFiles.routes(), server.vaultRoutes(), server.nativeRoutes()),
             originCheck(),
-            new ClusterHeaders(replica)::addTo);
+            response -> headers.addTo(response::with));
   }
 
   /** Omits the fault's detail, because health checks are unauthenticated. */
@@ -203,32 +195,5 @@ final class SecretStoreFrontend implements Frontend {
   @Override
   public void close() {
     closeables.close();
-  }
-
-  /** Tells clients the revision, the cluster and its members with every response. */
-  private static final class ClusterHeaders {
-    private final Replica replica;
-    private final Supplier<String> cluster =
-        Suppliers.memoizeWithExpiration(this::describeCluster, Duration.ofSeconds(1));
-
-    ClusterHeaders(Replica replica) {
-      this.replica = replica;
-    }
-
-    void addTo(Response response) {
-      long revision = replica.applier().revision();
-      response.with("Pawl-Revision", revision);
-      // Omit the header while the state is empty, because this member may yet join another cluster.
-      if (revision > 0) {
-        response.with(Router.CLUSTER_HEADER, cluster.get());
-      }
-    }
-
-    private String describeCluster() {
-      return replica.keys().keystore().cluster()
-          + replica.log().members().stream()
-              .map(replica.ports().peers()::url)
-              .collect(joining(",", " ", ""));
-    }
   }
 }

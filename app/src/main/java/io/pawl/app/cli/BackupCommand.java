@@ -9,11 +9,15 @@ import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.Progress;
 import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.cli.offline.BackupCheck;
+import io.pawl.app.cli.offline.BackupTables;
 import io.pawl.app.cli.offline.BackupValues;
 import io.pawl.app.cli.values.ValueReference;
+import io.pawl.core.internal.protocol.OperatorApi;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
-import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.server.state.mount.ValueOwner.StoredVersion;
 import java.io.IOException;
@@ -21,7 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -44,7 +50,8 @@ final class BackupCommand extends PawlCommand {
   @Command(
       name = "create",
       description = {
-        "Back up a running cluster to a file. Restore it with `pawl restore`.",
+        "Back up a running cluster to a file.",
+        "Restore it with `pawl restore`, or for an application, with `pawl database restore`.",
         "The backup contains all retained versions of every value. The whole file is encrypted, so"
             + " restoring also requires the key encryption key (KEK)."
       },
@@ -68,12 +75,16 @@ final class BackupCommand extends PawlCommand {
       }
       try (Progress progress = new Progress(console)) {
         progress.show("Waiting for the member to write the backup");
-        ClusterApi.Backup backup =
+        OperatorApi.Backup backup =
             pawl.cluster()
                 .backup(file, (bytes, total) -> progress.show("Downloading", bytes, total));
         return Stream.of(new Written(file.toString(), backup.length()));
       }
     }
+  }
+
+  private static SnapshotFile authenticate(Path file, Kek kek) {
+    return SnapshotFile.verify(file, kek::unwrap).requireSupported();
   }
 
   /** A command that reads a backup with the KEK, and needs no cluster. */
@@ -115,7 +126,7 @@ final class BackupCommand extends PawlCommand {
       name = "list",
       description = {
         "List the values in a backup offline, including earlier and deleted versions.",
-        "Each line shows the version, size in bytes, modification time and path."
+        "Each line shows the version, size in bytes, modification time and path. For an application's backup, it lists the tables, with their rows and bytes."
       },
       footer = "pawl backup list pawl.backup secret/app/ --kek kek")
   static final class ListVersions extends OfflineCommand {
@@ -123,7 +134,7 @@ final class BackupCommand extends PawlCommand {
         index = "1",
         arity = "0..1",
         paramLabel = "PREFIX",
-        description = "Include only values whose paths start with PREFIX. Default: all mounts.")
+        description = "Include only the paths or the tables that start with PREFIX. Default: all.")
     private String prefix = "";
 
     private record Version(
@@ -153,8 +164,21 @@ final class BackupCommand extends PawlCommand {
       }
     }
 
+    private record Tables(List<BackupTables.Size> tables) {
+      @Override
+      public String toString() {
+        return BackupTables.format(tables);
+      }
+    }
+
     @Override
-    Stream<Version> read(Path backup, Kek kek, Console console) {
+    Stream<Tables> read(Path file, Kek kek, Console console) {
+      SnapshotFile backup = authenticate(file, kek);
+      Optional<List<BackupTables.Size>> tables = BackupTables.of(backup);
+      if (tables.isPresent()) {
+        return Stream.of(
+            new Tables(tables.get().stream().filter(it -> it.table().startsWith(prefix)).toList()));
+      }
       BackupValues values = new BackupValues(backup, kek);
       if (!prefix.isEmpty()) {
         values.requireMount(prefix);
@@ -196,9 +220,17 @@ final class BackupCommand extends PawlCommand {
     }
 
     @Override
-    Stream<Recovered> read(Path backup, Kek kek, Console console) {
+    Stream<Recovered> read(Path file, Kek kek, Console console) {
       requireOutFileForJson(output);
       ValueReference reference = ValueReference.parse(path);
+      SnapshotFile backup = authenticate(file, kek);
+      if (BackupTables.of(backup).isPresent()) {
+        throw Wording.withRemedy(
+            ClusterError.WRONG_DATABASE_KIND.fault(
+                "%s is an application's backup, whose rows only that application can decode.",
+                file),
+            "Restore it with `pawl database restore`, and read it with the application.");
+      }
       BackupValues values = new BackupValues(backup, kek);
       StoredVersion found = select(values.history(reference.path()));
       if (found.deleted()) {

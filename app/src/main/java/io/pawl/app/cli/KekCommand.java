@@ -6,12 +6,12 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.core.internal.kek.KekLocation;
+import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.support.SystemEntropy;
-import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.client.PawlClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ final class KekCommand extends PawlCommand {
       name = "replace",
       description = {
         "Rewrap all data encryption keys with a new KEK.",
-        "First restart every node with both the new KEK and the old one (--old-kek)."
+        "First restart every node with both the new KEK and the old one (in the secret store, --old-kek)."
             + " The data encryption keys themselves do not change. Every member"
             + " then rewrites its files, and no longer needs the old KEK. This command is idempotent."
       },
@@ -140,11 +140,11 @@ final class KekCommand extends PawlCommand {
       public String toString() {
         String rewrap =
             keys == 0
-                ? "unchanged: all keys are already wrapped with the nodes' --kek"
+                ? "unchanged: all keys are already wrapped with the nodes' new KEK"
                 : "rewrapped: %s keys, revision %s".formatted(keys, revision);
         return """
         %s
-        The cluster needs only KEK %s, so %s can restart without --old-kek.
+        The cluster needs only KEK %s, so %s can restart without the old KEK.
         Keep the old KEK for as long as you keep earlier backups. If it may have leaked, run `pawl rekey`.\
         """
             .formatted(rewrap, kek, String.join(", ", members));

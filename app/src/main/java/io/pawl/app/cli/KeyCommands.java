@@ -9,10 +9,10 @@ import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.Progress;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.cli.command.TimeArguments;
+import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.registry.DekId;
-import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.client.PawlClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -170,8 +170,8 @@ final class KeyCommands {
       @Override
       public String toString() {
         return """
-        rekeyed: no member's files hold a key that existed at revision %s, or data that had been purged by then
-        Earlier backups, the names of purged values, and values that were deleted without --history remain.\
+        rekeyed: no member's files hold a key that existed at revision %s, or data that had been removed for good by then
+        Earlier backups remain. In the secret store, so do the names of purged values, and values that were deleted without --history.\
         """
             .formatted(revision);
       }

@@ -6,15 +6,17 @@ import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
+import io.pawl.app.cli.command.MemberWarnings;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.LogPosition;
+import io.pawl.ports.peers.MemberStatus;
 import io.pawl.secrets.api.AccessApi;
-import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,8 +70,6 @@ final class MemberCommands {
       },
       footer = "pawl members list")
   static final class ListMembers extends ClusterCommand {
-    /** The threshold of the alerting rules and the console. */
-    private static final int CERTIFICATE_WARNING_DAYS = 7;
 
     private record Member(
         String name,
@@ -93,7 +93,7 @@ final class MemberCommands {
         @Nullable String kekId,
         @Nullable Long certificateDays,
         @Nullable String writesRefused,
-        @Nullable String keyRingWarning,
+        List<MemberStatus.Warning> warnings,
         @Nullable String detail) {
 
       static Member of(MemberApi.MemberReport member) {
@@ -122,13 +122,8 @@ final class MemberCommands {
                 .map(expiry -> Duration.between(Instant.now(), expiry).toDays())
                 .orElse(null),
             member.writesRefused().orElse(null),
-            member.keyRingWarning().orElse(null),
-            member
-                .detail()
-                .or(member::waiting)
-                .filter(text -> !text.isEmpty())
-                .or(member::certificateWarning)
-                .orElse(null));
+            member.warnings().orElse(List.of()),
+            member.detail().or(member::waiting).filter(text -> !text.isEmpty()).orElse(null));
       }
 
       @Nullable String describeClusterVersion() {
@@ -140,7 +135,11 @@ final class MemberCommands {
 
     /** Without a quorum, {@code newest} names the members whose logs are the most recent. */
     private record ClusterStatus(
-        @Nullable String leader, boolean quorum, List<String> newest, List<Member> members)
+        @Nullable String leader,
+        boolean quorum,
+        List<String> newest,
+        List<Member> members,
+        List<String> warnings)
         implements IExitCodeGenerator {
 
       static ClusterStatus of(MemberApi.MemberList survey) {
@@ -152,7 +151,12 @@ final class MemberCommands {
                     .map(MemberApi.MemberReport::name)
                     .toList();
         List<Member> members = survey.members().stream().map(Member::of).toList();
-        return new ClusterStatus(leader.orElse(null), leader.isPresent(), newest, members);
+        return new ClusterStatus(
+            leader.orElse(null),
+            leader.isPresent(),
+            newest,
+            members,
+            MemberWarnings.lines(survey.members()));
       }
 
       @Override
@@ -192,18 +196,12 @@ final class MemberCommands {
         StringJoiner lines = new StringJoiner("\n").add(table);
         firstReported(Member::database).ifPresent(id -> lines.add("Database ID: " + id));
         namesByDetail.forEach((detail, names) -> lines.add(names + ": " + detail));
-        for (Member member : members) {
-          Long days = member.certificateDays();
-          if (days != null && days < CERTIFICATE_WARNING_DAYS) {
-            lines.add(
-                member.name()
-                    + ": Its certificate or its CA's expires within a week, or has expired. Renew it.");
-          }
-        }
         firstReported(Member::writesRefused).ifPresent(lines::add);
-        firstReported(Member::keyRingWarning).ifPresent(lines::add);
+        warnings.forEach(warning -> lines.add("Warning from " + warning));
         if (!quorum) {
-          lines.add("The cluster has no quorum. Newest log: " + String.join(", ", newest) + ".");
+          lines.add(
+              "The cluster has no quorum. Newest log: %s. This list is what one node last knew, and may be out of date."
+                  .formatted(String.join(", ", newest)));
         }
         return lines.toString();
       }
@@ -289,7 +287,7 @@ final class MemberCommands {
   /** A newly initialized cluster, printed with instructions for adding members. */
   private record Initialized(
       String cluster, String database, String member, String address, String token) {
-    static Initialized of(ClusterApi.InitResponse response, String token, PawlClient pawl) {
+    static Initialized of(OperatorApi.InitResponse response, String token, PawlClient pawl) {
       MemberApi.MemberReport first = pawl.cluster().status();
       return new Initialized(
           response.cluster(), databaseOf(response.cluster()), first.name(), first.address(), token);
@@ -354,10 +352,11 @@ final class MemberCommands {
         if (keepTokens || !denied.isEmpty() || !deniedNew.isEmpty()) {
           throw usageError("Each of --keep-tokens, --deny and --deny-new requires --from.");
         }
-        ClusterApi.InitResponse created = pawl.cluster().init();
+        OperatorApi.InitResponse created = pawl.cluster().init();
         return Stream.of(Initialized.of(created, createOperatorToken(pawl).token(), pawl));
       }
-      ClusterApi.InitResponse restored = pawl.cluster().init(backup, keepTokens, denied, deniedNew);
+      OperatorApi.InitResponse restored =
+          pawl.cluster().init(backup, keepTokens, denied, deniedNew);
       console.warn(
           "Permissions are as of the backup. Repeat any later `pawl deny` and rule changes. "
               + RestoreCommand.tokenWarning(keepTokens));

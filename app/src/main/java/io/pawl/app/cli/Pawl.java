@@ -65,6 +65,7 @@ import picocli.CommandLine.Parameters;
           + " AES-GCM nonces unique.",
       "Commands connect to the cluster at --addr or $PAWL_ADDR. They authenticate with a client"
           + " certificate (--tls-cert), the token in $PAWL_TOKEN, or the one that `pawl login` saved.",
+      "The commands for the cluster and its keys also operate an application that embeds Pawl. They then need a certificate from the members' CA.",
       "Run `pawl help COMMAND` for a command's options."
     },
     footer = "pawl dev")
@@ -124,6 +125,7 @@ public final class Pawl extends PawlCommand {
           .put(LOCAL, "demo", DemoCommand.class)
           .put(LOCAL, "dev", NodeCommands.Dev.class)
           .put(LOCAL, "serve", ServeCommand.class)
+          .put(LOCAL, "database", DatabaseCommand.class)
           .put(LOCAL, "certs", CertsCommand.class)
           .put(LOCAL, "kek", KekCommand.class)
           .put(LOCAL, "api", ApiCommand.class)

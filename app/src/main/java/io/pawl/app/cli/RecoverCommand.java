@@ -4,10 +4,10 @@ package io.pawl.app.cli;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.peers.MemberStatus;
-import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.client.PawlClient;
 import java.util.Comparator;
 import java.util.List;
@@ -18,8 +18,8 @@ import picocli.CommandLine.Option;
 @Command(
     description = {
       "Restart a cluster from one member's data, after a move or the loss of its quorum.",
-      "The first node in --addr becomes the first member of a new cluster, with all values and"
-          + " tokens. It refuses if that could lose an acknowledged write. The members that it can"
+      "The first node in --addr becomes the first member of a new cluster, with all its"
+          + " data. It refuses if that could lose an acknowledged write. The members that it can"
           + " reach leave the old cluster for good, and join the new one."
     },
     footer = "pawl recover --addr http://127.0.0.1:8001 --yes")
@@ -95,15 +95,14 @@ final class RecoverCommand extends ClusterCommand {
     private static final String LOSS =
         """
 
-        The recovery was forced, so acknowledged writes may have been lost, and revoked access may be back.
-        Review `pawl token list` and `pawl access list`, and repeat any recent revocation or denial.
-        The database has a new ID. Set --database to it on every node, including this one before it restarts.
+        The recovery was forced, so acknowledged writes may have been lost.
+        The database has a new ID. Configure it on every node, including this one before it restarts.
         The other nodes keep their data, and join only if you start them with empty data directories.\
         """;
 
     @Override
     public String toString() {
-      return "%s is the first member of cluster %s. Existing tokens remain valid.\nDatabase ID: %s%s"
+      return "%s is the first member of cluster %s.\nDatabase ID: %s%s"
           .formatted(member, cluster, database, mayHaveLostWrites ? LOSS : "");
     }
   }
@@ -128,9 +127,11 @@ final class RecoverCommand extends ClusterCommand {
       console.warn("A forced recovery may lose acknowledged writes, including revocations.");
     }
     if (yes || force) {
-      ClusterApi.InitResponse response =
+      OperatorApi.InitResponse response =
           force ? pawl.cluster().forceRecovery() : pawl.cluster().recover();
-      console.warn(RestoreCommand.TRANSIT_WARNING);
+      if (!pawl.cluster().isApplication()) {
+        warnOfSecrets(console);
+      }
       String database = MemberCommands.databaseOf(response.cluster());
       return Stream.of(
           new Recovered(response.cluster(), database, pawl.cluster().status().name(), force));
@@ -140,5 +141,13 @@ final class RecoverCommand extends ClusterCommand {
       return Stream.of(new NothingToRecover(survey.leader().get()));
     }
     return Stream.of(RecoveryPlan.of(survey.members()));
+  }
+
+  private void warnOfSecrets(Console console) {
+    console.warn("Existing tokens remain valid. " + RestoreCommand.TRANSIT_WARNING);
+    if (force) {
+      console.warn(
+          "Revoked access may be back. Review `pawl token list` and `pawl access list`, and repeat any recent revocation or denial. Set --database to the new ID.");
+    }
   }
 }

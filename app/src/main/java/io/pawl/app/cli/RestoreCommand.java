@@ -5,7 +5,9 @@ import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.Progress;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.secrets.client.ClusterAdmin.RestoreOption;
@@ -98,6 +100,12 @@ final class RestoreCommand extends ClusterCommand {
 
   @Override
   protected Stream<Restored> run(PawlClient pawl, Console console) throws IOException {
+    if (pawl.cluster().isApplication()) {
+      throw Wording.withRemedy(
+          ClusterError.WRONG_DATABASE_KIND.fault(
+              "This is an application's cluster, whose data cannot be replaced while it runs."),
+          "Stop the application, and run `pawl database restore` with an empty directory.");
+    }
     MemberStatus current = pawl.cluster().status().toStatus();
     if (!force) {
       requireOwnBackup(current.cluster());

@@ -3,7 +3,7 @@ package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
-import io.pawl.secrets.api.ClusterApi;
+import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.secrets.client.PawlClient;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -27,7 +27,7 @@ final class UpgradeCommand extends ClusterCommand {
 
   @Override
   protected Stream<Upgraded> run(PawlClient pawl, Console console) {
-    ClusterApi.Upgraded upgraded = pawl.cluster().upgrade();
+    OperatorApi.Upgraded upgraded = pawl.cluster().upgrade();
     return Stream.of(new Upgraded(upgraded.clusterVersion(), upgraded.raised()));
   }
 }

@@ -3,8 +3,10 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Streams;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.OptionHints;
+import io.pawl.core.Wordings;
 import io.pawl.domain.fault.Advice;
 import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.Problems;
@@ -73,8 +75,10 @@ final class OperatorAdviceTest {
   }
 
   private static Stream<String> shown() throws IOException {
-    return Stream.concat(
-        advice(), Files.readAllLines(Path.of("deploy/monitoring/alerts.yml")).stream());
+    return Streams.concat(
+        advice(),
+        Stream.of(Advice.values()).map(Wordings.JAVA::of),
+        Files.readAllLines(Path.of("deploy/monitoring/alerts.yml")).stream());
   }
 
   private static boolean accepts(CommandSpec command, String mention) {

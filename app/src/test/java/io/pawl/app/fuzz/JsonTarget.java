@@ -4,15 +4,15 @@ package io.pawl.app.fuzz;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.core.internal.protocol.Api;
+import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.Promise;
 import io.pawl.secrets.api.AccessApi;
-import io.pawl.secrets.api.Api;
 import io.pawl.secrets.api.ClusterApi;
-import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.api.Level;
 import io.pawl.secrets.api.ValueApi;
 import java.time.Instant;

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.springframework.boot.ApplicationRunner;
-import org.springframework.boot.DefaultApplicationArguments;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -25,54 +24,47 @@ public class CardService {
   /**
    * The node's properties. A misspelled one stops the start.
    *
-   * @param database the ID that {@link Setup} has printed. Only a single node may leave it out
+   * @param database the ID that {@code pawl database create} has printed. Only a single node may
+   *     leave it out
+   * @param oldKek null except while the KEK is being replaced
    * @param cluster null for a single node
    */
   @ConfigurationProperties(prefix = "pawl", ignoreUnknownFields = false)
   record Settings(
       String database,
       Path kek,
+      Path oldKek,
       Path data,
       Path backups,
       Duration backupInterval,
-      Cluster cluster) {
-
-    /** Leaves out the database's ID, because creating or restoring a database yields a new one. */
-    NodeBuilder builder() {
-      NodeBuilder builder =
-          Node.builder()
-              .data(data)
-              .kek(KekSource.file(kek))
-              .backups(backups, backupInterval, /* keep= */ 24);
-      if (cluster != null) {
-        builder
-            .name(cluster.name())
-            .listen(cluster.raft(), cluster.http())
-            .peers(cluster.peers().toArray(String[]::new))
-            .tls(cluster.cert(), cluster.key(), cluster.ca());
-      }
-      return builder;
-    }
-  }
+      Cluster cluster) {}
 
   record Cluster(
       String name, String raft, String http, List<String> peers, Path cert, Path key, Path ca) {}
 
   public static void main(String[] args) {
-    List<String> command = new DefaultApplicationArguments(args).getNonOptionArgs();
-    if (command.isEmpty()) {
-      SpringApplication.run(CardService.class, args);
-    } else {
-      Setup.run(command, args);
-    }
+    SpringApplication.run(CardService.class, args);
   }
 
   /** Spring closes the node after the web server has drained and the scheduler has stopped. */
   @Bean(destroyMethod = "close")
   Node node(Settings settings) {
-    NodeBuilder builder = settings.builder();
+    KekSource kek = KekSource.file(settings.kek());
+    NodeBuilder builder =
+        Node.builder()
+            .data(settings.data())
+            .kek(settings.oldKek() == null ? kek : kek.replacing(KekSource.file(settings.oldKek())))
+            .backups(settings.backups(), settings.backupInterval(), /* keep= */ 24);
     if (settings.database() != null) {
       builder.database(settings.database());
+    }
+    Cluster cluster = settings.cluster();
+    if (cluster != null) {
+      builder
+          .name(cluster.name())
+          .listen(cluster.raft(), cluster.http())
+          .peers(cluster.peers().toArray(String[]::new))
+          .tls(cluster.cert(), cluster.key(), cluster.ca());
     }
     return builder.start();
   }

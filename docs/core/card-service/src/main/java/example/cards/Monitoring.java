@@ -5,7 +5,11 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.pawl.core.Node;
+import io.pawl.core.Warning;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
@@ -35,6 +39,12 @@ class Monitoring {
             .orElse(Health.up().build());
   }
 
+  /** Stays up, because neither a restart nor less traffic resolves a warning. */
+  @Bean
+  HealthIndicator pawlWarnings(Node node) {
+    return () -> Health.up().withDetail("warnings", node.health().warnings()).build();
+  }
+
   @Bean
   MeterBinder pawlMetrics(Node node) {
     return registry -> {
@@ -46,10 +56,25 @@ class Monitoring {
       Gauge.builder("pawl.reencryption.remaining", () -> orNaN(node.metrics().rowsToReencrypt()))
           .register(registry);
       Gauge.builder("pawl.leader", () -> node.metrics().isLeader() ? 1 : 0).register(registry);
+      Gauge.builder("pawl.last.backup", () -> orNaN(node.metrics().lastBackup()))
+          .register(registry);
+      Gauge.builder("pawl.certificate.expiry", () -> orNaN(node.metrics().certificateExpiry()))
+          .register(registry);
+      for (Warning.Kind kind : Warning.Kind.values()) {
+        Gauge.builder(
+                "pawl.warnings",
+                () -> node.health().warnings().stream().filter(it -> it.kind() == kind).count())
+            .tag("kind", kind.name().toLowerCase(Locale.ROOT))
+            .register(registry);
+      }
     };
   }
 
   private static double orNaN(OptionalLong figure) {
     return figure.isPresent() ? figure.getAsLong() : Double.NaN;
+  }
+
+  private static double orNaN(Optional<Instant> time) {
+    return time.isPresent() ? time.get().getEpochSecond() : Double.NaN;
   }
 }

@@ -4,6 +4,7 @@ package io.pawl.domain.commit;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.google.common.collect.Range;
 import io.pawl.domain.key.EnvelopeCounts;
 import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
@@ -22,6 +23,9 @@ public final class SealedRows {
   static final Bytes PREFIX = Bytes.utf8("!sealed:");
   static final EnvelopeCounts COUNTS = new EnvelopeCounts(Bytes.utf8("!sealed-total|"));
 
+  /** The keys of all tables. In ASCII, the semicolon follows the colon. */
+  public static final Range<Bytes> ALL = Range.closedOpen(PREFIX, Bytes.utf8("!sealed;"));
+
   private static final Pattern TABLE_NAME = Pattern.compile("[a-z0-9-]{1,32}");
 
   private SealedRows() {}
@@ -39,6 +43,11 @@ public final class SealedRows {
     return PREFIX.concat(Bytes.utf8(table + "|"));
   }
 
+  /** Returns the keys of a table. In ASCII, the closing brace follows the vertical bar. */
+  public static Range<Bytes> rangeOf(String table) {
+    return Range.closedOpen(prefixOf(table), PREFIX.concat(Bytes.utf8(table + "}")));
+  }
+
   public static boolean includes(Bytes key) {
     return key.startsWith(PREFIX);
   }
@@ -51,7 +60,7 @@ public final class SealedRows {
     return new BoundEnvelope("a row of table " + tableOf(key), envelope, key);
   }
 
-  static String tableOf(Bytes key) {
+  public static String tableOf(Bytes key) {
     String tableAndKey = new String(key.suffix(PREFIX.length()).toArray(), ISO_8859_1);
     return tableAndKey.substring(0, Math.max(0, tableAndKey.indexOf('|')));
   }

@@ -24,6 +24,10 @@ public enum ClusterError implements Sentinel {
       "Check the path, the volume and the configured ID, which must be the same on every node."
           + " After a restore or a forced recovery, give every node the new ID. If the directory's"
           + " database is not the one that you want, move the directory away and keep it."),
+  WRONG_DATABASE_KIND(
+      Kind.CONFLICT,
+      "An application's database and the secret store have different commands, and cannot use each other's data. Nothing was changed.",
+      "Check the address or the path, and use a command for that kind of database."),
   NODE_NOT_READY(
       Kind.NOT_SERVING,
       "The node is not ready to serve.",
@@ -78,6 +82,10 @@ public enum ClusterError implements Sentinel {
       "A symbolic link has replaced one of Pawl's files in the data directory.",
       "Pawl creates no links, so find out who did. Put the file back, or start the node with an"
           + " empty data directory."),
+  BACKUP_UNKNOWN(
+      Kind.NOT_FOUND,
+      "This member holds no such backup.",
+      "Take a new backup, and only one at a time on each member."),
   KEY_IN_LOG(
       Kind.CONFLICT,
       "A member's log may still need the key.",

@@ -22,7 +22,7 @@ import java.util.Optional;
  *     a joining node can recognize the old release and refuse to join
  * @param rows empty if the member is suspended
  * @param writesRefused present while any member is known to be short of disk space or memory
- * @param keyRingWarning present while the key ring is more than half full
+ * @param warnings what an operator should attend to, although the member may be ready
  * @param origin present if the cluster was recovered from another one without losing a write
  * @param backups empty if none are scheduled
  */
@@ -42,7 +42,7 @@ public record MemberStatus(
     DiskSpace disk,
     Optional<RowCount> rows,
     Optional<String> writesRefused,
-    Optional<String> keyRingWarning,
+    List<Warning> warnings,
     Optional<Origin> origin,
     Optional<Backups> backups) {
 
@@ -54,6 +54,14 @@ public record MemberStatus(
    * @param cluster the cluster version that the member has applied
    */
   public record Versions(String release, ClusterVersion supported, ClusterVersion cluster) {}
+
+  /**
+   * A condition that leads to an outage or to a loss if nobody acts. Any client may see it.
+   *
+   * @param kind a name for programs. A later release may add others
+   * @param message says what is wrong and what to do, in whole sentences
+   */
+  public record Warning(String kind, String message) {}
 
   /**
    * A member's TLS certificate.

@@ -6,9 +6,11 @@ import static java.util.Objects.requireNonNull;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.call.ClusterCalls;
 import io.pawl.core.internal.replica.call.KeyCalls;
+import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.domain.fault.Fault;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -37,8 +39,12 @@ public final class Database {
   private final Keys keys;
 
   Database(Calls calls) {
-    this.calls = calls;
-    this.cluster = new ClusterCalls(calls);
+    this(new ClusterCalls(calls));
+  }
+
+  Database(ClusterCalls cluster) {
+    this.calls = cluster.calls();
+    this.cluster = cluster;
     this.keys = new Keys(new KeyCalls(calls));
   }
 
@@ -114,9 +120,9 @@ public final class Database {
    * function sees one state, which may lack any number of acknowledged writes, even the caller's
    * own. On one node, that state is never older than that of an earlier read.
    *
-   * <p>After a crash or a repair, the node therefore needs a quorum once, unless its store has all
-   * that its log has. The call waits for that. A node cannot tell by itself that its whole disk has
-   * been rolled back.
+   * <p>After a crash or a repair, the node must therefore usually reach a quorum once. So must a
+   * node that was closed during a write. Until then, the call waits, and fails at its deadline. A
+   * node cannot tell by itself that its files have been rolled back or deleted.
    */
   public <T> CompletableFuture<T> readStale(View.Query<T> function) {
     return readStale(Calls.TIMEOUT, function);
@@ -158,19 +164,32 @@ public final class Database {
     return new BlockingDatabase(calls, timeout);
   }
 
+  /**
+   * Returns the name of every table that has rows, with their number, as of one {@linkplain
+   * #read(View.Query) read}. Its time grows with the number of rows. To remove the rows of a table
+   * that no code uses any more, open that table with {@link Codec#BYTES}.
+   */
+  public CompletableFuture<SortedMap<String, Long>> tables() {
+    return calls.read(Calls.TIMEOUT, Run::countByTable);
+  }
+
   /** The keys that encrypt this database. */
   public Keys keys() {
     return keys;
   }
 
-  /** Asks every member for its status. */
+  /**
+   * Asks every member for its status. This works without a quorum too: after waiting about five
+   * seconds for one, it returns the members that this node knows of, as not {@linkplain
+   * Member#isConfirmed() confirmed}.
+   */
   public CompletableFuture<List<Member>> members() {
-    return Conversions.map(cluster.members(), reports -> reports.stream().map(Member::of).toList());
+    return Conversions.map(cluster.members(), Member::listOf);
   }
 
   /**
-   * Removes a member for good, by its {@linkplain Member#id() id}. It may be down. Fails with
-   * {@link IllegalArgumentException} if no member has that id.
+   * Removes a member for good, by its {@linkplain Member#id() id}. It may be down, or be this node,
+   * which then halts. Fails with {@link IllegalArgumentException} if no member has that id.
    */
   public CompletableFuture<Void> removeMember(String id) {
     return cluster.removeMember(id);

@@ -6,29 +6,36 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Wording;
 import java.util.function.Supplier;
 
-/** Words the core's advice for an application, which calls the Java API. */
+/**
+ * Words the core's advice for an application. Its code calls the Java API, and its operators run
+ * commands.
+ */
 enum JavaWording implements Wording {
   INSTANCE;
 
   @Override
   public String of(Advice advice) {
     return switch (advice) {
-      case LIST_KEYS -> "`Keys.list` shows the keys.";
-      case ROTATE_KEY -> "Call `Keys.rotate`.";
-      case RETIRE_KEYS -> "Call `Keys.retire`.";
-      case REWRAP -> "Call `Keys.rewrap`.";
-      case UPGRADE -> "Call `Database.upgrade`.";
+      case LIST_KEYS -> "`pawl keys list` and `Keys.list` show the keys.";
+      case ROTATE_KEY -> "Run `pawl rotate`, or call `Keys.rotate`.";
+      case RETIRE_KEYS -> "Run `pawl keys retire`, or call `Keys.retire`.";
+      case REWRAP -> "Run `pawl kek replace`, or call `Keys.rewrap`.";
+      case UPGRADE -> "Run `pawl upgrade`, or call `Database.upgrade`.";
       case UPGRADE_AND_COMPACT ->
           "On 4.0, call `Database.upgrade`, and then `Database.compact`. If the application still runs on"
               + " Pawl 3.0, call `Node.backUp` on that release instead, and pass the backup to"
               + " `NodeBuilder.restore` on this one, with an empty data directory.";
-      case LIST_MEMBERS -> "`Database.members` shows the state of each member.";
-      case RECOVER -> "Call `NodeBuilder.recover`.";
-      case SALVAGE -> "To salvage it, call `NodeBuilder.recover` with force.";
-      case CREATE_DATABASE -> "To do that, call `NodeBuilder.create` on one node.";
+      case LIST_MEMBERS ->
+          "`pawl members list` and `Database.members` show the state of each member.";
+      case RECOVER -> "Run `pawl recover`, or call `NodeBuilder.recover`.";
+      case SALVAGE ->
+          "To salvage it, run `pawl recover --force`, or call `NodeBuilder.recover` with force.";
+      case CREATE_DATABASE ->
+          "To do that, run `pawl database create` or call `NodeBuilder.create`, on one node.";
       case START_EMPTY -> "Pass that directory to `NodeBuilder.data`.";
       case SELECT_ENGINE -> "`NodeBuilder.store` selects the engine.";
-      case FREE_DISK_SPACE -> "Remove rows, and then call `Database.compact`.";
+      case FREE_DISK_SPACE ->
+          "Remove rows, and then run `pawl compact`, or call `Database.compact`.";
       case FREE_MEMORY -> "`Node.metrics` shows how many rows fit.";
       case CONFIGURE_KEK -> "Pass it to `NodeBuilder.kek`.";
       case GENERATE_KEK -> "`KekSource.generate` writes such a file.";
@@ -48,18 +55,21 @@ enum JavaWording implements Wording {
           "No other peers are configured. List the members with `NodeBuilder.peers`.";
       case RESTORE_LOST_DATABASE ->
           "No peer has any data. Check the list of peers, and every node's path and volume. Only if"
-              + " the data is lost on all nodes, stop one, call `NodeBuilder.restore` there, and give"
+              + " the data is lost on all nodes, stop one, run `pawl database restore` or call `NodeBuilder.restore` there, and give"
               + " every node the new ID.";
       case START_EVERY_PEER -> "Start every peer, so that it can confirm that it has no cluster.";
       case CHECK_PEERS ->
           "No peer can add this node. Check that `NodeBuilder.peers`"
               + " lists the addresses at which members serve requests, not those for Raft.";
-      case CONSIDER_RECOVERY -> "If the quorum is lost for good, see `NodeBuilder.recover`.";
-      case RESUME_ALONE -> "To resume, stop the node and call `NodeBuilder.recover`.";
-      case RECOVER_AGAIN -> "If the recovery has failed, call `NodeBuilder.recover` again.";
+      case CONSIDER_RECOVERY ->
+          "If the quorum is lost for good, see `pawl recover` or `NodeBuilder.recover`.";
+      case RESUME_ALONE ->
+          "To resume, run `pawl recover --yes`, or stop the node and call `NodeBuilder.recover`.";
+      case RECOVER_AGAIN ->
+          "If the recovery has failed, run `pawl recover` or call `NodeBuilder.recover` again.";
       case RESTORE_OR_SALVAGE ->
-          "Otherwise, restore a backup with `NodeBuilder.restore` on a node with an empty data"
-              + " directory, or salvage what is still readable with a forced `NodeBuilder.recover`.";
+          "Otherwise, restore a backup with `pawl database restore` or `NodeBuilder.restore` on a node with an empty data"
+              + " directory, or salvage what is still readable with `pawl recover --force` or a forced `NodeBuilder.recover`.";
       case CONFIGURE_PEERS ->
           "Configure it with `NodeBuilder.listen`, and with its name, peers and database ID.";
       case MOVE_OR_FORK ->
@@ -74,6 +84,8 @@ enum JavaWording implements Wording {
       case SEPARATE_MEMBERS_CA -> "Give the members a CA of their own.";
       case SEPARATE_PUBLIC_CA -> "Do not trust that CA for clients or members.";
       case CHECK_MEMBERS_CA -> "`NodeBuilder.tls` sets the certificate and the members' CA.";
+      case OPERATE_APPLICATION ->
+          "Only an application's own code can use its rows. To create or restore its database, stop the node, and run `pawl database create` or `pawl database restore`.";
     };
   }
 

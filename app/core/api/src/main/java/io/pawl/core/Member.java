@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
+import io.pawl.core.internal.replica.call.ClusterCalls;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,8 +16,11 @@ import java.util.Optional;
  * @param address the node's advertised HTTP address, as in {@link NodeBuilder#peers(String...)}. A
  *     standalone node reports {@code standalone.invalid:0}
  * @param status empty if the member is unreachable
+ * @param isConfirmed whether a quorum has just confirmed the list of members. If not, the list is
+ *     only what this node last knew, and members may have been added or removed since
  */
-public record Member(String id, String name, String address, Optional<Status> status) {
+public record Member(
+    String id, String name, String address, Optional<Status> status, boolean isConfirmed) {
 
   /**
    * What a member reports about itself.
@@ -33,12 +38,17 @@ public record Member(String id, String name, String address, Optional<Status> st
       long revision,
       Optional<String> problem) {}
 
-  static Member of(Report report) {
+  static List<Member> listOf(ClusterCalls.Members members) {
+    return members.reports().stream().map(report -> of(report, members.isConfirmed())).toList();
+  }
+
+  private static Member of(Report report, boolean isConfirmed) {
     return new Member(
         report.member().id(),
         report.member().node(),
         report.member().clientAddress(),
-        report.status().map(Member::statusOf));
+        report.status().map(Member::statusOf),
+        isConfirmed);
   }
 
   private static Status statusOf(MemberStatus status) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
+import java.time.Instant;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -22,6 +24,10 @@ import java.util.OptionalLong;
  *     {@code rows} at a rotation, and is zero once re-encryption is complete
  * @param isLeader whether this node believes that it leads the cluster. <b>This is not a lock:</b>
  *     a paused leader still reports true for seconds after its successor has been elected
+ * @param lastBackup when this node's latest scheduled backup began. Empty if there is none, and
+ *     after a start, until the node has reached a quorum and has verified that backup
+ * @param certificateExpiry when this node's certificate or that of its CA expires, whichever is
+ *     first. Empty without TLS
  */
 public record Metrics(
     long commits,
@@ -29,4 +35,6 @@ public record Metrics(
     OptionalLong rows,
     OptionalLong rowLimit,
     OptionalLong rowsToReencrypt,
-    boolean isLeader) {}
+    boolean isLeader,
+    Optional<Instant> lastBackup,
+    Optional<Instant> certificateExpiry) {}

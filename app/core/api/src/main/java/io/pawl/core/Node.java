@@ -2,12 +2,15 @@
 package io.pawl.core;
 
 import io.pawl.core.internal.node.RunningNode;
+import io.pawl.core.internal.node.monitor.Outlook;
 import io.pawl.core.internal.node.monitor.RowUsage;
 import io.pawl.core.internal.node.monitor.Vitals;
+import io.pawl.core.internal.replica.call.ClusterCalls;
 import io.pawl.core.internal.replica.transaction.TransactionCounts;
 import io.pawl.domain.fault.Fault;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
@@ -55,7 +58,7 @@ public final class Node implements AutoCloseable {
 
   Node(RunningNode node) {
     this.node = node;
-    this.database = new Database(node.calls());
+    this.database = new Database(new ClusterCalls(node.calls(), node::survey));
   }
 
   /** Starts to configure a node. */
@@ -89,28 +92,32 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Whether this node can serve, and why not. The node checks that with a quorum about twice a
-   * second, and this method returns the latest result. It never blocks or throws, even once the
-   * node is closed.
+   * Whether this node can serve, why not, and what it warns of. The node checks that with a quorum
+   * about twice a second, and this method returns the latest result. It never blocks or throws,
+   * even once the node is closed.
    */
   public Health health() {
     // Read the cause first, so that a node that has halted is never reported as ready.
     Optional<Fault> haltCause = node.haltCause();
     Vitals vitals = node.vitals();
-    return new Health(vitals.problems(), vitals.writesRefused(), haltCause);
+    List<Warning> warnings = node.outlook().warnings().stream().map(Warning::of).toList();
+    return new Health(vitals.problems(), warnings, vitals.writesRefused(), haltCause);
   }
 
   /** This node's metrics. It never blocks or throws, and is cheap enough to call for each gauge. */
   public Metrics metrics() {
     TransactionCounts counts = node.calls().counts();
     Vitals vitals = node.vitals();
+    Outlook outlook = node.outlook();
     return new Metrics(
         counts.commits(),
         counts.conflicts(),
         figure(vitals, RowUsage::rows),
         figure(vitals, RowUsage::limit),
         figure(vitals, RowUsage::toReencrypt),
-        vitals.isLeader());
+        vitals.isLeader(),
+        outlook.lastBackup(),
+        outlook.certificateExpiry());
   }
 
   private static OptionalLong figure(Vitals vitals, ToLongFunction<RowUsage> figure) {

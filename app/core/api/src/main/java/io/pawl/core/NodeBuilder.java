@@ -14,7 +14,8 @@ import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.node.backup.BackupSchedule;
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.node.directory.StoredIdentity;
-import io.pawl.core.internal.node.peers.PeerFrontend;
+import io.pawl.core.internal.node.frontend.Frontend;
+import io.pawl.core.internal.node.peers.ApplicationFrontend;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
@@ -54,6 +55,7 @@ public final class NodeBuilder {
   private LogEngine log = new RatisEngine();
   private Limits limits = Limits.DEFAULT.withMaxCache(Long.MAX_VALUE);
   private String release = "unversioned";
+  private boolean servesOperators = true;
   private Consumer<Fault> onHalt = reason -> LOG.error("This node cannot continue.", reason);
 
   NodeBuilder() {}
@@ -145,9 +147,9 @@ public final class NodeBuilder {
 
   /**
    * Enables mutual TLS, which a node with peers needs. The PEM files are reloaded when they change.
-   * Anyone with a certificate from this CA can join the cluster. The CA must sign the members'
-   * certificates itself, not through an intermediate CA. The node does not start if the key file is
-   * world-readable.
+   * Anyone with a certificate from this CA can join and operate the cluster. The CA must sign the
+   * members' certificates itself, not through an intermediate CA. The node does not start if the
+   * key file is world-readable.
    */
   public NodeBuilder tls(Path certificate, Path key, Path membersCa) {
     network.tls(
@@ -167,6 +169,16 @@ public final class NodeBuilder {
    */
   public NodeBuilder allowAnyLocalUserToReadKeysAndDeleteRows() {
     network.trustLocalUsers();
+    return this;
+  }
+
+  /**
+   * Refuses the requests with which operators manage keys, members, backups and recovery. By
+   * default, a node with {@link #tls} serves them at its HTTP address, to anyone with a certificate
+   * from the members' CA. Such a certificate can still read the status, and act as a member.
+   */
+  public NodeBuilder disableOperatorRoutes() {
+    this.servesOperators = false;
     return this;
   }
 
@@ -328,13 +340,18 @@ public final class NodeBuilder {
 
   private Build build() {
     return new Build(
+        Build.APPLICATION,
         release,
         CommitSlice.CATALOG,
         log,
         required(kek, "kek")::open,
-        PeerFrontend::new,
+        frontend(servesOperators),
         JavaWording.INSTANCE,
         InstantSource.system());
+  }
+
+  private static Frontend.Factory frontend(boolean servesOperators) {
+    return context -> new ApplicationFrontend(context, servesOperators);
   }
 
   private NodeSettings settingsForExistingDatabase() {

@@ -17,10 +17,12 @@ import io.pawl.ports.log.MemberRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** What an application learns about its keys and members. In virtual time. */
@@ -121,6 +123,46 @@ final class AdministrationTest {
             tuple("n1-1", "n1", Optional.of(false)),
             tuple("n2-1", "n2", Optional.of(true)),
             tuple("n3-1", "n3", Optional.empty()));
+  }
+
+  @Test
+  void without_a_quorum_the_members_are_listed_but_not_confirmed() {
+    assertThat(member.await(database.members())).allMatch(Member::isConfirmed);
+
+    member.log.hasQuorum = false;
+    member.peers.n2.isUp = false;
+    member.peers.n3.isUp = false;
+
+    assertThat(member.await(database.members()))
+        .map(it -> tuple(it.name(), it.status().isPresent(), it.isConfirmed()))
+        .containsExactly(
+            tuple("n1", true, false), tuple("n2", false, false), tuple("n3", false, false));
+  }
+
+  /** One name is a prefix of the others, so their rows are adjacent. */
+  @Test
+  void a_forgotten_table_can_be_found_and_emptied() {
+    assertThat(member.await(database.tables())).isEmpty();
+    Map<String, Long> sizes = Map.of("a", 3L, "a-1", 1L, "az", 2L);
+    member.await(
+        database.run(
+            tx ->
+                sizes.forEach(
+                    (name, rows) ->
+                        LongStream.range(-1, rows - 1)
+                            .forEach(
+                                key -> tx.put(Table.of(name, Codec.LONG, Codec.LONG), key, key)))));
+    assertThat(member.await(database.tables())).isEqualTo(sizes);
+
+    Table<byte[], byte[]> forgotten = Table.of("a", Codec.BYTES, Codec.BYTES);
+    member.await(
+        database.run(
+            tx ->
+                tx.scan(forgotten, KeyRange.all(), 100)
+                    .rows()
+                    .forEach(row -> tx.remove(forgotten, row.key()))));
+
+    assertThat(member.await(database.tables())).containsOnlyKeys("a-1", "az");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.pawl.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.core.internal.node.monitor.WarningKind;
 import io.pawl.domain.fault.Advice;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -29,5 +30,11 @@ final class AdviceTest {
 
   private static Stream<String> publicMethods(Class<?> type) {
     return Stream.of(type.getMethods()).map(it -> type.getSimpleName() + "." + it.getName());
+  }
+
+  @Test
+  void the_api_has_a_kind_for_every_warning() {
+    assertThat(Stream.of(Warning.Kind.values()).map(Enum::name))
+        .containsExactlyElementsOf(Stream.of(WarningKind.values()).map(Enum::name).toList());
   }
 }

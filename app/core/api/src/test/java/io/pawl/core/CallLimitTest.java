@@ -33,6 +33,14 @@ final class CallLimitTest {
     assertThat(calls).noneMatch(CompletableFuture::isDone);
   }
 
+  /** During an outage, calls that wait for a quorum can use up their limit. */
+  @Test
+  void a_stale_read_has_a_limit_of_its_own() {
+    assertIsFull();
+
+    assertThat(database.readStale(view -> true)).isNotDone();
+  }
+
   @Test
   void a_call_counts_until_its_callbacks_have_returned() {
     functions.remove().run();

@@ -74,10 +74,14 @@ final class CoreVocabularyTest {
     assertThat(find("\\w*(\\blogin|Login|LOGIN)[sS]?(?![a-z])\\w*", Source::code)).isEmpty();
   }
 
+  /** Any other text can reach a user for whom the command is the wrong one. */
   @Test
-  void no_comment_or_message_names_a_command_or_an_option() {
+  void only_the_wording_names_a_command_or_an_option() {
     assertThat(
-            find("`pawl\\b|\\bpawl [a-z]+|(?<![\\w-])--[a-z][a-z-]*", Source::commentsAndMessages))
+            find(
+                "`pawl\\b|\\bpawl [a-z]+|(?<![\\w-])--[a-z][a-z-]*",
+                Source::commentsAndMessages,
+                "/JavaWording.java"))
         .isEmpty();
   }
 

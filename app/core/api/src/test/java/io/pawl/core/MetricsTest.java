@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -95,6 +96,14 @@ final class MetricsTest {
 
   private static Metrics withoutRows(long commits, long conflicts) {
     OptionalLong unknown = OptionalLong.empty();
-    return new Metrics(commits, conflicts, unknown, unknown, unknown, /* isLeader= */ false);
+    return new Metrics(
+        commits,
+        conflicts,
+        unknown,
+        unknown,
+        unknown,
+        /* isLeader= */ false,
+        Optional.empty(),
+        Optional.empty());
   }
 }

@@ -56,6 +56,7 @@ final class NodeConfig implements Serializable {
   /** Assembles a node as {@link NodeBuilder} does, except that the caller chooses the frontend. */
   Build build(Frontend.Factory frontend) {
     return new Build(
+        Build.APPLICATION,
         "test",
         CommitSlice.CATALOG,
         new RatisEngine(),

@@ -9,7 +9,7 @@ import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.frontend.Standby;
 import io.pawl.core.internal.node.monitor.Readiness;
-import io.pawl.core.internal.node.peers.PeerFrontend;
+import io.pawl.core.internal.node.peers.ApplicationFrontend;
 import io.pawl.core.internal.node.repair.Scrubber;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.fault.Fault;
@@ -88,7 +88,7 @@ final class ObservedNode {
     private final Frontend frontend;
 
     Observer(Context context) {
-      frontend = new PeerFrontend(context);
+      frontend = new ApplicationFrontend(context);
       standby = context.standby();
     }
 

@@ -13,7 +13,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.ObservedNode.Query;
 import io.pawl.core.internal.node.NewDatabase;
 import io.pawl.core.internal.node.RunningNode;
-import io.pawl.core.internal.node.peers.PeerFrontend;
+import io.pawl.core.internal.node.peers.ApplicationFrontend;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.testkit.Deadline;
@@ -57,14 +57,17 @@ final class TestNode {
 
   /** Creates a database in the data directory, and returns its ID. */
   String create() {
-    return new NewDatabase(config.build(PeerFrontend::new), config.settings()).create().toString();
+    return new NewDatabase(config.build(ApplicationFrontend::new), config.settings())
+        .create()
+        .toString();
   }
 
   /** Stops the node, recovers its cluster, and configures the node with the resulting ID. */
   void recover(boolean force) {
     stop();
     config.database =
-        RunningNode.recover(config.build(PeerFrontend::new), config.settings(), force).toString();
+        RunningNode.recover(config.build(ApplicationFrontend::new), config.settings(), force)
+            .toString();
   }
 
   /** Starts the node, without waiting until it is ready. */

@@ -27,7 +27,7 @@ public final class OptionHints {
           KvError.CONDITION_REQUIRED,
           "On the command line, pass --if-version.",
           StoreError.DISK_SPACE_LOW,
-          "See `pawl delete --history`, and `pawl serve --reserve` for the threshold.",
+          "In the secret store, see `pawl delete --history`, and `pawl serve --reserve` for the threshold.",
           KvError.CHANGES_FORGOTTEN,
           "To do so, omit --from.");
 

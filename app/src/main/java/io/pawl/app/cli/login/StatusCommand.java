@@ -1,9 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.login;
 
+import static java.util.stream.Collectors.joining;
+
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.ExitCode;
+import io.pawl.app.cli.command.MemberWarnings;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.client.VaultApiClient.Data;
 import java.time.Instant;
@@ -13,10 +20,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IExitCodeGenerator;
 
-/** Looks up the caller. That is a linearizable read, so it also shows that there is a quorum. */
+/** Reports on a secret store or on an application, whichever is at the address. */
 @Command(
-    description = "Show who you are, your policies, and whether the cluster serves requests.",
+    description = {
+      "Show whether the cluster serves requests, and its warnings.",
+      "For the secret store, it also shows who you are, and your policies. For an application, it works without a quorum too, and then exits with code 10."
+    },
     footer = "pawl status")
 public final class StatusCommand extends ClusterCommand {
 
@@ -28,7 +39,7 @@ public final class StatusCommand extends ClusterCommand {
       List<String> identityPolicies,
       Optional<Instant> expires,
       Optional<String> writesRefused,
-      Optional<String> keyRingWarning) {
+      List<String> warnings) {
     static Status of(Data self, Optional<MemberApi.MemberReport> member) {
       return new Status(
           self.string("display_name"),
@@ -39,7 +50,7 @@ public final class StatusCommand extends ClusterCommand {
               .filter(time -> !time.isEmpty())
               .map(time -> Instant.parse(time).truncatedTo(ChronoUnit.SECONDS)),
           member.flatMap(MemberApi.MemberReport::writesRefused),
-          member.flatMap(MemberApi.MemberReport::keyRingWarning));
+          MemberWarnings.lines(member.stream().toList()));
     }
 
     @Override
@@ -54,16 +65,100 @@ public final class StatusCommand extends ClusterCommand {
           Token:     %s%s\
           """
           .formatted(
-              writesRefused.map(reason -> "serving reads. " + reason).orElse("serving"),
+              serving(writesRefused),
               displayName,
               String.join(", ", all),
               tokenId.map(id -> id + ", " + expiry).orElse("none"),
-              keyRingWarning.map(warning -> "\nWarning:   " + warning).orElse(""));
+              labeled("Warning:", warnings));
     }
   }
 
+  /**
+   * The state of an application's cluster, as its members report it.
+   *
+   * @param leader empty without a quorum
+   * @param problems why members are not ready
+   */
+  private record ApplicationStatus(
+      boolean quorum,
+      Optional<String> database,
+      Optional<String> leader,
+      int members,
+      List<String> problems,
+      Optional<String> writesRefused,
+      List<String> warnings)
+      implements IExitCodeGenerator {
+
+    static ApplicationStatus of(MemberApi.MemberList survey) {
+      List<MemberApi.MemberReport> members = survey.members();
+      return new ApplicationStatus(
+          survey.leader().isPresent(),
+          members.stream()
+              .flatMap(it -> it.cluster().stream())
+              .findFirst()
+              .map(id -> ClusterId.parse(id).database().toString()),
+          survey.leader(),
+          members.size(),
+          members.stream().flatMap(it -> problemOf(it).stream()).toList(),
+          members.stream().flatMap(it -> it.writesRefused().stream()).findFirst(),
+          MemberWarnings.lines(members));
+    }
+
+    private static Optional<String> problemOf(MemberApi.MemberReport member) {
+      return member
+          .detail()
+          .or(member::waiting)
+          .filter(it -> !it.isEmpty())
+          .map(it -> member.name() + ": " + it);
+    }
+
+    @Override
+    public int getExitCode() {
+      return (quorum ? ExitCode.OK : ExitCode.NO_QUORUM).code();
+    }
+
+    @Override
+    public String toString() {
+      return """
+          Cluster:   %s
+          Database:  %s, of an application
+          Leader:    %s
+          Members:   %s%s%s\
+          """
+          .formatted(
+              quorum
+                  ? serving(writesRefused)
+                  : "no quorum. This is what one node last knew, and may be out of date.",
+              database.orElse("unknown"),
+              leader.orElse("none"),
+              members,
+              labeled("Problem:", problems),
+              labeled("Warning:", warnings));
+    }
+  }
+
+  private static String serving(Optional<String> writesRefused) {
+    return writesRefused.map(reason -> "serving reads. " + reason).orElse("serving");
+  }
+
+  private static String labeled(String label, List<String> lines) {
+    return lines.stream().map(line -> "\n%-11s%s".formatted(label, line)).collect(joining());
+  }
+
   @Override
-  protected Stream<Status> run(PawlClient pawl, Console console) {
+  protected Stream<? extends Record> run(PawlClient pawl, Console console) {
+    try {
+      return ofSecretStore(pawl);
+    } catch (Fault fault) {
+      if (fault.sentinel() != ClusterError.WRONG_DATABASE_KIND) {
+        throw fault;
+      }
+      return Stream.of(ApplicationStatus.of(pawl.cluster().membersAfterElection()));
+    }
+  }
+
+  /** Looks up the caller. That is a linearizable read, so it also shows that there is a quorum. */
+  private Stream<Status> ofSecretStore(PawlClient pawl) {
     Data self =
         pawl.vaultApi()
             .read("auth/token/lookup-self")

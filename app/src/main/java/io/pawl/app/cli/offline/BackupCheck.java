@@ -18,12 +18,15 @@ import io.pawl.ports.kek.Kek;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 
 /**
  * A summary of a backup that is authentic, and whose every ciphertext decrypts.
  *
- * @param values the number of values, including deleted ones
+ * @param values the number of the secret store's values, including deleted ones. Empty for an
+ *     application
+ * @param tables present only for an application
  * @param ciphertexts the number of ciphertexts, in all tables
  * @param keks the IDs of the KEKs that it needs. Only a backup that an earlier release took during
  *     a KEK replacement can need two
@@ -32,7 +35,8 @@ public record BackupCheck(
     String file,
     String cluster,
     long revision,
-    long values,
+    Optional<Long> values,
+    Optional<List<BackupTables.Size>> tables,
     long ciphertexts,
     int keys,
     List<String> keks) {
@@ -50,11 +54,15 @@ public record BackupCheck(
       keys.load(backup.ring());
       RowVisitor visitor = new RowVisitor(keys);
       backup.forEachRow(visitor::row, bytes -> progress.accept("Decrypting values", bytes));
+      Optional<List<BackupTables.Size>> tables = visitor.tables.ofApplication();
       return new BackupCheck(
           file.toString(),
           backup.cluster().toString(),
           visitor.revision,
-          visitor.rowsByTable.count("!value"),
+          tables.isPresent()
+              ? Optional.empty()
+              : Optional.of((long) visitor.rowsByTable.count("!value")),
+          tables,
           visitor.ciphertexts,
           backup.ring().keys().size(),
           neededKeks(backup, kek));
@@ -75,18 +83,33 @@ public record BackupCheck(
 
   @Override
   public String toString() {
+    String content =
+        tables
+            .map(
+                it ->
+                    "an application's %s rows"
+                        .formatted(it.stream().mapToLong(BackupTables.Size::rows).sum()))
+            .orElseGet(() -> values.orElseThrow() + " values");
     return """
-    %s: revision %s of cluster %s, %s values, %s ciphertexts, %s keys. \
+    %s: revision %s of cluster %s, %s, %s ciphertexts, %s keys. \
     The backup is authentic, and all ciphertexts were decrypted successfully. \
-    It needs KEK %s.\
+    It needs KEK %s.%s\
     """
         .formatted(
-            file, revision, cluster, values, ciphertexts, keys, String.join(" and KEK ", keks));
+            file,
+            revision,
+            cluster,
+            content,
+            ciphertexts,
+            keys,
+            String.join(" and KEK ", keks),
+            tables.map(it -> "\n" + BackupTables.format(it)).orElse(""));
   }
 
   private static final class RowVisitor {
     private final UnwrappedKeys keys;
     private final Multiset<String> rowsByTable = HashMultiset.create();
+    private final BackupTables tables = new BackupTables();
     private long revision;
     private long ciphertexts;
 
@@ -98,6 +121,7 @@ public record BackupCheck(
       OfflineKeys.CATALOG.slices().requireTableOf(key);
       StoredFile.Part part = StoredFile.row(key, row);
       rowsByTable.add(part.location());
+      tables.add(key, row);
       if (key.equals(State.REVISION)) {
         revision = Rows.number(row);
       }

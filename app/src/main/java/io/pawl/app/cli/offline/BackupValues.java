@@ -22,7 +22,6 @@ import io.pawl.secrets.server.state.mount.Mount;
 import io.pawl.secrets.server.state.mount.MountTable;
 import io.pawl.secrets.server.state.mount.ValueOwner;
 import io.pawl.secrets.server.state.mount.ValueOwner.StoredVersion;
-import java.nio.file.Path;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -42,13 +41,9 @@ public final class BackupValues {
   private final ImmutableMap<Long, String> mountsById;
   private final long openedAt = System.currentTimeMillis();
 
-  /**
-   * Authenticates a backup.
-   *
-   * @throws Fault if the backup is not authentic, or needs another KEK
-   */
-  public BackupValues(Path file, Kek kek) {
-    this.backup = SnapshotFile.verify(file, kek::unwrap).requireSupported();
+  /** Reads the mounts of an authenticated backup of the secret store. */
+  public BackupValues(SnapshotFile backup, Kek kek) {
+    this.backup = backup;
     this.kek = kek;
     this.state = Features.CATALOG.state(new StreamedRows(backup));
     this.mountsById =

@@ -10,7 +10,7 @@ import com.google.common.collect.Sets;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.harness.Attempt;
 import io.pawl.app.harness.TestHttpClient;
-import io.pawl.secrets.api.Api;
+import io.pawl.core.internal.protocol.Api;
 import io.pawl.secrets.api.ValueApi;
 import java.net.URLEncoder;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@
 package io.pawl.app.campaign.transition;
 
 import io.pawl.app.campaign.cluster.Operator;
+import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.domain.key.Purpose;
-import io.pawl.secrets.api.KeyApi;
 import java.time.Duration;
 import java.util.List;
 

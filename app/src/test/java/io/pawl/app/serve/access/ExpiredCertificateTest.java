@@ -46,7 +46,8 @@ final class ExpiredCertificateTest {
 
       cluster.memberCa().reissue(Duration.ofDays(1));
       member.awaitReady();
-      assertThat(listMembers(cluster)).contains("expires within a week");
+      Deadline.await(
+          () -> "the warning appears", () -> listMembers(cluster).contains("expires at"));
 
       cluster.memberCa().reissue(Duration.ofDays(30));
       Deadline.await(() -> "the warning ends", () -> !listMembers(cluster).contains("expires"));

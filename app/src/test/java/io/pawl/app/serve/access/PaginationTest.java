@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
 import io.pawl.app.harness.TestNode;
+import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.NodeId;
 import io.pawl.domain.registry.NodeName;
-import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.server.state.policy.Capability;
 import io.pawl.secrets.server.state.policy.Rule;

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.kek.KekLocation;
+import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.api.ClusterApi;
-import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -275,8 +275,8 @@ final class HttpServerTest {
     assertThat(IntStream.range(0, 4).parallel().map(HttpServerTest::downloadBackups).sum())
         .isPositive();
 
-    ClusterApi.Backup first = backup();
-    ClusterApi.Backup second = backup();
+    OperatorApi.Backup first = backup();
+    OperatorApi.Backup second = backup();
     assertThat(http.get(part(first, 0)).body()).contains("BACKUP_UNKNOWN", "replaced by a newer");
     String last = part(second, second.length());
     assertThat(http.get(last).statusCode()).isEqualTo(200);
@@ -293,7 +293,7 @@ final class HttpServerTest {
         try {
           var unused = pawl.cluster().backup(file);
         } catch (Fault refusal) {
-          assertThat(refusal.sentinel()).isEqualTo(AdminError.BACKUP_UNKNOWN);
+          assertThat(refusal.sentinel()).isEqualTo(ClusterError.BACKUP_UNKNOWN);
           continue;
         }
         try (Kek kek = new KekLocation.InFile(node.kek).open()) {
@@ -307,13 +307,13 @@ final class HttpServerTest {
     }
   }
 
-  private static ClusterApi.Backup backup() {
+  private static OperatorApi.Backup backup() {
     return Json.readResponse(
         http.send("POST", "/v1/backup", "").body().getBytes(StandardCharsets.UTF_8),
-        ClusterApi.Backup.class);
+        OperatorApi.Backup.class);
   }
 
-  private static String part(ClusterApi.Backup backup, long from) {
+  private static String part(OperatorApi.Backup backup, long from) {
     return "/v1/backup?id=%s&from=%s".formatted(backup.id(), from);
   }
 

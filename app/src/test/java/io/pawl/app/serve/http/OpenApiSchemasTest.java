@@ -13,15 +13,16 @@ import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import com.google.common.graph.Traverser;
 import com.google.common.primitives.Primitives;
+import io.pawl.core.internal.protocol.Api;
+import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.Promise;
 import io.pawl.secrets.api.AccessApi;
-import io.pawl.secrets.api.Api;
 import io.pawl.secrets.api.ClusterApi;
-import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.api.ValueApi;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
@@ -43,6 +44,7 @@ final class OpenApiSchemasTest {
           KeyApi.class,
           AccessApi.class,
           ClusterApi.class,
+          OperatorApi.class,
           MemberApi.class);
 
   private static final Map<Class<?>, ObjectNode> SCALARS =

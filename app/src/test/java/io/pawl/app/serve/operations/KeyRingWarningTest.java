@@ -27,11 +27,16 @@ final class KeyRingWarningTest {
       String address = "--addr=" + node.http().url();
       KeyRings.growTo(KeyRing.MAX_KEYS / 2 + 2, node);
 
+      Deadline.await(() -> node.http().get("/v1/status").body().contains(WARNING));
+
       assertThat(Output.of("status", address, UNTIL_DEADLINE).out())
-          .contains(WARNING + " 2050 of at most 4096 keys", "pawl keys retire");
+          .contains(WARNING + " more than half of at most 4096 keys", "pawl keys retire");
       assertThat(Output.of("members", "list", address, UNTIL_DEADLINE).out()).contains(WARNING);
       assertThat(node.http().get("/metrics").body())
-          .contains("pawl_key_ring_keys 2050", "pawl_key_ring_limit 4096");
+          .contains(
+              "pawl_key_ring_keys 2050",
+              "pawl_key_ring_limit 4096",
+              "pawl_warning{kind=\"key_ring_filling_up\"} 1.0");
 
       assertThat(Output.of("keys", "retire", "1", "2", address, UNTIL_DEADLINE).out())
           .contains("retired: key 1,", "retired: key 2,");

@@ -9,6 +9,7 @@ import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.node.backup.BackupSchedule;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
+import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.replica.TestDirectories;
@@ -20,7 +21,6 @@ import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.api.AccessApi;
-import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.api.Level;
 import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
@@ -111,7 +111,8 @@ final class MonitoringTest {
     prometheus.rules().forEach(rule -> awaitSilent(rule.name()));
 
     lowerHeapThreshold();
-    lowerKeyRingThreshold();
+    invertWarning("PawlKeyRingFillingUp");
+    invertWarning("PawlChangeUnfinished");
     missRotation();
     loseToken();
     expect(() -> cluster.memberCa().issue("n1"), "PawlCertificateInvalid");
@@ -183,14 +184,15 @@ final class MonitoringTest {
   /** The members share their heap with the test, so it cannot be filled. */
   private void lowerHeapThreshold() {
     prometheus.awaitMatch(prometheus.rule(HEAP_ALERT).query().replace("> 0.95", "> 0"));
-    prometheus.awaitMatch(prometheus.rule(HEAP_ALERT).query().replace("> 0.9 ", "> 0 "));
-    fired.add(HEAP_ALERT);
+    invertWarning(HEAP_ALERT);
   }
 
-  /** Thousands of rotations would take minutes. The lower threshold is just above two keys. */
-  private void lowerKeyRingThreshold() {
-    String alert = "PawlKeyRingFillingUp";
-    prometheus.awaitMatch(prometheus.rule(alert).query().replace("> 0.5 ", "> 0.0005 "));
+  /**
+   * Checks only that an alert selects a warning which exists. Other tests raise these warnings,
+   * which would take minutes here.
+   */
+  private void invertWarning(String alert) {
+    prometheus.awaitMatch(prometheus.rule(alert).query().replace("== 1", "== 0"));
     fired.add(alert);
   }
 
@@ -281,6 +283,8 @@ final class MonitoringTest {
       try (WriterRegistryStore store = cluster.node(i).openStore(id)) {
         damageValue(store);
       }
+      cluster.node(i).backups =
+          new BackupSchedule(directory.resolve("backups"), Duration.ofSeconds(1), 1);
       cluster.start(i);
     }
     cluster.awaitReady();

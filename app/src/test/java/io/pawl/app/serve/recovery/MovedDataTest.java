@@ -101,7 +101,9 @@ final class MovedDataTest {
         .contains("n1 has the newest log", address);
     assertThat(force(2).err()).contains("RECOVERY_UNSAFE", "Recover on n1 instead, at " + address);
 
-    assertThat(force(0).out()).contains("may have been lost", "revoked access may be back");
+    Output forced = force(0);
+    assertThat(forced.out()).contains("may have been lost");
+    assertThat(forced.err()).contains("Revoked access may be back");
     assertThat(cluster.member(0).get("/v1/values/late").body()).isEqualTo(SECRET);
     assertThat(cluster.member(2).members())
         .extracting(MemberApi.MemberReport::role)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.serve.upgrade;
 
+import io.pawl.core.internal.protocol.Api;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
@@ -9,7 +10,6 @@ import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.wire.ByteWriter;
-import io.pawl.secrets.api.Api;
 import io.pawl.secrets.server.http.Response;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.spi.Feature;

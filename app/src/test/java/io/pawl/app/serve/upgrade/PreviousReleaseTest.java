@@ -17,13 +17,13 @@ import io.pawl.app.harness.TestNode;
 import io.pawl.app.harness.TransitLoad;
 import io.pawl.app.harness.WriteLoad;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.api.Condition;
 import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.client.VaultApiClient;
@@ -115,7 +115,7 @@ final class PreviousReleaseTest {
 
       rollTheRest(current);
       assertThat(operator.cluster().upgrade())
-          .isEqualTo(new ClusterApi.Upgraded(ClusterVersion.SUPPORTED.value(), true));
+          .isEqualTo(new OperatorApi.Upgraded(ClusterVersion.SUPPORTED.value(), true));
       assertRollbackIsRefused(0);
       assertRollbackIsRefused(1);
     }

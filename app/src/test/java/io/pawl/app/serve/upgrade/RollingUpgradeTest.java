@@ -12,10 +12,10 @@ import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
 import io.pawl.app.harness.WriteLoad;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +52,8 @@ final class RollingUpgradeTest {
         PawlClient operator = cluster.client(0)) {
       WriteLoad load = startLoad(cluster);
       try (load) {
-        assertThat(operator.cluster().upgrade()).isEqualTo(new ClusterApi.Upgraded(CURRENT, false));
+        assertThat(operator.cluster().upgrade())
+            .isEqualTo(new OperatorApi.Upgraded(CURRENT, false));
         restart(cluster, 0, nextRelease, load);
         restart(cluster, 1, nextRelease, load);
         assertGated(cluster.member(0));
@@ -69,7 +70,7 @@ final class RollingUpgradeTest {
         roll(cluster, nextRelease, load);
 
         assertThat(operator.cluster().upgrade())
-            .isEqualTo(new ClusterApi.Upgraded(CURRENT + 1, true));
+            .isEqualTo(new OperatorApi.Upgraded(CURRENT + 1, true));
         for (int i = 0; i < cluster.size(); i++) {
           assertThat(cluster.member(i).send("POST", NextRelease.ROUTE, "").statusCode())
               .isEqualTo(200);

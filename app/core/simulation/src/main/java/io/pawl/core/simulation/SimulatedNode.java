@@ -238,7 +238,7 @@ final class SimulatedNode {
         new DiskSpace(Long.MAX_VALUE, 0),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty(),
+        List.of(),
         Optional.empty(),
         Optional.empty());
   }

@@ -90,7 +90,7 @@ final class CoreControlsTest {
             "Stale or inconsistent"),
         argumentSet(
             "a stale read goes back after a restart",
-            Patch.of("Freshness", "log.status().applied() >= earlierLimit", "true"),
+            Patch.of("Freshness", "log.status().applied() >= previouslyAppliedBound", "true"),
             "Stale or inconsistent"),
         argumentSet(
             "a commit omits its descending scans",

@@ -3,6 +3,7 @@ package io.pawl.secrets.api;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Joiner;
+import io.pawl.core.internal.protocol.Api;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,18 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.api;
 
+import io.pawl.core.internal.protocol.Api;
 import java.util.List;
 import java.util.Optional;
 
-/** The JSON bodies for upgrades, initialization, backups and restores. See {@link Api}. */
+/** The JSON bodies for restoring a backup. See {@link Api}. */
 public final class ClusterApi {
   private ClusterApi() {}
-
-  /** The cluster version after an upgrade, and whether this request raised it. */
-  public record Upgraded(int clusterVersion, boolean raised) {}
-
-  /** The id of a newly initialized cluster. */
-  public record InitResponse(String cluster) {}
 
   /**
    * Initializes a cluster from the backup that was uploaded.
@@ -37,11 +32,4 @@ public final class ClusterApi {
       SUPERSEDED
     }
   }
-
-  /**
-   * A backup that is ready to be downloaded, in chunks, from the member that wrote it.
-   *
-   * @param id identifies the backup in {@code GET /v1/backup?id=ID&from=BYTE}
-   */
-  public record Backup(String id, long length) {}
 }

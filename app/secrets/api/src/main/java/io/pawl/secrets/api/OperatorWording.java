@@ -73,6 +73,8 @@ public enum OperatorWording implements Wording {
       case SEPARATE_MEMBERS_CA -> "Use separate CAs for --members-ca and --tls-ca.";
       case SEPARATE_PUBLIC_CA -> "Keep the CA of --public-cert out of --tls-ca and --members-ca.";
       case CHECK_MEMBERS_CA -> "--members-ca sets the members' CA.";
+      case OPERATE_APPLICATION ->
+          "To create or restore an application's database, run `pawl database create` or `pawl database restore`.";
     };
   }
 }

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.api;
 
+import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.wire.Sentinels;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.AdminError;
@@ -39,7 +42,16 @@ public final class Problems {
 
   /** Returns the fault that an error response describes. */
   public static Fault fromResponse(HttpResponse<byte[]> response) {
-    return OperatorWording.INSTANCE.applyTo(Problem.faultOf(response, SENTINELS));
+    Fault fault = Problem.faultOf(response, SENTINELS);
+    // The secret store's advice does not fit an application, whose node has worded its own.
+    return isFromApplication(response) && fault.sentinel() != RequestError.SENTINEL_UNKNOWN
+        ? Wording.withRemedy(fault, Json.readResponse(response.body(), Problem.class).remedy())
+        : OperatorWording.INSTANCE.applyTo(fault);
+  }
+
+  /** Whether a response is from an application that embeds Pawl, and not from a secret store. */
+  public static boolean isFromApplication(HttpResponse<?> response) {
+    return response.headers().firstValue(OperatorApi.APPLICATION_HEADER).isPresent();
   }
 
   /** Returns the fault that a problem document describes. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.api;
 
+import io.pawl.core.internal.protocol.Api;
 import io.pawl.domain.wire.Bytes;
 import java.time.Instant;
 import java.util.List;

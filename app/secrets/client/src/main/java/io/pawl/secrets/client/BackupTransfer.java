@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.client;
 
+import io.pawl.core.internal.protocol.Api;
+import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.OwnerOnly;
-import io.pawl.secrets.api.Api;
-import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.api.Problems;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,9 +37,9 @@ record BackupTransfer(HttpTransport transport) {
   }
 
   /** Creates a backup and downloads it to a new file. A failed download leaves no file behind. */
-  ClusterApi.Backup download(Path file, TransferListener listener) throws IOException {
-    ClusterApi.Backup backup =
-        transport.readWithoutFailover(ClusterApi.Backup.class, Call.of("POST", "/v1/backup"));
+  OperatorApi.Backup download(Path file, TransferListener listener) throws IOException {
+    OperatorApi.Backup backup =
+        transport.readWithoutFailover(OperatorApi.Backup.class, Call.of("POST", "/v1/backup"));
     try (OutputStream out = OwnerOnly.newOutputStream(file)) {
       download(backup, out, listener);
     } catch (FileAlreadyExistsException e) {
@@ -52,7 +52,7 @@ record BackupTransfer(HttpTransport transport) {
     return backup;
   }
 
-  private void download(ClusterApi.Backup backup, OutputStream out, TransferListener listener)
+  private void download(OperatorApi.Backup backup, OutputStream out, TransferListener listener)
       throws IOException {
     for (long offset = 0; offset < backup.length(); ) {
       HttpResponse<byte[]> chunk =

@@ -3,7 +3,9 @@ package io.pawl.secrets.client;
 
 import com.google.common.base.Stopwatch;
 import com.google.errorprone.annotations.CheckReturnValue;
+import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -11,7 +13,6 @@ import io.pawl.domain.fault.Wording;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.registry.DekId;
 import io.pawl.secrets.api.ClusterApi;
-import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.api.error.AdminError;
 import java.io.IOException;
@@ -59,6 +60,11 @@ public final class ClusterAdmin {
     return transport.read(MemberApi.MemberReport.class, Call.get("/v1/status"));
   }
 
+  /** Whether the cluster belongs to an application that embeds Pawl, and is no secret store. */
+  public boolean isApplication() {
+    return Problems.isFromApplication(transport.send(Call.get("/v1/status?suspended=true")));
+  }
+
   /** Takes a snapshot on the member that serves the request, and compacts its log. */
   public LogPosition takeSnapshot() {
     return transport.readWithoutFailover(LogPosition.class, Call.of("POST", "/v1/snapshot"));
@@ -81,8 +87,8 @@ public final class ClusterAdmin {
    * @throws Fault {@code UPGRADE_BLOCKED}, which names the members that are unreachable or run an
    *     older release
    */
-  public ClusterApi.Upgraded upgrade() {
-    return transport.read(ClusterApi.Upgraded.class, Call.of("POST", "/v1/cluster/upgrade"));
+  public OperatorApi.Upgraded upgrade() {
+    return transport.read(OperatorApi.Upgraded.class, Call.of("POST", "/v1/cluster/upgrade"));
   }
 
   /**
@@ -127,7 +133,7 @@ public final class ClusterAdmin {
    * @throws Fault {@code NODE_NOT_READY} if one of the node's {@code --join} addresses has not
    *     confirmed that it has no cluster, within the timeout or two minutes, whichever is shorter
    */
-  public ClusterApi.InitResponse init() {
+  public OperatorApi.InitResponse init() {
     return initialize("new");
   }
 
@@ -138,7 +144,7 @@ public final class ClusterAdmin {
    * @param keepTokens whether the backup's tokens stay valid, including any that have been revoked
    *     since. If false, this client must not authenticate with one of them
    */
-  public ClusterApi.InitResponse init(Path backup, boolean keepTokens) throws IOException {
+  public OperatorApi.InitResponse init(Path backup, boolean keepTokens) throws IOException {
     return init(backup, keepTokens, List.of(), List.of());
   }
 
@@ -148,7 +154,7 @@ public final class ClusterAdmin {
    * @param denied principals that must exist in the backup
    * @param deniedNew qualified names of principals that need not
    */
-  public ClusterApi.InitResponse init(
+  public OperatorApi.InitResponse init(
       Path backup, boolean keepTokens, List<String> denied, List<String> deniedNew)
       throws IOException {
     new BackupTransfer(transport).upload(backup, BACKUP, (bytes, totalBytes) -> {});
@@ -187,7 +193,7 @@ public final class ClusterAdmin {
    *
    * @throws Fault {@code RECOVERY_UNSAFE} if that could lose an acknowledged write
    */
-  public ClusterApi.InitResponse recover() {
+  public OperatorApi.InitResponse recover() {
     return initialize("data");
   }
 
@@ -197,18 +203,18 @@ public final class ClusterAdmin {
    *
    * @throws Fault {@code RECOVERY_UNSAFE}, which names a reachable node with a complete, newer log
    */
-  public ClusterApi.InitResponse forceRecovery() {
+  public OperatorApi.InitResponse forceRecovery() {
     return initialize("data&force=true");
   }
 
-  private ClusterApi.InitResponse initialize(String source) {
+  private OperatorApi.InitResponse initialize(String source) {
     return initialize(Call.of("POST", "/v1/cluster?from=" + source));
   }
 
-  private ClusterApi.InitResponse initialize(Call call) {
+  private OperatorApi.InitResponse initialize(Call call) {
     try {
-      ClusterApi.InitResponse response =
-          Problems.bodyOrThrow(ClusterApi.InitResponse.class, sendUntilPeersRespond(call));
+      OperatorApi.InitResponse response =
+          Problems.bodyOrThrow(OperatorApi.InitResponse.class, sendUntilPeersRespond(call));
       transport.await(
           this::hasOwnKeys,
           "Cluster %s was created, but its leader has not generated its keys yet."
@@ -248,12 +254,12 @@ public final class ClusterAdmin {
    * history, the writer registry and the wrapped keys, and includes every write that was
    * acknowledged before this call.
    */
-  public ClusterApi.Backup backup(Path file) throws IOException {
+  public OperatorApi.Backup backup(Path file) throws IOException {
     return backup(file, (bytes, totalBytes) -> {});
   }
 
   /** Like {@link #backup(Path)}, and reports the progress of the download. */
-  public ClusterApi.Backup backup(Path file, TransferListener listener) throws IOException {
+  public OperatorApi.Backup backup(Path file, TransferListener listener) throws IOException {
     return new BackupTransfer(transport).download(file, listener);
   }
 }

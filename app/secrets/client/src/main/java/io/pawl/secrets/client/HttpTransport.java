@@ -5,12 +5,12 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
+import io.pawl.core.internal.protocol.Api;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.secrets.api.Api;
 import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import java.io.IOException;

@@ -2,10 +2,10 @@
 package io.pawl.secrets.client;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.internal.protocol.Api;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
-import io.pawl.secrets.api.Api;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.api.ClusterApi.RestoreStatus;
 import io.pawl.secrets.api.OperatorWording;

@@ -4,9 +4,9 @@ package io.pawl.secrets.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.domain.key.Purpose;
 import io.pawl.secrets.api.AccessApi;
-import io.pawl.secrets.api.KeyApi;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;

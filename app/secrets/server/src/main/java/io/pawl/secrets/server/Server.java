@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ClassToInstanceMap;
 import com.google.common.collect.MutableClassToInstanceMap;
+import io.pawl.core.internal.node.frontend.BackupSpool;
 import io.pawl.core.internal.node.monitor.Readiness;
 import io.pawl.core.internal.node.routes.LocalNode;
 import io.pawl.core.internal.replica.Replica;
@@ -42,8 +43,8 @@ import io.pawl.secrets.server.service.access.PersonEviction;
 import io.pawl.secrets.server.service.access.PolicyService;
 import io.pawl.secrets.server.service.access.TokenService;
 import io.pawl.secrets.server.service.cluster.BackupService;
-import io.pawl.secrets.server.service.cluster.ClusterService;
 import io.pawl.secrets.server.service.cluster.InitService;
+import io.pawl.secrets.server.service.cluster.OperatorService;
 import io.pawl.secrets.server.service.cluster.PeerService;
 import io.pawl.secrets.server.service.cluster.StatusService;
 import io.pawl.secrets.server.service.keys.KeyMetrics;
@@ -85,7 +86,7 @@ public final class Server implements Host, AutoCloseable {
 
   /** What the server needs from the node around it. */
   public record Platform(
-      Readiness readiness, BackupService.Spool backups, InitService init, LocalNode node) {}
+      Readiness readiness, BackupSpool backups, InitService init, LocalNode node) {}
 
   /** The state machine of a server with these features. */
   public static Catalog catalogOf(List<Feature> features) {
@@ -112,16 +113,14 @@ public final class Server implements Host, AutoCloseable {
     this.replica = replica;
     this.environment = node.with(replica);
     this.pipeline = new Pipeline(environment);
-    this.nativeRoutes = NativeApi.ofMember(new PeerService(platform.node().with(replica)));
+    this.nativeRoutes =
+        NativeApi.ofMember(
+            new PeerService(platform.node().with(replica)), new OperatorService(replica));
     ClusterView cluster = replica.cluster();
     installCluster(cluster, platform);
 
     installAccess();
-    new KeyRoutes(
-            new KeyService(
-                replica.keyLifecycle(), replica.retirement(), replica.erasure(), replica.rekey()),
-            new WriterService())
-        .addTo(nativeRoutes);
+    new KeyRoutes(new KeyService(replica.keyLifecycle()), new WriterService()).addTo(nativeRoutes);
     installRestores(cluster);
     try {
       features.forEach(feature -> feature.install(this));
@@ -141,11 +140,7 @@ public final class Server implements Host, AutoCloseable {
             environment.metrics());
 
     new SysRoutes(status, cluster.peers()::url).addTo(vaultRoutes);
-    new ClusterRoutes(
-            status,
-            new ClusterService(cluster),
-            new BackupService(replica.log(), platform.backups()))
-        .addTo(nativeRoutes);
+    new ClusterRoutes(status, new BackupService(platform.backups())).addTo(nativeRoutes);
     new InitRoutes(platform.init()).addTo(nativeRoutes);
   }
 

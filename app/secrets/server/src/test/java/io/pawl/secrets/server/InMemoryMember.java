@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.reflect.Reflection;
+import io.pawl.core.internal.node.frontend.BackupSpool;
 import io.pawl.core.internal.node.frontend.Initializer;
 import io.pawl.core.internal.node.frontend.Standby;
 import io.pawl.core.internal.node.monitor.Readiness;
 import io.pawl.core.internal.node.routes.LocalNode;
+import io.pawl.core.internal.node.routes.OperatorRoute;
+import io.pawl.core.internal.protocol.HttpInput;
+import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestStates;
@@ -18,6 +24,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyChange;
+import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.Proposal;
@@ -46,8 +53,8 @@ import io.pawl.secrets.server.pipeline.Pipeline;
 import io.pawl.secrets.server.pipeline.Request;
 import io.pawl.secrets.server.service.access.AccessService;
 import io.pawl.secrets.server.service.access.TokenService;
-import io.pawl.secrets.server.service.cluster.BackupService;
 import io.pawl.secrets.server.service.cluster.InitService;
+import io.pawl.secrets.server.service.cluster.OperatorService;
 import io.pawl.secrets.server.service.cluster.PeerService;
 import io.pawl.secrets.server.service.keys.KeyService;
 import io.pawl.secrets.server.spi.Feature;
@@ -61,6 +68,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The production {@link Replica} and {@link Server} with a list of features, on ports in memory.
@@ -141,13 +149,16 @@ public final class InMemoryMember {
     Server.Platform platform =
         new Server.Platform(
             new Readiness(replica, Optional::empty, Optional::empty, OperatorWording.INSTANCE),
-            unavailable(BackupService.Spool.class),
+            new BackupSpool(
+                () -> {
+                  throw noDirectory();
+                },
+                applier,
+                () -> new DiskSpace(0, 0)),
             new InitService(initializer),
             localNode);
     server = new Server(features, replica, node, platform);
-    keys =
-        new KeyService(
-            replica.keyLifecycle(), replica.retirement(), replica.erasure(), replica.rekey());
+    keys = new KeyService(replica.keyLifecycle());
     peers = new PeerService(localNode.with(replica));
     jobs = Stream.concat(replica.jobs().stream(), server.jobs().stream()).toList();
     tokens = server.require(TokenService.class);
@@ -160,8 +171,36 @@ public final class InMemoryMember {
     return Reflection.newProxy(
         port,
         (proxy, method, arguments) -> {
-          throw new Fault(StoreError.STORE_UNAVAILABLE, "This member has no data directory.");
+          throw noDirectory();
         });
+  }
+
+  private static Fault noDirectory() {
+    return new Fault(StoreError.STORE_UNAVAILABLE, "This member has no data directory.");
+  }
+
+  public Operation<Record> rotate(Purpose purpose) {
+    return operate(OperatorRoute.ROTATE, "", new KeyApi.RotateRequest(purpose));
+  }
+
+  public Operation<Record> remove(String member) {
+    return operate(OperatorRoute.REMOVE_MEMBER, member, null);
+  }
+
+  private Operation<Record> operate(OperatorRoute route, String wildcard, @Nullable Record body) {
+    return new OperatorService(replica).respond(route, new Input(wildcard, body));
+  }
+
+  private record Input(String wildcard, @Nullable Record body) implements HttpInput {
+    @Override
+    public List<String> parameters(String name) {
+      return List.of();
+    }
+
+    @Override
+    public <T extends Record> T json(Class<T> type) {
+      return type.cast(requireNonNull(body));
+    }
   }
 
   private MemberStatus status(Member self) {
@@ -182,7 +221,7 @@ public final class InMemoryMember {
         new DiskSpace(1L << 40, 0),
         Optional.of(rows),
         Optional.empty(),
-        Optional.empty(),
+        List.of(),
         Optional.empty(),
         Optional.empty());
   }

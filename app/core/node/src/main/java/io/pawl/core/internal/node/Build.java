@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 /**
  * What a node is assembled from, as opposed to how it is {@linkplain NodeSettings configured}.
  *
+ * @param kind distinguishes its data directories from those of a node with another catalog
  * @param release names the application's release in status reports
  * @param catalog the commands and tables of its state machine
  * @param kek opens the key encryption key. The node closes the result
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
  * @param wording names the methods or commands in the node's advice
  */
 public record Build(
+    String kind,
     String release,
     Catalog catalog,
     LogEngine log,
@@ -31,6 +33,9 @@ public record Build(
     Frontend.Factory frontend,
     Wording wording,
     InstantSource wallClock) {
+
+  /** The kind of every application on the core. */
+  public static final String APPLICATION = "application";
 
   /** Checks that the libraries can run, before any file is created. */
   void check(NodeSettings settings) {
@@ -40,6 +45,17 @@ public record Build(
   }
 
   DataDirectory openDirectory(NodeSettings settings, Consumer<StoredIdentity> precondition) {
-    return DataDirectory.open(settings, log, precondition);
+    DataDirectory directory =
+        DataDirectory.open(
+            settings,
+            log,
+            stored -> {
+              stored.requireKind(kind);
+              precondition.accept(stored);
+            });
+    if (directory.identity().isEmpty()) {
+      directory.recordKind(kind);
+    }
+    return directory;
   }
 }

@@ -5,6 +5,8 @@ import io.pawl.core.internal.node.backup.ScheduledBackups;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Suspension;
+import io.pawl.core.internal.node.monitor.NodeCondition;
+import io.pawl.core.internal.node.monitor.NodeWarnings;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
@@ -50,6 +52,7 @@ record NodeResources(
     TrustedClock clock,
     Entropy entropy,
     Optional<ScheduledBackups> backups,
+    NodeWarnings warnings,
     Supplier<Optional<String>> shutdownNotice) {
 
   Catalog catalog() {
@@ -91,7 +94,6 @@ record NodeResources(
         /* revision= */ 0,
         /* rows= */ Optional.empty(),
         /* writesRefused= */ Optional.empty(),
-        /* keyRingWarning= */ Optional.empty(),
         directory.version().get(),
         Optional.of(member.explain(wording())));
   }
@@ -104,7 +106,6 @@ record NodeResources(
       long revision,
       Optional<RowCount> rows,
       Optional<String> writesRefused,
-      Optional<String> keyRingWarning,
       ClusterVersion clusterVersion,
       Optional<String> notReadyReason) {
     Optional<String> clockProblem = clock.problem().map(Fault::detail);
@@ -118,22 +119,40 @@ record NodeResources(
         settings.engine().name(),
         new MemberStatus.Versions(build.release(), ClusterVersion.SUPPORTED, clusterVersion),
         kek.kind(),
-        kek.all().stream().map(Kek::id).toList(),
+        kekIds(),
         shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem),
-        Optional.ofNullable(memberCredentials)
-            .map(
-                it ->
-                    new MemberStatus.Certificate(
-                        it.expiry(),
-                        it.warning().map(text -> wording().append(text, Advice.CHECK_MEMBERS_CA)))),
+        certificate(),
         Optional.of(
             new MemberStatus.Clock(
                 Instant.ofEpochMilli(scheduler.millis()), clockProblem.isEmpty())),
         settings.diskSpace(),
         rows,
         writesRefused,
-        keyRingWarning,
+        warnings.latest().warnings(),
         member.origin(),
         backups.map(ScheduledBackups::status));
+  }
+
+  /** Measures the disk, and may read the TLS files. */
+  NodeCondition condition() {
+    return new NodeCondition(
+        Instant.ofEpochMilli(scheduler.millis()),
+        certificate(),
+        backups.map(ScheduledBackups::status),
+        settings.diskSpace(),
+        kekIds());
+  }
+
+  private List<String> kekIds() {
+    return kek.all().stream().map(Kek::id).toList();
+  }
+
+  private Optional<MemberStatus.Certificate> certificate() {
+    return Optional.ofNullable(memberCredentials)
+        .map(
+            it ->
+                new MemberStatus.Certificate(
+                    it.expiry(),
+                    it.warning().map(text -> wording().append(text, Advice.CHECK_MEMBERS_CA))));
   }
 }

@@ -23,12 +23,10 @@ import io.pawl.core.internal.replica.store.LayeredStore;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.core.internal.replica.store.MonitoredStore;
 import io.pawl.core.internal.replica.store.RewritableStore;
-import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.Extension;
 import io.pawl.domain.machine.State;
@@ -46,6 +44,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
@@ -55,6 +54,8 @@ final class RunningMember implements AutoCloseable {
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
 
   private static final Duration KEK_CACHE_INTERVAL = Duration.ofSeconds(1);
+
+  private static final Duration KIND_CHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final MemberIdentity identity;
   private final NodeResources node;
@@ -70,6 +71,7 @@ final class RunningMember implements AutoCloseable {
   private final Replica replica;
   private final RunningLog log;
   private final MemberMonitor monitor;
+  private final AtomicBoolean hasRecordedKind = new AtomicBoolean();
 
   /**
    * Starts the member stored in the data directory. If that fails, everything opened so far is
@@ -131,6 +133,7 @@ final class RunningMember implements AutoCloseable {
             address -> node.peers().lastFailure(address).map(PeerFailure::reason));
     frontend.attach(replica, readiness, closeables);
     repeat(this::maintainKeys, Replica.KEY_CHECK_INTERVAL);
+    repeat(this::recordKindOnceReady, KIND_CHECK_INTERVAL);
     repeat(erasure::tick, StoreErasure.INTERVAL);
     repeat(this::clearKekCache, KEK_CACHE_INTERVAL);
     replica.jobs().forEach(job -> repeat(job.action(), job.interval()));
@@ -151,6 +154,13 @@ final class RunningMember implements AutoCloseable {
           }
         };
     closeables.add(node.scheduler().repeat(guarded, interval));
+  }
+
+  /** Marks a directory from before Pawl 5.0, once this node has shown that it can apply its log. */
+  private void recordKindOnceReady() {
+    if (monitor.latest().problems().isEmpty() && !hasRecordedKind.getAndSet(true)) {
+      node.directory().recordKind(node.build().kind());
+    }
   }
 
   private void maintainKeys() {
@@ -254,7 +264,6 @@ final class RunningMember implements AutoCloseable {
         replica.applier().revision(),
         Optional.of(rows()),
         capacity.writesRefused(),
-        keyRingWarning(),
         replica.applier().clusterVersion(),
         replica
             .keys()
@@ -264,19 +273,6 @@ final class RunningMember implements AutoCloseable {
             .or(monitored::problem)
             .or(() -> removal)
             .or(() -> joining));
-  }
-
-  /**
-   * Returns a warning once the key ring is more than half full. The alert uses the same threshold.
-   */
-  private Optional<String> keyRingWarning() {
-    int size = replica.keys().ringSize();
-    if (size <= KeyRing.MAX_KEYS / 2) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        "The key ring holds %s of at most %s keys, and rotation stops when it is full. %s"
-            .formatted(size, KeyRing.MAX_KEYS, node.wording().remedyOf(CoreError.KEY_RING_FULL)));
   }
 
   /**

@@ -12,6 +12,8 @@ import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.lifecycle.ExpectedDatabase;
 import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.monitor.NodeObserver;
+import io.pawl.core.internal.node.monitor.NodeWarnings;
+import io.pawl.core.internal.node.monitor.Outlook;
 import io.pawl.core.internal.node.monitor.Vitals;
 import io.pawl.core.internal.node.peers.HttpPeerTransport;
 import io.pawl.core.internal.node.peers.InProcessTransport;
@@ -30,6 +32,7 @@ import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.key.DatabaseId;
+import io.pawl.ports.peers.Report;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
@@ -44,6 +47,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -72,6 +76,7 @@ public final class RunningNode implements AutoCloseable {
   private final Startup startup;
   private final Membership membership;
   private final Calls calls;
+  private final NodeWarnings warnings;
   private volatile Optional<String> shutdownNotice = Optional.empty();
   private volatile Duration shutdownDelay = Duration.ZERO;
 
@@ -121,6 +126,8 @@ public final class RunningNode implements AutoCloseable {
     closeables.add(Timers.retain());
     NodeResources node = open(build, settings, mayJoin);
     logDatabase(node);
+    warnings = node.warnings();
+    warnings.update(node.condition(), Optional.empty());
     supervisor = new Supervisor(node);
     setup = new ClusterSetup(node, supervisor);
     startup = new Startup(node, supervisor, setup);
@@ -134,19 +141,21 @@ public final class RunningNode implements AutoCloseable {
             setup,
             supervisor,
             node.directory()::backup,
-            membership::foreignPeers);
+            membership::foreignPeers,
+            this::calls,
+            node.wording());
     Frontend frontend = closeables.add(build.frontend().create(context));
     node.backups().ifPresent(closeables::add);
     closeables.add(supervisor).open(frontend);
     node.backups().ifPresent(backups -> closeables.add(backups::abandon));
     closeables.add(membership);
-    frontend.listen(closeables);
     calls = startCalls(node);
+    frontend.listen(closeables);
 
     closeables.add(node.scheduler().repeat(supervisor::checkDirectory, DIRECTORY_CHECK_INTERVAL));
     membership.start();
     closeables
-        .add(new NodeObserver(supervisor::observe, supervisor::crash, node.wording()))
+        .add(new NodeObserver(() -> observe(node), supervisor::crash, node.wording()))
         .start();
     closeables.add(() -> withdraw(frontend));
     supervisor.onHalt(reason -> halt(reason, onHalt));
@@ -183,6 +192,7 @@ public final class RunningNode implements AutoCloseable {
                         directory::scheduledBackup,
                         directory::backupLedger,
                         scheduler)),
+        new NodeWarnings(build.wallClock().instant(), build.wording()),
         () -> shutdownNotice);
   }
 
@@ -218,6 +228,12 @@ public final class RunningNode implements AutoCloseable {
     return closeables.add(new HttpPeerTransport(tls, build.frontend().sentinels()));
   }
 
+  private NodeObserver.Observation observe(NodeResources node) {
+    NodeObserver.Observation observation = supervisor.observe();
+    warnings.update(node.condition(), observation.cluster());
+    return observation;
+  }
+
   private LocalNode localNode() {
     Optional<Replica> member = supervisor.serving().map(RunningMember::replica);
     return new LocalNode(supervisor, setup, member);
@@ -229,7 +245,8 @@ public final class RunningNode implements AutoCloseable {
         closeables.add(new ApplicationThreads("pawl-function", MAX_FUNCTION_THREADS));
     // Allow one thread per call. A callback may wait for another call, whose result needs a thread
     // of the same pool, so a smaller pool could deadlock.
-    Executor callbacks = closeables.add(new ApplicationThreads("pawl-callback", Calls.MAX_CALLS));
+    Executor callbacks =
+        closeables.add(new ApplicationThreads("pawl-callback", 2 * Calls.MAX_CALLS));
     Executor watches = closeables.add(new ApplicationThreads("pawl-watch", Watches.MAX_WATCHES));
     Scheduler steps = closeables.add(new SystemScheduler(node.build().wallClock()));
     Calls started =
@@ -292,6 +309,16 @@ public final class RunningNode implements AutoCloseable {
   /** What the node has last observed about itself. Never blocks. */
   public Vitals vitals() {
     return supervisor.vitals();
+  }
+
+  /** The node's warnings, and the figures behind them. Never blocks. */
+  public Outlook outlook() {
+    return warnings.latest();
+  }
+
+  /** See {@link LocalNode#survey}. */
+  public CompletableFuture<List<Report>> survey() {
+    return localNode().survey();
   }
 
   public Optional<Fault> haltCause() {

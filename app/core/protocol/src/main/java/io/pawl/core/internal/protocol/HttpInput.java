@@ -17,6 +17,11 @@ public interface HttpInput {
 
   <T extends Record> T json(Class<T> type);
 
+  /** The part of the path that the route's wildcard has matched, decoded. */
+  default String wildcard() {
+    return "";
+  }
+
   /** A query parameter. One that is present but empty is not the same as a missing one. */
   default Optional<String> parameter(String name) {
     return parameters(name).stream().findFirst();

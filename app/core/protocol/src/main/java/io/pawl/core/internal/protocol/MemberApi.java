@@ -76,7 +76,7 @@ public final class MemberApi {
    * @param clusterVersion the cluster version that it has applied
    * @param waiting why the member is not ready; an empty string if it is
    * @param writesRefused present while any member is known to be short of disk space or memory
-   * @param keyRingWarning present while the key ring is more than half full
+   * @param warnings absent if the member runs a release before 5.0
    */
   public record MemberReport(
       String name,
@@ -105,7 +105,7 @@ public final class MemberApi {
       Optional<DiskSpace> disk,
       Optional<RowCount> rows,
       Optional<String> writesRefused,
-      Optional<String> keyRingWarning,
+      Optional<List<MemberStatus.Warning>> warnings,
       Optional<MemberStatus.Origin> origin,
       Optional<MemberStatus.Backups> backups) {
 
@@ -137,7 +137,7 @@ public final class MemberApi {
           Optional.of(status.disk()),
           status.rows(),
           status.writesRefused(),
-          status.keyRingWarning(),
+          Optional.of(status.warnings()),
           status.origin(),
           status.backups());
     }
@@ -201,7 +201,7 @@ public final class MemberApi {
           disk.orElseThrow(),
           rows,
           writesRefused,
-          keyRingWarning,
+          warnings.orElse(List.of()),
           origin,
           backups);
     }

@@ -67,7 +67,7 @@ public final class ScriptedPeers implements Peers {
           disk,
           Optional.of(rows),
           Optional.empty(),
-          Optional.empty(),
+          List.of(),
           Optional.empty(),
           Optional.empty());
     }

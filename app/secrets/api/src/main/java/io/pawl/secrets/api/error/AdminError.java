@@ -4,14 +4,10 @@ package io.pawl.secrets.api.error;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 
-/** The errors of administering members, backups and restores through the API. */
+/** The errors of administering members and restores through the API. */
 public enum AdminError implements Sentinel {
   MEMBER_UNKNOWN(
       Kind.NOT_FOUND, "There is no such member.", "List the members with `pawl members list`."),
-  BACKUP_UNKNOWN(
-      Kind.NOT_FOUND,
-      "This member holds no such backup.",
-      "Take a new backup, and only one at a time on each member."),
   REMOVAL_IN_PROGRESS(
       Kind.CONFLICT,
       "The leader is still deleting the data of a removed mount, which a rekey would therefore not erase.",

@@ -72,11 +72,10 @@ final class ClusterViewTest extends ConsoleTest {
           {supported_version: 1, role: "damaged"}   | n3 is suspended
           {supported_version: 1, waiting: "No KEK"} | n3 is not ready
           {supported_version: 1, applied: 3999}     | n3 is lagging
-          {supported_version: 1, disk: {free: 19, reserve: 10}} | n3 is running out of disk space
-          {supported_version: 1, rows: {count: 91, limit: 100}} | n3 is running out of memory for rows
-          {supported_version: 1, backups: {failing: true}} | The backups of n3 are failing
-          {supported_version: 1, certificate_expiry: new Date()} | The certificate of n3 expires within a week
-          {supported_version: 1, certificate_warning: "Reissue it."} | The TLS files of n3 need fixing
+          {supported_version: 1, warnings: [{kind: "disk_space_low"}]} | n3 is running out of disk space
+          {supported_version: 1, warnings: [{kind: "backup_failing"}]} | The backups of n3 are failing
+          {supported_version: 1, warnings: [{kind: "of_a_later_release"}]} | n3 needs attention
+          {supported_version: 1, warnings: [{kind: "member_unreachable"}]} |
           """)
   void each_condition_of_a_member_has_its_warning(String difference, @Nullable String warning) {
     browser.open(api().url());
@@ -86,7 +85,7 @@ final class ClusterViewTest extends ConsoleTest {
         const real = JSON.parse(arguments[0]);
         const report = (name, role, difference) => ({
           ...real, name, role, version: "1.1.0", applied: 5000, committed: 5000,
-          certificate_expiry: null, supported_version: real.supported_version + 1, ...difference,
+           supported_version: real.supported_version + 1, ...difference,
         });
         const members = [report("n1", "leader"), report("n2", "follower"), report("n3", "follower", %s)];
         return import("./cluster/health.js").then(({assess}) => assess(members).warnings.map(it => it.title));

@@ -1,7 +1,18 @@
-// Judges a cluster by what its members report. The thresholds are those of the alerting rules.
+// Judges a cluster by what its members report. 
 
 const MAX_LAG = 1000;
-const CERTIFICATE_WARNING_MS = 7 * 86_400_000;
+
+// A member reports these kinds too, but the console judges them from all reports together.
+const CLUSTER_WIDE = ["member_unreachable", "upgrade_unfinished"];
+
+const TITLES = {
+  backup_failing: (name) => `The backups of ${name} are failing`,
+  backup_overdue: (name) => `A backup of ${name} is overdue`,
+  certificate_expiring: (name) => `The certificate of ${name} expires within a week`,
+  certificate_invalid: (name) => `The TLS files of ${name} need fixing`,
+  disk_space_low: (name) => `${name} is running out of disk space`,
+  row_limit_near: (name) => `${name} is running out of memory for rows`,
+};
 
 const SUSPENDED = {
   copied:
@@ -33,11 +44,7 @@ export function assess(reports) {
     tolerance: leader ? followersOf(leader) - majority : 0,
     warnings: [
       ...clusterWarnings(members, leader),
-      ...members.flatMap((it) => [
-        ...memberWarnings(it),
-        ...certificateWarnings(it),
-        ...backupWarnings(it),
-      ]),
+      ...members.flatMap((it) => [...memberWarnings(it), ...reportedWarnings(it)]),
     ],
   };
 }
@@ -65,7 +72,7 @@ function* clusterWarnings(members, leader) {
   }
 }
 
-function* memberWarnings({ name, state, role, waiting, lag, disk, rows }) {
+function* memberWarnings({ name, state, role, waiting, lag }) {
   if (state === "down") {
     yield warning(
       `${name} is unreachable`,
@@ -80,37 +87,12 @@ function* memberWarnings({ name, state, role, waiting, lag, disk, rows }) {
   } else if (lag > MAX_LAG) {
     yield warning(`${name} is lagging`, "If it does not catch up, check its disk and its network.");
   }
-  if (disk.free < 2 * disk.reserve) {
-    yield warning(
-      `${name} is running out of disk space`,
-      "Below the reserve, the cluster refuses writes. Grow the disk, or purge secrets and run `pawl compact`.",
-    );
-  }
-  if (rows && rows.count > 0.9 * rows.limit) {
-    yield warning(
-      `${name} is running out of memory for rows`,
-      "At its row limit, the cluster refuses writes. Purge secrets, or restart it with a larger heap.",
-    );
-  }
 }
 
-function* certificateWarnings({ name, certificate_expiry: expiry, certificate_warning: problem }) {
-  if (problem) {
-    yield warning(`The TLS files of ${name} need fixing`, problem);
-  }
-  if (expiry && new Date(expiry) - Date.now() < CERTIFICATE_WARNING_MS) {
-    yield warning(
-      `The certificate of ${name} expires within a week`,
-      "Renew it. The member loads the new files without a restart.",
-    );
-  }
-}
-
-function* backupWarnings({ name, backups }) {
-  if (backups?.failing) {
-    const last = backups.last_success ? new Date(backups.last_success).toLocaleString() : "unknown";
-    yield warning(`The backups of ${name} are failing`, `Its log says why. Last backup: ${last}.`);
-  }
+function reportedWarnings({ name, warnings = [] }) {
+  return warnings
+    .filter(({ kind }) => !CLUSTER_WIDE.includes(kind))
+    .map(({ kind, message }) => warning(TITLES[kind]?.(name) ?? `${name} needs attention`, message));
 }
 
 function warning(title, remedy) {

@@ -76,7 +76,7 @@ final class DisputedClockTest {
     assertFails(follower.run(permanentToken, get("permanent")), AccessError.TOKEN_UNKNOWN);
 
     assertFails(follower.run(OPERATOR, put("permanent")), CLOCK_UNTRUSTED);
-    assertFails(follower.run(OPERATOR, follower.member.keys.rotate(Purpose.RAFT)), CLOCK_UNTRUSTED);
+    assertFails(follower.run(OPERATOR, follower.member.rotate(Purpose.RAFT)), CLOCK_UNTRUSTED);
   }
 
   @ParameterizedTest

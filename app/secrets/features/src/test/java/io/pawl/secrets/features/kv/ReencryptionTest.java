@@ -160,7 +160,7 @@ final class ReencryptionTest {
   /** Returns the key that was replaced. */
   private DekId rotate() {
     DekId old = KeyTable.activeStorageKey(follower.leader.readableState()).orElseThrow();
-    follower.succeed(member.keys.rotate(Purpose.STORAGE));
+    follower.succeed(member.rotate(Purpose.STORAGE));
     return old;
   }
 

@@ -4,6 +4,7 @@ package io.pawl.secrets.features.simulation;
 import static io.pawl.core.simulation.Incident.MAX_CLOCK_SKEW;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.Result.Done;
 import io.pawl.secrets.api.Level;
@@ -87,8 +88,12 @@ final class Operator {
    */
   private CompletableFuture<Void> rotateKey() {
     return client
-        .tryAsOperator(member -> member.keys.rotate(Purpose.STORAGE))
-        .thenAccept(key -> key.ifPresent(it -> world.record(Event.KEY_ROTATED, it.id())));
+        .tryAsOperator(member -> member.rotate(Purpose.STORAGE))
+        .thenAccept(
+            response ->
+                response
+                    .map(KeyApi.RotateResponse.class::cast)
+                    .ifPresent(it -> world.record(Event.KEY_ROTATED, it.key())));
   }
 
   private CompletableFuture<Void> issueAndRevokeToken() {

@@ -110,7 +110,7 @@ public final class Call implements HttpInput {
     return match.mount().orElseThrow();
   }
 
-  /** The part of the path that the route's wildcard matched, decoded. */
+  @Override
   public String wildcard() {
     String encoded = match.wildcard();
     String decoded = decode(decoder(encoded)::path);

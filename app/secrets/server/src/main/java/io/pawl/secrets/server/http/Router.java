@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.http;
 
+import io.pawl.core.internal.node.frontend.ClusterHeaders;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.domain.fault.Fault;
 import io.pawl.secrets.api.error.ApiError;
@@ -25,8 +26,6 @@ import java.util.function.Consumer;
  */
 public record Router(
     Pipeline pipeline, List<Routes> apis, OriginCheck origins, Consumer<Response> commonHeaders) {
-  /** The header with the cluster's ID, followed by a space and the URLs of its members. */
-  public static final String CLUSTER_HEADER = "Pawl-Cluster";
 
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
@@ -36,9 +35,9 @@ public record Router(
   }
 
   private static void removeMemberUrls(Response response) {
-    String cluster = response.headers().get(CLUSTER_HEADER);
+    String cluster = response.headers().get(ClusterHeaders.CLUSTER);
     if (cluster != null) {
-      response.with(CLUSTER_HEADER, cluster.substring(0, cluster.indexOf(' ')));
+      response.with(ClusterHeaders.CLUSTER, cluster.substring(0, cluster.indexOf(' ')));
     }
   }
 

@@ -210,12 +210,10 @@ public abstract class Context implements Threads {
       return execution.barrier();
     }
 
-    /**
-     * Waits for a step of a change that is not a proposal, such as removing a member. If it fails
-     * for lack of a leader or is still under way, the change may yet take effect.
-     */
-    public <T> CompletableFuture<T> stepOutsideLog(CompletableFuture<T> step) {
-      return resume(step).whenComplete((value, thrown) -> execution.attempts().observeStep(thrown));
+    @Override
+    public CompletableFuture<Void> changeMembers(Supplier<CompletableFuture<Void>> step) {
+      return resume(step.get())
+          .whenComplete((value, thrown) -> execution.attempts().observeStep(thrown));
     }
   }
 

@@ -32,7 +32,6 @@ import io.pawl.secrets.server.audit.AuditRecord;
 import io.pawl.secrets.server.pipeline.MemoryBudget.Lease;
 import io.pawl.secrets.server.service.access.TokenListing;
 import io.pawl.secrets.server.service.access.TokenRef;
-import io.pawl.secrets.server.service.cluster.ClusterService;
 import io.pawl.secrets.server.state.policy.Capability;
 import io.pawl.secrets.server.state.policy.Permission;
 import io.pawl.secrets.server.state.policy.Rule;
@@ -223,7 +222,7 @@ final class PipelineTest {
   void a_write_that_races_with_a_key_rotation_is_reencrypted() {
     follower.script.add(
         proposal -> {
-          follower.succeed(member.keys.rotate(Purpose.STORAGE));
+          follower.succeed(member.rotate(Purpose.STORAGE));
           return follower.commit(proposal);
         });
 
@@ -274,7 +273,7 @@ final class PipelineTest {
 
   @Test
   void an_interrupted_member_removal_is_an_unknown_outcome() {
-    Operation<Long> removal = new ClusterService(member.replica.cluster()).remove("n2-1");
+    Operation<Record> removal = member.remove("n2-1");
 
     assertFails(follower.run(InMemoryMember.OPERATOR, removal), CoreError.OUTCOME_UNKNOWN);
   }

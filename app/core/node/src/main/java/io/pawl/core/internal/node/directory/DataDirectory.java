@@ -315,6 +315,17 @@ public final class DataDirectory implements AutoCloseable {
     return logs.files(filesOf(member).log(), member.clusterId());
   }
 
+  /**
+   * Records what uses the database. A failure is only logged, because the node works without it.
+   */
+  public void recordKind(String kind) {
+    try {
+      layout.kind().set(kind);
+    } catch (IOException | Fault e) {
+      LOG.warn("Cannot record the kind of database in {}. {}", root, e.toString());
+    }
+  }
+
   public VersionMarker version() {
     return version;
   }

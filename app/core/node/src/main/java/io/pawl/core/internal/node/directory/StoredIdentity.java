@@ -151,6 +151,24 @@ public final class StoredIdentity {
     }
   }
 
+  /**
+   * Throws if the directory is known to hold another kind of database.
+   *
+   * @throws Fault {@code WRONG_DATABASE_KIND}
+   */
+  public void requireKind(String kind) {
+    Path root = layout.root().get();
+    try {
+      Optional<String> other = layout.kind().otherThan(kind);
+      if (member.isPresent() && other.isPresent()) {
+        throw ClusterError.WRONG_DATABASE_KIND.fault(
+            "%s holds a database of the kind '%s', not '%s'.", root, other.get(), kind);
+      }
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(root, e);
+    }
+  }
+
   private static List<Path> entriesOf(Path directory) throws IOException {
     return Files.notExists(directory) ? List.of() : MoreFiles.listFiles(directory);
   }

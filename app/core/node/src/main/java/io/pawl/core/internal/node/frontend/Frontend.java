@@ -9,10 +9,13 @@ import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.call.Calls;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.wire.Sentinels;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemScheduler;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -20,9 +23,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves a node's HTTP address. The default one responds only to other members. The secret store
- * replaces it, and must then serve their requests too. An application cannot, because a frontend is
- * trusted with operations that are unsafe on their own.
+ * Serves a node's HTTP address. The default one responds only to other members and to operators.
+ * The secret store replaces it, and must then serve their requests too. An application cannot,
+ * because a frontend is trusted with operations that are unsafe on their own.
  *
  * <p>A node runs one member at a time, and starts another after each repair. It closes its frontend
  * after the last has stopped.
@@ -60,6 +63,7 @@ public interface Frontend extends AutoCloseable {
    * @param spool a file on the data disk for a backup, which a restart deletes. Ask for it before
    *     each use, because this throws once the data directory has been replaced
    * @param foreignPeers how many of the known nodes run in another cluster
+   * @param calls available once the frontend is told to listen
    */
   record Context(
       NodeSettings settings,
@@ -69,7 +73,24 @@ public interface Frontend extends AutoCloseable {
       Initializer initializer,
       Standby standby,
       Supplier<Path> spool,
-      IntSupplier foreignPeers) {}
+      IntSupplier foreignPeers,
+      Supplier<Calls> calls,
+      Wording wording) {
+    private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
+
+    /**
+     * Returns the place for a member's backups that clients download.
+     *
+     * @param resources closed when that member stops
+     */
+    public BackupSpool newSpool(Replica replica, ResourceStack resources) {
+      BackupSpool backups = new BackupSpool(spool, replica.applier(), settings::diskSpace);
+      resources.add(
+          scheduler.repeat(
+              () -> backups.discardIfAbandoned(System.nanoTime()), SPOOL_CHECK_INTERVAL));
+      return backups;
+    }
+  }
 
   /**
    * Starts to accept requests.

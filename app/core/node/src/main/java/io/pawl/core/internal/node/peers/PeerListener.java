@@ -2,7 +2,6 @@
 package io.pawl.core.internal.node.peers;
 
 import static com.google.common.base.Preconditions.checkArgument;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -13,8 +12,10 @@ import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.Handshakes;
 import io.pawl.core.internal.replica.jobs.Failures;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.FairSet;
@@ -25,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
@@ -45,6 +46,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketCh
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http.DefaultFullHttpResponse;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http.FullHttpRequest;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http.FullHttpResponse;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http.HttpMessage;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http.HttpObjectAggregator;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http.HttpResponseStatus;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http.HttpServerCodec;
@@ -57,8 +59,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small HTTP server for JSON requests from members. With TLS, nobody else completes a handshake,
- * and no thread waits for one.
+ * A small HTTP server for JSON requests from members and operators. With TLS, nobody without a
+ * certificate from the members' CA completes a handshake, and no thread waits for one.
  *
  * <p>It uses the relocated Netty that comes with Ratis, so that it cannot conflict with the
  * application's Netty (ADR 0105).
@@ -70,7 +72,7 @@ final class PeerListener implements AutoCloseable {
   private static final int MAX_BODY_BYTES = 16 << 10;
 
   private final Optional<Credentials> tls;
-  private final Function<Request, Record> responder;
+  private final Handler handler;
   private final Executor workers;
   private final WarningLimit warnings = new WarningLimit();
   private final EventLoopGroup loop =
@@ -81,8 +83,26 @@ final class PeerListener implements AutoCloseable {
   /** The connections that have yet to authenticate, which anyone can open. */
   private final FairSet<InetAddress, Channel> anonymous = new FairSet<>(MAX_ANONYMOUS);
 
+  /** What a listener serves. */
+  interface Handler {
+    /** Returns a document, or a {@link Download}. May block, and refuses by throwing. */
+    Record respond(Request request);
+
+    /** The refusal of a request that no route matches. */
+    Fault unknownRoute();
+
+    /** Puts a refusal into the terms of its reader. */
+    Wording wording();
+
+    /** Passes the name and the value of each header that all responses have. */
+    void addHeaders(BiConsumer<String, Object> response);
+  }
+
+  /** A response that is not JSON. */
+  record Download(Bytes content) {}
+
   /**
-   * A request from a member.
+   * A request.
    *
    * @param sender the name in its certificate; empty without TLS
    */
@@ -90,9 +110,26 @@ final class PeerListener implements AutoCloseable {
       String method,
       String path,
       Map<String, List<String>> query,
+      Optional<String> idempotencyKey,
       Bytes body,
+      InetAddress source,
       Optional<NodeName> sender)
       implements HttpInput {
+    /** Whether a route matches, whose pattern may end with {@code *} for the last segment. */
+    boolean matches(String routeMethod, String pattern) {
+      return method.equals(routeMethod)
+          && (pattern.equals(path) || pattern.equals(directory() + "*"));
+    }
+
+    private String directory() {
+      return path.substring(0, path.lastIndexOf('/') + 1);
+    }
+
+    @Override
+    public String wildcard() {
+      return path.substring(directory().length());
+    }
+
     @Override
     public List<String> parameters(String name) {
       return query.getOrDefault(name, List.of());
@@ -113,12 +150,11 @@ final class PeerListener implements AutoCloseable {
 
   /**
    * @param tls trusts only members
-   * @param responder may block, and refuses by throwing
-   * @param workers runs the responder
+   * @param workers runs the handler
    */
-  PeerListener(Optional<Credentials> tls, Function<Request, Record> responder, Executor workers) {
+  PeerListener(Optional<Credentials> tls, Handler handler, Executor workers) {
     this.tls = tls;
-    this.responder = responder;
+    this.handler = handler;
     this.workers = workers;
   }
 
@@ -134,10 +170,7 @@ final class PeerListener implements AutoCloseable {
             context.map(PeerListener::requireCertificate).ifPresent(channel.pipeline()::addLast);
             channel
                 .pipeline()
-                .addLast(
-                    new HttpServerCodec(),
-                    new HttpObjectAggregator(MAX_BODY_BYTES),
-                    new Connection(address, source));
+                .addLast(new HttpServerCodec(), new Aggregator(), new Connection(address, source));
           }
         };
     ChannelFuture bound =
@@ -161,6 +194,18 @@ final class PeerListener implements AutoCloseable {
     return new SslHandler(engine);
   }
 
+  /** No route takes a large body, so a request with one is meant for some other route. */
+  private final class Aggregator extends HttpObjectAggregator {
+    Aggregator() {
+      super(MAX_BODY_BYTES);
+    }
+
+    @Override
+    protected void handleOversizedMessage(ChannelHandlerContext channel, HttpMessage request) {
+      var unused = channel.writeAndFlush(problem(handler.unknownRoute()));
+    }
+  }
+
   private final class Connection extends SimpleChannelInboundHandler<FullHttpRequest> {
     private final Address address;
     private final InetAddress source;
@@ -179,7 +224,9 @@ final class PeerListener implements AutoCloseable {
               message.method().name(),
               target.path(),
               target.parameters(),
+              Optional.ofNullable(message.headers().get("Idempotency-Key")),
               Bytes.wrap(ByteBufUtil.getBytes(message.content())),
+              source,
               authenticate(channel, message));
       anonymous.remove(source, channel.channel());
       workers.execute(() -> channel.writeAndFlush(respond(request)));
@@ -190,12 +237,12 @@ final class PeerListener implements AutoCloseable {
      */
     private Optional<NodeName> authenticate(
         ChannelHandlerContext channel, FullHttpRequest message) {
+      checkArgument(!message.headers().contains("Origin"), "Request from a web page.");
       if (tls.isEmpty()) {
         String host = HostAndPort.fromString(message.headers().get("Host", "")).getHost();
         boolean isOwnHost =
             Credentials.isLoopback(host) || host.equals(address.advertised().getHost());
-        checkArgument(
-            isOwnHost && !message.headers().contains("Origin"), "Request from a web page.");
+        checkArgument(isOwnHost, "Request from a web page.");
         return Optional.empty();
       }
       SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
@@ -217,20 +264,29 @@ final class PeerListener implements AutoCloseable {
 
   private FullHttpResponse respond(Request request) {
     try {
-      return json(200, responder.apply(request));
+      Record body = handler.respond(request);
+      return body instanceof Download download
+          ? response(200, "application/octet-stream", download.content())
+          : response(200, "application/json", Bytes.utf8(Json.write(body)));
     } catch (RuntimeException e) {
-      Problem problem = Problem.of(Failures.faultOf(e));
-      return json(problem.status(), problem);
+      return problem(Failures.faultOf(e));
     }
   }
 
-  private static FullHttpResponse json(int status, Record body) {
+  private FullHttpResponse problem(Fault refusal) {
+    Problem problem = Problem.of(handler.wording().applyTo(refusal));
+    return response(problem.status(), Problem.MEDIA_TYPE, Bytes.utf8(Json.write(problem)));
+  }
+
+  private FullHttpResponse response(int status, String type, Bytes body) {
     FullHttpResponse response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,
             HttpResponseStatus.valueOf(status),
-            Unpooled.copiedBuffer(Json.write(body), UTF_8));
-    HttpUtil.setContentLength(response, response.content().readableBytes());
+            Unpooled.wrappedBuffer(body.toArray()));
+    response.headers().set("Content-Type", type);
+    handler.addHeaders(response.headers()::set);
+    HttpUtil.setContentLength(response, body.length());
     return response;
   }
 

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Sends and serves the HTTP requests between members. */
+/**
+ * Sends the HTTP requests between members, and serves those of members and operators on an
+ * application's node.
+ */
 @NullMarked
 package io.pawl.core.internal.node.peers;
 

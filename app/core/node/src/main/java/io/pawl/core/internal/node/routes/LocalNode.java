@@ -4,7 +4,10 @@ package io.pawl.core.internal.node.routes;
 import io.pawl.core.internal.node.frontend.Initializer;
 import io.pawl.core.internal.node.frontend.Standby;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.ports.peers.Report;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The node that responds to a {@link PeerRoute}.
@@ -21,6 +24,13 @@ public record LocalNode(Standby standby, Initializer initializer, Optional<Repli
   /** The same node while this member is serving. */
   public LocalNode with(Replica replica) {
     return new LocalNode(standby, initializer, Optional.of(replica));
+  }
+
+  /** Asks the members that this node knows of for their status, even if it is suspended. */
+  public CompletableFuture<List<Report>> survey() {
+    return serving
+        .map(member -> member.cluster().memberStatuses())
+        .orElseGet(() -> storedMember().survey());
   }
 
   Replica replica() {

@@ -6,6 +6,7 @@ import static io.pawl.core.internal.node.routes.PeerCall.Trait.PRECEDES_JOIN;
 import static io.pawl.core.internal.node.routes.PeerCall.Trait.ROUTINE;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.base.Splitter;
 import io.pawl.core.internal.protocol.HttpInput;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.replica.Replica;
@@ -20,10 +21,8 @@ import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
-import io.pawl.ports.peers.Report;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +54,8 @@ public enum PeerRoute {
   MEMBERS("GET", "/v1/members", Needs.NOTHING) {
     @Override
     public PeerCall parse(HttpInput request, LocalNode node) {
-      return PeerCall.of("member.list", threads -> survey(node).thenApply(MemberApi.MemberList::of))
+      return PeerCall.of(
+              "member.list", threads -> node.survey().thenApply(MemberApi.MemberList::of))
           .with(MONITORING, ROUTINE);
     }
   },
@@ -179,9 +179,11 @@ public enum PeerRoute {
     this.needs = needs;
   }
 
-  public static Optional<PeerRoute> find(String method, String path) {
+  public static Optional<PeerRoute> find(String method, String path, HttpInput request) {
     return Stream.of(values())
         .filter(route -> route.method.equals(method) && route.path().equals(path))
+        .filter(
+            route -> route.selector().map(name -> request.parameter(name).isPresent()).orElse(true))
         .findFirst();
   }
 
@@ -209,6 +211,10 @@ public enum PeerRoute {
     return pattern.replaceFirst("[?].*", "");
   }
 
+  private Optional<String> selector() {
+    return Splitter.on('?').splitToStream(pattern).skip(1).findFirst();
+  }
+
   public Needs needs() {
     return needs;
   }
@@ -234,12 +240,6 @@ public enum PeerRoute {
     return node.serving()
         .map(member -> member.cluster().self().get())
         .orElseGet(() -> node.storedMember().status());
-  }
-
-  private static CompletableFuture<List<Report>> survey(LocalNode node) {
-    return node.serving()
-        .map(member -> member.cluster().memberStatuses())
-        .orElseGet(() -> node.storedMember().survey());
   }
 
   private static MemberApi.Ring ring(Replica replica) {

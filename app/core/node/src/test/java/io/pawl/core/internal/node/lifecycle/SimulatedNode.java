@@ -262,7 +262,7 @@ final class SimulatedNode implements Platform {
         new DiskSpace(0, 0),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty(),
+        List.of(),
         member.origin(),
         Optional.empty());
   }

@@ -179,7 +179,7 @@ final class SurveyTest {
             new DiskSpace(0, 0),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty(),
+            List.of(),
             state.equals("recovered")
                 ? Optional.of(new Origin(CLUSTER.toString(), last))
                 : Optional.empty(),

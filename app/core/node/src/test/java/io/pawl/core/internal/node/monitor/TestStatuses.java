@@ -33,7 +33,7 @@ final class TestStatuses {
         disk,
         Optional.empty(),
         Optional.empty(),
-        Optional.empty(),
+        List.of(),
         Optional.empty(),
         Optional.empty());
   }

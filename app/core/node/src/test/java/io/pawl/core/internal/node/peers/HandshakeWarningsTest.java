@@ -68,7 +68,10 @@ final class HandshakeWarningsTest {
   private void failThreeHandshakes(TestCa members, SSLContext client) {
     Credentials own = Credentials.of(members.issueForServer("n0"));
     try (PeerListener listener =
-            new PeerListener(Optional.of(own), any -> new MemberApi.Needed(false), Runnable::run);
+            new PeerListener(
+                Optional.of(own),
+                new FixedHandler(() -> new MemberApi.Needed(false)),
+                Runnable::run);
         HttpPeerTransport transport = new HttpPeerTransport(client, Problem.NODE_SENTINELS)) {
       listener.listen(Address.of(address));
       PeerClient peer = new PeerClient(transport);

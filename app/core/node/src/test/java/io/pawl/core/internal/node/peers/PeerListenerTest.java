@@ -31,7 +31,7 @@ final class PeerListenerTest {
   @BeforeEach
   void listen() {
     resources
-        .add(new PeerListener(Optional.empty(), request -> response.join(), Runnable::run))
+        .add(new PeerListener(Optional.empty(), new FixedHandler(response::join), Runnable::run))
         .listen(Address.of(address));
   }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.call;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Proposer;
 import io.pawl.core.internal.replica.jobs.Threads;
@@ -50,7 +52,10 @@ final class Attempt implements Proposer {
   /** Like {@link #propose}, but completes on a thread that must not block. */
   CompletableFuture<Result> submit(Command command) {
     RequestId id =
-        call.doubts().proposal().orElseGet(() -> host.entropy().requestId(state().revision()));
+        call.doubts()
+            .proposal()
+            .or(call::requestId)
+            .orElseGet(() -> host.entropy().requestId(state().revision()));
     waitFor("The leader has not responded.");
     Doubts before = call.beforeChange(doubts -> doubts.proposing(id));
     // Look for an earlier attempt's result before proposing again. A large proposal may take longer
@@ -68,10 +73,11 @@ final class Attempt implements Proposer {
         });
   }
 
-  /** Takes a step of a membership change, which may take effect even if it times out. */
-  CompletableFuture<Void> changeMembers(Supplier<CompletableFuture<Void>> step) {
+  @Override
+  public CompletableFuture<Void> changeMembers(Supplier<CompletableFuture<Void>> step) {
     Doubts before = call.beforeChange(doubts -> doubts.withMembershipChange(true));
-    return step.get()
+    return completedFuture(step)
+        .thenCompose(Supplier::get)
         .whenComplete(
             (done, thrown) -> {
               boolean mayHaveTakenEffect =

@@ -9,6 +9,7 @@ import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Wording;
+import io.pawl.domain.machine.RequestId;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.util.function.UnaryOperator;
 final class Call<T> {
   private final Host host;
   private final Body<T> body;
+  private final Optional<RequestId> requestId;
 
   /** Completes on one of Pawl's threads, so the application never gets this future. */
   private final CompletableFuture<T> outcome = new CompletableFuture<>();
@@ -63,9 +65,19 @@ final class Call<T> {
   }
 
   Call(Host host, Retries.Policy policy, Body<T> body) {
+    this(host, policy, body, Optional.empty());
+  }
+
+  Call(Host host, Retries.Policy policy, Body<T> body, Optional<RequestId> requestId) {
+    this.requestId = requestId;
     this.host = host;
     this.body = body;
     this.retries = Retries.startingAt(host.scheduler().nanos(), policy);
+  }
+
+  /** The id for the call's proposal, if a remote client has chosen one so that it can retry. */
+  Optional<RequestId> requestId() {
+    return requestId;
   }
 
   CompletableFuture<T> outcome() {

@@ -7,6 +7,8 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import com.google.common.base.Throwables;
 import com.google.common.collect.Comparators;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.jobs.Failures;
+import io.pawl.core.internal.replica.jobs.Proposer;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.core.internal.replica.transaction.TransactionCounts;
@@ -16,6 +18,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.Wording;
+import io.pawl.domain.machine.RequestId;
 import io.pawl.ports.support.StackReserve;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
@@ -29,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,10 +46,14 @@ public final class Calls {
   public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /**
-   * The most calls in progress. This is far more than it takes to saturate a node, yet few enough
-   * that the process can afford a blocked thread for each.
+   * The most calls in progress that need a quorum, and the most that need none. This is far more
+   * than it takes to saturate a node, yet few enough that the process can afford a blocked thread
+   * for each.
    */
   public static final int MAX_CALLS = 10_000;
+
+  /** How long a brief call is retried, which is enough for an election. */
+  private static final Duration BRIEF_TIMEOUT = Duration.ofSeconds(5);
 
   /** Timers count nanoseconds, which a much longer timeout would overflow. */
   private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
@@ -61,6 +69,11 @@ public final class Calls {
   private final TransactionMemory memory = new TransactionMemory();
   private final TransactionCounts counts = new TransactionCounts();
   private final CallLimit limit = new CallLimit(MAX_CALLS);
+
+  /**
+   * For the calls that must work during an outage, when waiting ones can use up the other limit.
+   */
+  private final CallLimit localLimit = new CallLimit(MAX_CALLS);
 
   /** In the order of their start, so that a simulation aborts them in the same order every time. */
   private final Set<Call<?>> running = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -101,6 +114,7 @@ public final class Calls {
       CallMode mode, Duration timeout, Run.Function<T> function) {
     requireMayCall();
     return admit(
+        limitOf(mode),
         slot -> start(newCall(mode, timeout, function, slot.heldOn(threads.functions())), slot));
   }
 
@@ -114,6 +128,7 @@ public final class Calls {
     requireMayCall();
     try {
       return admit(
+              limitOf(mode),
               slot ->
                   threads
                       .caller()
@@ -221,14 +236,61 @@ public final class Calls {
         extending);
   }
 
-  private <T> CompletableFuture<T> start(Retries.Policy policy, Call.Body<T> body) {
-    Call.Body<T> inBackground =
-        (replica, attempt) -> attempt.inBackground(() -> body.run(replica, attempt));
-    return admit(slot -> start(new Call<>(host, policy, inBackground), slot));
+  /**
+   * Runs a call whose caller has an alternative to waiting, such as asking another member. It is
+   * retried only briefly, but an attempt may take long.
+   *
+   * @param requestId makes a proposal take effect at most once, even in several calls
+   * @param work follows a read barrier, on a thread that may block
+   */
+  public <T> CompletableFuture<T> runBriefly(
+      Optional<RequestId> requestId, BiFunction<Replica, Proposer, CompletableFuture<T>> work) {
+    Retries.Policy policy =
+        new Retries.Policy(Set.of(), BRIEF_TIMEOUT, Duration.ofHours(1), LogError.OVERLOADED);
+    return start(policy, work::apply, requestId);
   }
 
-  private <T> CompletableFuture<T> admit(Function<CallLimit.Slot, CompletableFuture<T>> start) {
-    return limit
+  private <T> CompletableFuture<T> start(Retries.Policy policy, Call.Body<T> body) {
+    return start(policy, body, Optional.empty());
+  }
+
+  private <T> CompletableFuture<T> start(
+      Retries.Policy policy, Call.Body<T> body, Optional<RequestId> requestId) {
+    Call.Body<T> inBackground =
+        (replica, attempt) -> attempt.inBackground(() -> body.run(replica, attempt));
+    return admit(limit, slot -> start(new Call<>(host, policy, inBackground, requestId), slot));
+  }
+
+  /** Runs a step once, and without a member. The caller's thread must be allowed to block. */
+  <T> CompletableFuture<T> runOnce(Supplier<CompletableFuture<T>> step) {
+    return admit(
+        localLimit,
+        slot -> {
+          CompletableFuture<T> outcome =
+              completedFuture(step)
+                  .thenCompose(
+                      it -> abortReason.isEmpty() ? it.get() : failedFuture(abortReason.get()))
+                  .exceptionally(
+                      failure -> {
+                        throw host.wording().applyTo(Failures.faultOf(failure));
+                      })
+                  .whenComplete((value, thrown) -> slot.release());
+          return outcome.whenCompleteAsync((value, thrown) -> {}, slot.heldOn(threads.callbacks()));
+        });
+  }
+
+  /** Returns the serving member, or throws why there is none. */
+  Replica serving() {
+    return host.serving().get();
+  }
+
+  private CallLimit limitOf(CallMode mode) {
+    return mode == CallMode.READ_STALE ? localLimit : limit;
+  }
+
+  private <T> CompletableFuture<T> admit(
+      CallLimit slots, Function<CallLimit.Slot, CompletableFuture<T>> start) {
+    return slots
         .tryAcquire()
         .map(start)
         .orElseGet(() -> failedFuture(abortReason.orElseGet(Calls::tooManyCalls)));

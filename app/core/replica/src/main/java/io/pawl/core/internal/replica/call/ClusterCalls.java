@@ -2,30 +2,87 @@
 package io.pawl.core.internal.replica.call;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import com.google.common.base.Throwables;
+import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.core.internal.replica.cluster.Upgrades;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import io.pawl.ports.peers.Report;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
-/** An application's calls that manage the members. */
-public record ClusterCalls(Calls calls) {
-  public CompletableFuture<List<Report>> members() {
-    return calls.run((replica, attempt) -> replica.cluster().memberStatuses());
+/**
+ * An application's calls that manage the members.
+ *
+ * @param survey asks the members that this node knows of for their status, without a quorum
+ */
+public record ClusterCalls(Calls calls, Supplier<CompletableFuture<List<Report>>> survey) {
+
+  /**
+   * A report on each member.
+   *
+   * @param isConfirmed whether a quorum has confirmed that these are the members
+   */
+  public record Members(List<Report> reports, boolean isConfirmed) {}
+
+  /** For a node whose member is never suspended. */
+  public ClusterCalls(Calls calls) {
+    this(calls, () -> calls.serving().cluster().memberStatuses());
+  }
+
+  /** Waits for a quorum only briefly, and otherwise returns what this node knows. */
+  public CompletableFuture<Members> members() {
+    return calls
+        .runBriefly(Optional.empty(), (replica, request) -> replica.cluster().memberStatuses())
+        .thenApply(reports -> new Members(reports, /* isConfirmed= */ true))
+        .exceptionallyCompose(
+            noQuorum ->
+                calls
+                    .runOnce(survey)
+                    .thenApply(reports -> new Members(reports, /* isConfirmed= */ false)));
   }
 
   public CompletableFuture<Void> removeMember(String id) {
     return Calls.sequence(
-        members(),
-        members -> {
-          checkArgument(
-              members.stream().anyMatch(it -> it.member().id().equals(id)),
-              "No member has the id %s. Take one from members().",
-              id);
-          return calls.run(
-              (replica, attempt) -> attempt.changeMembers(() -> replica.cluster().remove(id)));
+        calls.query(replica -> isSelf(replica.cluster(), id)),
+        isSelf -> {
+          CompletableFuture<Void> removal =
+              calls.run(
+                  (replica, attempt) -> attempt.changeMembers(() -> replica.cluster().remove(id)));
+          return isSelf ? orUntilHalted(removal) : removal;
         });
+  }
+
+  private static boolean isSelf(ClusterView cluster, String id) {
+    checkArgument(
+        cluster.membership().members().stream().anyMatch(member -> member.id().equals(id)),
+        "No member has the id %s. Take one from members().",
+        id);
+    return cluster.self().get().member().id().equals(id);
+  }
+
+  /**
+   * A member that removes itself gets no response. It halts once the others confirm its removal.
+   */
+  private static CompletableFuture<Void> orUntilHalted(CompletableFuture<Void> removal) {
+    CompletableFuture<Void> result =
+        removal.exceptionallyCompose(
+            failure ->
+                Throwables.getCausalChain(failure).stream().anyMatch(ClusterCalls::isRemoval)
+                    ? completedFuture(null)
+                    : failedFuture(failure));
+    var unused = result.whenComplete((done, failure) -> removal.cancel(false));
+    return result;
+  }
+
+  private static boolean isRemoval(Throwable cause) {
+    return cause instanceof Fault fault && fault.sentinel() == LogError.MEMBER_REMOVED;
   }
 
   /** Has every member write a snapshot and purge its log, and returns their names. */

@@ -5,6 +5,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * One request's access to the log. The core's operations leave authorization and retries to the
@@ -21,4 +22,10 @@ public interface Proposer extends Threads {
    * Waits until this member has applied every acknowledged write, or fails with {@code NO_LEADER}.
    */
   CompletableFuture<Void> barrier();
+
+  /**
+   * Takes a step of a membership change, which is not a proposal. If the step fails for lack of a
+   * leader or is still under way, the change may yet take effect.
+   */
+  CompletableFuture<Void> changeMembers(Supplier<CompletableFuture<Void>> step);
 }

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StorageCipher;
@@ -19,6 +20,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.StackReserve;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -223,6 +225,22 @@ public final class Run {
       count++;
     }
     return count;
+  }
+
+  /** Counts the rows of each table that has any. */
+  public synchronized SortedMap<String, Long> countByTable() {
+    requireActive();
+    ImmutableSortedMap.Builder<String, Long> counts = ImmutableSortedMap.naturalOrder();
+    Range<Bytes> rest = SealedRows.ALL;
+    for (Optional<Bytes> key = firstKey(rest, Direction.ASCENDING);
+        key.isPresent();
+        key = firstKey(rest, Direction.ASCENDING)) {
+      String table = SealedRows.tableOf(key.get());
+      Range<Bytes> rows = SealedRows.rangeOf(table);
+      counts.put(table, count(rows));
+      rest = Range.closedOpen(rows.upperEndpoint(), rest.upperEndpoint());
+    }
+    return counts.buildOrThrow();
   }
 
   /**

@@ -10,6 +10,8 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.Result;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class MemberRemovalTest {
@@ -45,6 +47,35 @@ final class MemberRemovalTest {
     refuseNextStep(StoreError.DISK_SPACE_LOW);
 
     assertThatThrownBy(() -> remove("n2-1")).cause().hasMessageStartingWith("DISK_SPACE_LOW");
+  }
+
+  @Test
+  void a_member_that_removes_itself_succeeds_once_it_halts_for_that_reason() {
+    CompletableFuture<Void> own = startRemovalWithoutResponse("n1-1");
+
+    member.calls.abort(LogError.MEMBER_REMOVED.fault(""));
+
+    member.await(own);
+  }
+
+  @Test
+  void a_member_that_halts_cannot_confirm_the_removal_of_another() {
+    CompletableFuture<Void> other = startRemovalWithoutResponse("n2-1");
+
+    member.calls.abort(LogError.MEMBER_REMOVED.fault(""));
+
+    assertThatThrownBy(() -> member.await(other)).hasMessageContaining("OUTCOME_UNKNOWN");
+  }
+
+  private CompletableFuture<Void> startRemovalWithoutResponse(String id) {
+    member.log.script.add(
+        step -> {
+          member.log.hasQuorum = false;
+          return new Result.Refused(LogError.NO_LEADER, "");
+        });
+    CompletableFuture<Void> removal = new ClusterCalls(member.calls).removeMember(id);
+    member.advance(Duration.ofSeconds(1));
+    return removal;
   }
 
   private void refuseNextStep(Sentinel reason) {

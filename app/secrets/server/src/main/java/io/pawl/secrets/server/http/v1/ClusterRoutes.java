@@ -1,22 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.http.v1;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
-import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.server.http.Call;
 import io.pawl.secrets.server.http.Response;
 import io.pawl.secrets.server.http.Routes;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.service.cluster.BackupService;
-import io.pawl.secrets.server.service.cluster.ClusterService;
 import io.pawl.secrets.server.service.cluster.StatusService;
 import java.util.List;
 
-/** Probes, metrics, the maintenance of the cluster, and backups. */
-public record ClusterRoutes(StatusService status, ClusterService cluster, BackupService backups) {
+/** Probes, metrics and backups. */
+public record ClusterRoutes(StatusService status, BackupService backups) {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
   public void addTo(Routes routes) {
@@ -26,20 +21,6 @@ public record ClusterRoutes(StatusService status, ClusterService cluster, Backup
         "/metrics",
         call -> status.export().map(text -> Response.of(200, PROMETHEUS, Bytes.utf8(text))));
     routes.get("/v1/revision", call -> status.revision().map(Response::revision));
-    routes.delete("/v1/members/*", call -> cluster.remove(memberId(call)).map(Response::revision));
-
-    routes.post(
-        "/v1/cluster/upgrade",
-        call ->
-            cluster
-                .upgrade()
-                .map(
-                    it ->
-                        Response.json(new ClusterApi.Upgraded(it.version().value(), it.raised()))));
-    routes.post("/v1/snapshot", call -> backups.snapshot().map(Response::json));
-    routes.post(
-        "/v1/compaction",
-        call -> cluster.compactAll().map(MemberApi.Compacted::new).map(Response::json));
     routes.post("/v1/backup", call -> backups.create().map(Response::json));
     routes.get(
         "/v1/backup",
@@ -62,10 +43,5 @@ public record ClusterRoutes(StatusService status, ClusterService cluster, Backup
     return problems.isEmpty()
         ? Response.of(200, "text/plain", Bytes.utf8("ok\n"))
         : Response.of(503, "text/plain", Bytes.utf8(String.join("\n", problems) + "\n"));
-  }
-
-  private static String memberId(Call call) {
-    checkArgument(!call.wildcard().isEmpty(), "The path must end with the id of a member.");
-    return call.wildcard();
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.http.v1;
 
+import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.secrets.api.ClusterApi;
 import io.pawl.secrets.server.http.Response;
@@ -37,6 +38,6 @@ public record InitRoutes(InitService init) {
   }
 
   private static Response started(ClusterId cluster) {
-    return Response.json(new ClusterApi.InitResponse(cluster.toString()));
+    return Response.json(new OperatorApi.InitResponse(cluster.toString()));
   }
 }

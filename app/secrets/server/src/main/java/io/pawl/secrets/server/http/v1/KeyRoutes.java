@@ -4,11 +4,9 @@ package io.pawl.secrets.server.http.v1;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Lists;
+import io.pawl.core.internal.node.routes.KeyMessages;
+import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.core.internal.replica.keys.KeyLifecycle;
-import io.pawl.core.internal.replica.keys.Rekey;
-import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.RingKey;
 import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.registry.DekId;
@@ -21,48 +19,20 @@ import io.pawl.domain.registry.RegistrationResults;
 import io.pawl.domain.registry.StoredRow;
 import io.pawl.domain.registry.WriterKey;
 import io.pawl.domain.registry.WriterRow;
-import io.pawl.secrets.api.KeyApi;
 import io.pawl.secrets.server.http.Call;
 import io.pawl.secrets.server.http.Response;
 import io.pawl.secrets.server.http.Routes;
 import io.pawl.secrets.server.pipeline.Operation;
 import io.pawl.secrets.server.service.keys.KeyService;
 import io.pawl.secrets.server.service.keys.WriterService;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** {@code /v1/keys} and {@code /v1/writers}. */
+/** Lists the keys, and serves {@code /v1/writers}. */
 public record KeyRoutes(KeyService keys, WriterService writers) {
 
   public void addTo(Routes routes) {
-    routes.get("/v1/keys", call -> keys.list().map(KeyRoutes::keyList));
-    routes.post(
-        "/v1/keys",
-        call ->
-            keys.rotate(call.json(KeyApi.RotateRequest.class).purpose())
-                .map(
-                    key ->
-                        Response.json(
-                            new KeyApi.RotateResponse(key.revision(), key.id().value()))));
-    routes.post(
-        "/v1/keys/rewrap",
-        call ->
-            keys.rewrap()
-                .map(it -> Response.json(new KeyApi.RewrapResponse(it.revision(), it.keys()))));
-    routes.put(
-        "/v1/keys/schedule",
-        call ->
-            keys.scheduleRotation(
-                    Duration.ofSeconds(call.json(KeyApi.Schedule.class).periodSeconds()))
-                .map(Response::done));
-    routes.post(
-        "/v1/keys/retire",
-        call -> keys.retire(keyId(call), !call.isTrue("defer_erasure")).map(Response::done));
-    routes.post(
-        "/v1/keys/rekey", call -> keys.rekey(call.number("since")).map(KeyRoutes::progress));
-
+    routes.get("/v1/keys", call -> keys.list().map(KeyMessages::toResponse).map(Response::json));
     routes.get("/v1/writers", this::listWriters);
     routes.post("/v1/writers/*", this::register);
   }
@@ -74,7 +44,7 @@ public record KeyRoutes(KeyService keys, WriterService writers) {
         after.isEmpty()
             ? Optional.empty()
             : Optional.of(new NodeSlot(HexFormat.fromHexDigits(after)));
-    return writers.list(keyId(call), slot).map(KeyRoutes::writerList);
+    return writers.list(KeyMessages.requestedKey(call), slot).map(KeyRoutes::writerList);
   }
 
   private static Response writerList(StatePage<StoredRow> page) {
@@ -102,41 +72,6 @@ public record KeyRoutes(KeyService keys, WriterService writers) {
     StoredRow stored =
         new StoredRow(new WriterKey(dek, outcome.row().owner().slot()), outcome.row());
     return Response.json(new KeyApi.RegisterResponse(done.revision(), name, writer(stored)));
-  }
-
-  private static DekId keyId(Call call) {
-    Optional<Long> id = call.number("key");
-    checkArgument(id.isPresent(), "?key=ID must name a key.");
-    return new DekId(id.get());
-  }
-
-  private static Response keyList(KeyLifecycle.Listing listing) {
-    return Response.json(
-        new KeyApi.KeyList(
-            listing.cluster().toString(),
-            Lists.transform(listing.keys(), KeyRoutes::key),
-            new KeyApi.Schedule(listing.rotationPeriod().toSeconds()),
-            listing.kek().map(KeyApi.Keks::of)));
-  }
-
-  private static Response progress(Rekey.Progress progress) {
-    return Response.json(
-        new KeyApi.RekeyProgress(
-            progress.since(), Json.name(progress.stage()), progress.remaining()));
-  }
-
-  private static KeyApi.Key key(KeyLifecycle.KeyUsage usage) {
-    RingKey key = usage.key();
-    return new KeyApi.Key(
-        key.id().value(),
-        Json.name(key.purpose()),
-        Json.name(usage.state()),
-        Optional.of(Instant.ofEpochMilli(key.createdAt().unixMillis())),
-        key.revision(),
-        usage.ciphertexts(),
-        Math.toIntExact(usage.writers().writers()),
-        usage.writers().epochsLeft(),
-        key.origin().map(ClusterId::toString));
   }
 
   private static KeyApi.Writer writer(StoredRow stored) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server.http.v1;
 
+import io.pawl.core.internal.node.routes.OperatorRoute;
 import io.pawl.core.internal.node.routes.PeerRoute;
 import io.pawl.domain.fault.Fault;
 import io.pawl.secrets.api.OperatorWording;
@@ -10,6 +11,7 @@ import io.pawl.secrets.server.http.Call;
 import io.pawl.secrets.server.http.Response;
 import io.pawl.secrets.server.http.Routes;
 import io.pawl.secrets.server.service.cluster.InitService;
+import io.pawl.secrets.server.service.cluster.OperatorService;
 import io.pawl.secrets.server.service.cluster.PeerService;
 import io.pawl.secrets.server.service.cluster.StandbyService;
 import java.util.List;
@@ -19,11 +21,17 @@ public final class NativeApi {
   private NativeApi() {}
 
   /** The API of a member of a cluster, to which the server and its features add their routes. */
-  public static Routes ofMember(PeerService peers) {
+  public static Routes ofMember(PeerService peers, OperatorService operators) {
     Routes routes = new Routes(call -> true, (call, fault) -> Response.problem(fault));
     for (PeerRoute route : PeerRoute.values()) {
       routes.add(
           route.method(), route.pattern(), call -> peers.respond(route, call).map(Response::json));
+    }
+    for (OperatorRoute route : OperatorRoute.values()) {
+      routes.add(
+          route.method(),
+          route.pattern(),
+          call -> operators.respond(route, call).map(Response::json));
     }
     return routes;
   }

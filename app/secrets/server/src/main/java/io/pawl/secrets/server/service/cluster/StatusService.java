@@ -4,6 +4,7 @@ package io.pawl.secrets.server.service.cluster;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.node.monitor.Readiness;
+import io.pawl.core.internal.node.monitor.WarningKind;
 import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.ReplicatedLog;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reports on this member and the cluster. Everything but {@link #revision} needs no quorum. */
 public record StatusService(
@@ -109,8 +111,21 @@ public record StatusService(
     status.clock().map(StatusService::clockGauges).ifPresent(samples::addAll);
     status.certificate().map(StatusService::certificateGauges).ifPresent(samples::addAll);
     status.backups().map(StatusService::backupSamples).ifPresent(samples::addAll);
+    samples.addAll(warningGauges(status.warnings()));
     samples.addAll(keyMetrics.get());
     return samples;
+  }
+
+  private static List<Gauge> warningGauges(List<MemberStatus.Warning> warnings) {
+    return Stream.of(WarningKind.values())
+        .map(
+            kind ->
+                new Gauge(
+                    "pawl_warning",
+                    "1 while this member warns of a condition.",
+                    Map.of("kind", kind.label()),
+                    warnings.stream().anyMatch(kind::isKindOf) ? 1 : 0))
+        .toList();
   }
 
   private static List<Sample> rowGauges(RowCount rows) {

@@ -1,27 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.server;
+package io.pawl.core.internal.node.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class BackupSpoolTest {
+  private final StoreApplier applier =
+      ScriptedReplica.bootstrapped(TestStates.CATALOG).replica.applier();
+
   @Test
   void an_abandoned_backup_is_deleted(@TempDir Path directory) {
     Path file = directory.resolve("backup");
-    BackupSpool spool =
-        new BackupSpool(
-            () -> file, new ScriptedFollower(List.of()).leader, () -> new DiskSpace(0, 0));
+    BackupSpool spool = new BackupSpool(() -> file, applier, () -> new DiskSpace(0, 0));
     String id = spool.write(true).id();
 
     spool.discardIfAbandoned(System.nanoTime());
@@ -36,9 +39,7 @@ final class BackupSpoolTest {
   @Test
   void a_backup_is_not_read_through_a_symlink(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("backup");
-    BackupSpool spool =
-        new BackupSpool(
-            () -> file, new ScriptedFollower(List.of()).leader, () -> new DiskSpace(0, 0));
+    BackupSpool spool = new BackupSpool(() -> file, applier, () -> new DiskSpace(0, 0));
     String id = spool.write(true).id();
     Files.delete(file);
     Files.createSymbolicLink(file, Files.writeString(directory.resolve("kek"), "secret"));
@@ -49,10 +50,7 @@ final class BackupSpoolTest {
   @Test
   void a_client_cannot_break_an_operators_download(@TempDir Path directory) {
     BackupSpool spool =
-        new BackupSpool(
-            () -> directory.resolve("backup"),
-            new ScriptedFollower(List.of()).leader,
-            () -> new DiskSpace(0, 0));
+        new BackupSpool(() -> directory.resolve("backup"), applier, () -> new DiskSpace(0, 0));
     String id = spool.write(true).id();
 
     assertThatThrownBy(() -> spool.write(false)).hasMessageContaining("An operator is downloading");
@@ -65,10 +63,7 @@ final class BackupSpoolTest {
   void neither_a_client_nor_the_cleanup_waits_for_a_slow_backup(@TempDir Path directory) {
     CompletableFuture<DiskSpace> disk = new CompletableFuture<>();
     BackupSpool spool =
-        new BackupSpool(
-            () -> directory.resolve("backup"),
-            new ScriptedFollower(List.of()).leader,
-            () -> Deadline.join(disk));
+        new BackupSpool(() -> directory.resolve("backup"), applier, () -> Deadline.join(disk));
     var slow = CompletableFuture.supplyAsync(() -> spool.write(false));
     Deadline.await(() -> disk.getNumberOfDependents() > 0);
 

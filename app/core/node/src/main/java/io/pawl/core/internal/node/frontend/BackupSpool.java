@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.server;
+package io.pawl.core.internal.node.frontend;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.core.internal.node.directory.DiskFaults;
+import io.pawl.core.internal.protocol.OperatorApi.Backup;
 import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.DiskSpace;
-import io.pawl.secrets.api.ClusterApi.Backup;
-import io.pawl.secrets.api.error.AdminError;
-import io.pawl.secrets.server.service.cluster.BackupService;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
@@ -26,8 +25,11 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/** Keeps a member's latest backup in a file until a client has downloaded it, part by part. */
-public final class BackupSpool implements BackupService.Spool {
+/**
+ * Keeps a member's latest backup in a file until a client has downloaded it, part by part. Its
+ * methods block.
+ */
+public final class BackupSpool {
   private static final int MAX_PART_BYTES = 1 << 20;
   private static final long MAX_IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -51,7 +53,10 @@ public final class BackupSpool implements BackupService.Spool {
     this.disk = disk;
   }
 
-  @Override
+  /**
+   * Writes a backup, which replaces the previous one. Only an operator's may replace that of an
+   * operator, or use the disk reserve.
+   */
   public Backup write(boolean isForOperator) {
     if (isForOperator) {
       lock.lock();
@@ -90,7 +95,7 @@ public final class BackupSpool implements BackupService.Spool {
     }
   }
 
-  @Override
+  /** Reads the part that starts at the offset. The backup is discarded after its last part. */
   public Bytes read(String id, long offset) {
     requireCurrent(id); // Fails fast during a write, instead of waiting for the lock.
     lock.lock();
@@ -104,7 +109,7 @@ public final class BackupSpool implements BackupService.Spool {
 
   private void requireCurrent(String id) {
     if (!current.equals(Optional.of(id))) {
-      throw AdminError.BACKUP_UNKNOWN.fault(
+      throw ClusterError.BACKUP_UNKNOWN.fault(
           "This backup has been downloaded, has expired, or was replaced by a newer one.");
     }
   }
@@ -130,7 +135,7 @@ public final class BackupSpool implements BackupService.Spool {
   }
 
   private static Fault erased(NoSuchFileException cause) {
-    return AdminError.BACKUP_UNKNOWN.fault(
+    return ClusterError.BACKUP_UNKNOWN.fault(
         cause, "An erasure has discarded this backup, because it may hold old keys.");
   }
 
@@ -139,7 +144,7 @@ public final class BackupSpool implements BackupService.Spool {
    *
    * @param nowNanos the time on the {@link System#nanoTime} clock
    */
-  public void discardIfAbandoned(long nowNanos) {
+  void discardIfAbandoned(long nowNanos) {
     if (!lock.tryLock()) {
       return;
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.api;
+package io.pawl.core.internal.protocol;
 
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.key.KekHistory;

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.api;
+package io.pawl.core.internal.protocol;
 
 /**
- * The JSON bodies that all resources of the HTTP API share. The others are in {@link ValueApi},
- * {@link KeyApi}, {@link AccessApi} and {@link ClusterApi}. Field names are the record components
+ * The JSON bodies that all resources of the HTTP API share. Field names are the record components
  * in snake case, so {@code epochsLeft} becomes {@code epochs_left}.
  *
  * <p>A response has strings instead of enums, because a newer server may add values.

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.monitor;
+
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.MemberStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a node knows about itself at one moment, whether or not a member is running.
+ *
+ * @param certificate empty without TLS
+ * @param backups empty if none are scheduled
+ * @param kekIds starts with the new KEK during a replacement
+ */
+public record NodeCondition(
+    Instant now,
+    Optional<MemberStatus.Certificate> certificate,
+    Optional<MemberStatus.Backups> backups,
+    DiskSpace disk,
+    List<String> kekIds) {}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.monitor;
+
+import io.pawl.domain.fault.Wording;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.MemberStatus.Warning;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a node's current warnings, and logs each when it appears and when it ends. Thread-safe. */
+public final class NodeWarnings {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeWarnings.class);
+
+  private final WarningRules rules;
+  private volatile Outlook latest = new Outlook(List.of(), Optional.empty(), Optional.empty());
+
+  public NodeWarnings(Instant startedAt, Wording wording) {
+    this.rules = new WarningRules(startedAt, wording);
+  }
+
+  /**
+   * Replaces the warnings with those of a new observation.
+   *
+   * @param cluster empty while no member is serving
+   */
+  public synchronized void update(NodeCondition node, Optional<ClusterObservation> cluster) {
+    List<Warning> before = latest.warnings();
+    List<Warning> now = rules.evaluate(node, cluster);
+    latest =
+        new Outlook(
+            now,
+            node.backups().flatMap(MemberStatus.Backups::lastSuccess),
+            node.certificate().map(MemberStatus.Certificate::expiry));
+    onlyIn(before, now)
+        .filter(ended -> now.stream().noneMatch(it -> it.kind().equals(ended.kind())))
+        .forEach(it -> LOG.info("The warning {} has ended.", it.kind()));
+    onlyIn(now, before).forEach(it -> LOG.warn("Warning {}: {}", it.kind(), it.message()));
+  }
+
+  /** Omits the absent members, because a {@link ClusterObservation} logs them. */
+  private static Stream<Warning> onlyIn(List<Warning> warnings, List<Warning> others) {
+    return warnings.stream()
+        .filter(it -> !others.contains(it) && !WarningKind.MEMBER_UNREACHABLE.isKindOf(it));
+  }
+
+  /** Never blocks. */
+  public Outlook latest() {
+    return latest;
+  }
+}

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.monitor;
+
+import static io.pawl.core.internal.node.monitor.WarningKind.BACKUP_FAILING;
+import static io.pawl.core.internal.node.monitor.WarningKind.BACKUP_OVERDUE;
+import static io.pawl.core.internal.node.monitor.WarningKind.CERTIFICATE_EXPIRING;
+import static io.pawl.core.internal.node.monitor.WarningKind.CERTIFICATE_INVALID;
+import static io.pawl.core.internal.node.monitor.WarningKind.DISK_SPACE_LOW;
+import static io.pawl.core.internal.node.monitor.WarningKind.KEK_REPLACEMENT_UNFINISHED;
+import static io.pawl.core.internal.node.monitor.WarningKind.KEY_RING_FILLING_UP;
+import static io.pawl.core.internal.node.monitor.WarningKind.MEMBER_UNREACHABLE;
+import static io.pawl.core.internal.node.monitor.WarningKind.ROW_LIMIT_NEAR;
+import static io.pawl.core.internal.node.monitor.WarningKind.UPGRADE_UNFINISHED;
+import static java.time.temporal.ChronoUnit.SECONDS;
+
+import com.google.common.collect.Streams;
+import io.pawl.domain.fault.Advice;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Wording;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.MemberStatus.Warning;
+import io.pawl.ports.peers.Report;
+import io.pawl.ports.peers.RowCount;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides what a node warns of. The Java API, the status, the metrics and the log all report these
+ * results. A message names no file, and stays the same for as long as its cause does.
+ *
+ * @param startedAt when the node started
+ */
+record WarningRules(Instant startedAt, Wording wording) {
+  private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(7);
+
+  /** A backup is overdue after this many intervals. */
+  private static final int BACKUP_INTERVALS = 2;
+
+  /**
+   * @param cluster empty while no member is serving
+   */
+  List<Warning> evaluate(NodeCondition node, Optional<ClusterObservation> cluster) {
+    return Streams.concat(
+            node.backups().stream().flatMap(backups -> ofBackups(backups, node.now())),
+            node.certificate().stream().flatMap(it -> ofCertificate(it, node.now())),
+            ofDisk(node.disk()).stream(),
+            // A node that is joining replays old entries, which say nothing about the present.
+            cluster.filter(it -> !it.members().isEmpty()).stream()
+                .flatMap(it -> ofCluster(it, node.kekIds())))
+        .toList();
+  }
+
+  private Stream<Warning> ofBackups(MemberStatus.Backups backups, Instant now) {
+    Stream.Builder<Warning> warnings = Stream.builder();
+    if (backups.failing()) {
+      warnings.add(
+          BACKUP_FAILING.warning(
+              "The latest scheduled backup has failed. The node's log says why."));
+    }
+    Instant since = backups.lastSuccess().orElse(startedAt);
+    if (Duration.between(since, now).toSeconds() / BACKUP_INTERVALS > backups.intervalSeconds()) {
+      warnings.add(
+          BACKUP_OVERDUE.warning(
+              "This node has written no backup since %s%s. Check its log, and that it is ready.",
+              backups.lastSuccess().isEmpty() ? "it started at " : "", since.truncatedTo(SECONDS)));
+    }
+    return warnings.build();
+  }
+
+  private static Stream<Warning> ofCertificate(MemberStatus.Certificate certificate, Instant now) {
+    Stream.Builder<Warning> warnings = Stream.builder();
+    Instant expiry = certificate.expiry();
+    if (now.plus(CERTIFICATE_NOTICE).isAfter(expiry)) {
+      warnings.add(
+          CERTIFICATE_EXPIRING.warning(
+              "This node's certificate, or that of its CA, %s at %s. Renew it. The node loads the new files without a restart.",
+              now.isAfter(expiry) ? "has expired" : "expires", expiry));
+    }
+    certificate.warning().ifPresent(it -> warnings.add(CERTIFICATE_INVALID.warning("%s", it)));
+    return warnings.build();
+  }
+
+  private Optional<Warning> ofDisk(DiskSpace disk) {
+    return disk.free() / 2 >= disk.reserve()
+        ? Optional.empty()
+        : Optional.of(
+            DISK_SPACE_LOW.warning(
+                "The data disk has less than twice its reserve of %s bytes free. Below the reserve, the cluster refuses writes. Grow the disk, or free space on it.",
+                disk.reserve()));
+  }
+
+  private Stream<Warning> ofCluster(ClusterObservation cluster, List<String> kekIds) {
+    MemberStatus self = cluster.self();
+    return Streams.concat(
+        cluster.absentees().map(WarningRules::ofAbsentee),
+        self.rows().flatMap(WarningRules::ofRows).stream(),
+        cluster.ring().stream()
+            .flatMap(
+                ring ->
+                    Stream.of(ofVersions(self.versions()), ofKeks(ring, kekIds), ofRingSize(ring)))
+            .flatMap(Optional::stream));
+  }
+
+  private static Warning ofAbsentee(Report report) {
+    return MEMBER_UNREACHABLE.warning(
+        "%s is %s at %s. Check its log, and restart or replace it before another member fails.",
+        report.member().node(),
+        report.status().isEmpty() ? "unreachable" : "suspended",
+        report.member().clientAddress());
+  }
+
+  private static Optional<Warning> ofRows(RowCount rows) {
+    return rows.roomForWrites() >= rows.limit() / 10
+        ? Optional.empty()
+        : Optional.of(
+            ROW_LIMIT_NEAR.warning(
+                "The rows take more than 90%% of what this node's heap allows. At the limit, the cluster refuses writes. Remove rows, or restart the node with a larger heap."));
+  }
+
+  private Optional<Warning> ofVersions(MemberStatus.Versions versions) {
+    return versions.supported().isAfter(versions.cluster())
+        ? Optional.of(
+            UPGRADE_UNFINISHED.warning(
+                "This node supports cluster version %s, but the cluster is at %s. Raise the version once every member runs this release, and you no longer need to roll back. %s",
+                versions.supported(), versions.cluster(), wording.of(Advice.UPGRADE)))
+        : Optional.empty();
+  }
+
+  private Optional<Warning> ofKeks(KeyRing ring, List<String> kekIds) {
+    List<String> configured = kekIds.stream().distinct().toList();
+    boolean isOldKekNeeded = ring.kek().filter(it -> !it.stillNeeded().isEmpty()).isPresent();
+    if (configured.size() == 1 && !isOldKekNeeded) {
+      return Optional.empty();
+    }
+    String newKek = configured.get(0);
+    boolean isRewrapped = ring.currentKek().filter(it -> it.toString().equals(newKek)).isPresent();
+    return Optional.of(
+        isRewrapped && !isOldKekNeeded
+            ? KEK_REPLACEMENT_UNFINISHED.warning(
+                "The cluster no longer needs the old KEK. Restart this node with only KEK %s.",
+                newKek)
+            : KEK_REPLACEMENT_UNFINISHED.warning(
+                "The cluster still needs the old KEK. Finish the replacement once every node has both KEKs. %s",
+                wording.of(Advice.REWRAP)));
+  }
+
+  private Optional<Warning> ofRingSize(KeyRing ring) {
+    return ring.keys().size() <= KeyRing.MAX_KEYS / 2
+        ? Optional.empty()
+        : Optional.of(
+            KEY_RING_FILLING_UP.warning(
+                "The key ring holds more than half of at most %s keys, and rotation stops when it is full. %s",
+                KeyRing.MAX_KEYS, wording.remedyOf(CoreError.KEY_RING_FULL)));
+  }
+}

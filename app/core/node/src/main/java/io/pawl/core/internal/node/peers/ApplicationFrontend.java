@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.peers;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.internal.node.frontend.BackupSpool;
+import io.pawl.core.internal.node.frontend.ClusterHeaders;
+import io.pawl.core.internal.node.frontend.Frontend;
+import io.pawl.core.internal.node.monitor.Readiness;
+import io.pawl.core.internal.node.routes.LocalNode;
+import io.pawl.core.internal.node.routes.PeerRoute;
+import io.pawl.core.internal.protocol.OperatorApi;
+import io.pawl.core.internal.protocol.tls.MemberCredentials;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.domain.fault.Advice;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Recommendations;
+import io.pawl.domain.fault.RequestError;
+import io.pawl.domain.fault.Wording;
+import io.pawl.ports.support.CachedThreads;
+import io.pawl.ports.support.ResourceStack;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The frontend of an application's node. It serves each {@link PeerRoute} to members, and the
+ * {@link OperatorRequests} of anyone with a certificate from the members' CA.
+ */
+public final class ApplicationFrontend implements Frontend {
+  private static final Logger LOG = LoggerFactory.getLogger(ApplicationFrontend.class);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+  private final ExecutorService workers = new CachedThreads("pawl-peer");
+  private final Context node;
+  private final boolean servesOperators;
+  private volatile Optional<Attached> attached = Optional.empty();
+
+  /** What belongs to the member that has started last. */
+  private record Attached(Replica replica, BackupSpool backups, ClusterHeaders headers) {}
+
+  public ApplicationFrontend(Context node) {
+    this(node, /* servesOperators= */ true);
+  }
+
+  public ApplicationFrontend(Context node, boolean servesOperators) {
+    this.node = node;
+    this.servesOperators = servesOperators;
+  }
+
+  @Override
+  public void listen(ResourceStack resources) {
+    if (node.settings().isStandalone()) {
+      return;
+    }
+    resources
+        .add(
+            new PeerListener(
+                Optional.ofNullable(node.credentials()).map(MemberCredentials::members),
+                new Routes(),
+                workers))
+        .listen(node.settings().http());
+  }
+
+  @Override
+  public void attach(Replica replica, Readiness readiness, ResourceStack resources) {
+    attached =
+        Optional.of(
+            new Attached(replica, node.newSpool(replica, resources), new ClusterHeaders(replica)));
+  }
+
+  private Optional<Attached> serving() {
+    // Read the field before calling isServing(). A member that is attached after that check may not
+    // be allowed to serve yet.
+    return attached.filter(any -> node.standby().isServing());
+  }
+
+  private final class Routes implements PeerListener.Handler {
+    private final OperatorRequests operators =
+        new OperatorRequests(
+            node.calls().get(),
+            node.initializer(),
+            () -> serving().orElseThrow(node.standby()::refusal).backups());
+
+    @Override
+    public Record respond(PeerListener.Request request) {
+      return PeerRoute.find(request.method(), request.path(), request)
+          .map(route -> respondToMember(route, request))
+          .orElseGet(() -> respondToOperator(request));
+    }
+
+    private Record respondToMember(PeerRoute route, PeerListener.Request request) {
+      LocalNode local =
+          new LocalNode(node.standby(), node.initializer(), serving().map(Attached::replica));
+      return Responder.respond(local, route, request, sender -> request.requireFrom(sender.node()));
+    }
+
+    private Record respondToOperator(PeerListener.Request request) {
+      Supplier<Record> operation = operators.find(request).orElseThrow(this::unknownRoute);
+      if (!servesOperators) {
+        throw notPermitted(
+            "The application has turned off the routes for operators.",
+            "Use the application's own means of administration, or have it turn the routes on.");
+      }
+      if (request.sender().isEmpty()) {
+        throw notPermitted(
+            "This node runs without TLS, so it cannot authenticate an operator.",
+            "Give every node, and the operator, a certificate from the members' CA.");
+      }
+      return operation.get();
+    }
+
+    private static Fault notPermitted(String reason, String remedy) {
+      return Wording.withRemedy(RequestError.NOT_PERMITTED.fault(reason), remedy);
+    }
+
+    @Override
+    public Fault unknownRoute() {
+      return Recommendations.add(
+          Advice.OPERATE_APPLICATION,
+          ClusterError.WRONG_DATABASE_KIND.fault(
+              "%s belongs to an application, which does not serve this request.",
+              node.settings().name().value()));
+    }
+
+    @Override
+    public Wording wording() {
+      return node.wording();
+    }
+
+    @Override
+    public void addHeaders(BiConsumer<String, Object> response) {
+      response.accept(OperatorApi.APPLICATION_HEADER, true);
+      serving().ifPresent(member -> member.headers().addTo(response));
+    }
+  }
+
+  /** Runs after the member has stopped, which fails the requests that were waiting for it. */
+  @Override
+  public void close() {
+    workers.shutdown();
+    if (!Uninterruptibles.awaitTerminationUninterruptibly(workers, CLOSE_TIMEOUT)) {
+      LOG.warn("A request is still running after this node has stopped.");
+    }
+  }
+}

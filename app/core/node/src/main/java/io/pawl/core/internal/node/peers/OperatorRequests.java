@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.peers;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.base.CharMatcher;
+import io.pawl.core.internal.node.frontend.BackupSpool;
+import io.pawl.core.internal.node.frontend.Initializer;
+import io.pawl.core.internal.node.routes.KeyMessages;
+import io.pawl.core.internal.node.routes.OperatorCall;
+import io.pawl.core.internal.node.routes.OperatorRoute;
+import io.pawl.core.internal.protocol.Api;
+import io.pawl.core.internal.protocol.OperatorApi;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.call.Calls;
+import io.pawl.core.internal.replica.jobs.Failures;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.machine.RequestId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs an operator's requests on an application's node, and logs each change with its sender. No
+ * request reads or writes a row, although a backup contains them all, encrypted.
+ *
+ * @param backups returns the serving member's spool, or throws why there is none
+ */
+record OperatorRequests(Calls calls, Initializer initializer, Supplier<BackupSpool> backups) {
+  private static final Logger LOG = LoggerFactory.getLogger(OperatorRequests.class);
+
+  /** Returns what a request asks for, as a task that blocks. Has no side effects. */
+  Optional<Supplier<Record>> find(PeerListener.Request request) {
+    for (OperatorRoute route : OperatorRoute.values()) {
+      if (request.matches(route.method(), route.pattern())) {
+        return Optional.of(() -> change(route.parse(request), request));
+      }
+    }
+    return Optional.ofNullable(
+        switch (request.method() + " " + request.path()) {
+          case "GET /v1/revision" -> this::revision;
+          case "GET /v1/keys" -> this::listKeys;
+          case "POST /v1/backup" -> () -> logged("backup.create", request, this::writeBackup);
+          case "GET /v1/backup" -> () -> downloadBackup(request);
+          case "POST /v1/cluster" ->
+              request.parameters("from").equals(List.of("data")) ? () -> recover(request) : null;
+          default -> null;
+        });
+  }
+
+  private Record change(OperatorCall call, PeerListener.Request request) {
+    String operation = (call.name() + " " + String.join(" ", call.resources())).strip();
+    String scope = senderOf(request) + "\n" + operation;
+    Optional<RequestId> id = request.idempotencyKey().map(key -> RequestId.of(scope, key));
+    return logged(operation, request, () -> calls.runBriefly(id, call.work()::run).join());
+  }
+
+  private Record revision() {
+    return afterBarrier(replica -> new Api.WriteResponse(replica.state().revision()));
+  }
+
+  private Record listKeys() {
+    return afterBarrier(
+        replica -> KeyMessages.toResponse(replica.keyLifecycle().list(replica.state())));
+  }
+
+  /** Chooses the spool first, so that a member which starts after the barrier is not backed up. */
+  private Record writeBackup() {
+    BackupSpool spool = backups.get();
+    return afterBarrier(replica -> spool.write(/* isForOperator= */ true));
+  }
+
+  private Record downloadBackup(PeerListener.Request request) {
+    String id = request.parameter("id").orElse("");
+    return new PeerListener.Download(backups.get().read(id, request.number("from").orElse(0L)));
+  }
+
+  private Record recover(PeerListener.Request request) {
+    boolean force = request.isTrue("force");
+    return logged(
+        force ? "cluster.recover with force" : "cluster.recover",
+        request,
+        () -> new OperatorApi.InitResponse(initializer.recover(force, state -> {}).toString()));
+  }
+
+  private Record afterBarrier(Function<Replica, Record> query) {
+    return calls
+        .runBriefly(Optional.empty(), (replica, request) -> completedFuture(query.apply(replica)))
+        .join();
+  }
+
+  /** Logs a change before it starts, so that a crash cannot hide who has asked for it. */
+  private static Record logged(
+      String operation, PeerListener.Request request, Supplier<Record> change) {
+    String sender = senderOf(request) + " at " + request.source().getHostAddress();
+    // Replace line breaks, so that a request cannot forge a line.
+    String subject =
+        CharMatcher.javaIsoControl()
+            .replaceFrom("Operator %s: %s".formatted(sender, operation), ' ');
+    LOG.info("{} has started.", subject);
+    try {
+      Record response = change.get();
+      LOG.info("{} has succeeded.", subject);
+      return response;
+    } catch (RuntimeException e) {
+      Fault failure = Failures.faultOf(e);
+      LOG.warn("{} has ended with {}.", subject, failure.sentinel());
+      throw failure;
+    }
+  }
+
+  private static String senderOf(PeerListener.Request request) {
+    return request.sender().orElseThrow().value();
+  }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.routes;
+
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.jobs.Proposer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A request to an {@link OperatorRoute} that has been parsed, but has had no effect yet.
+ *
+ * @param name identifies the operation in logs and metrics
+ * @param resources what it concerns, for logs. A client may have chosen this text
+ * @param needsBarrier whether the work must follow a read barrier
+ */
+public record OperatorCall(String name, List<String> resources, boolean needsBarrier, Work work) {
+
+  /** Produces the body of the response. It must be safe to run again from its start. */
+  @FunctionalInterface
+  public interface Work {
+    CompletableFuture<Record> run(Replica replica, Proposer request);
+  }
+
+  static OperatorCall of(String name, Work work) {
+    return new OperatorCall(name, List.of(), /* needsBarrier= */ true, work);
+  }
+
+  OperatorCall about(Object resource) {
+    return new OperatorCall(name, List.of(resource.toString()), needsBarrier, work);
+  }
+
+  /** For work that proposes without depending on what the member has applied. */
+  OperatorCall withoutBarrier() {
+    return new OperatorCall(name, resources, /* needsBarrier= */ false, work);
+  }
+}

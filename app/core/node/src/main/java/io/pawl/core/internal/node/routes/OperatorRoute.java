@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.routes;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.base.Ascii;
+import io.pawl.core.internal.protocol.Api;
+import io.pawl.core.internal.protocol.HttpInput;
+import io.pawl.core.internal.protocol.KeyApi;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.OperatorApi;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.cluster.Upgrades;
+import io.pawl.core.internal.replica.jobs.Proposer;
+import io.pawl.core.internal.replica.keys.Rekey;
+import io.pawl.domain.key.KeyChange;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.registry.DekId;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The routes through which an operator changes a cluster. A listener {@linkplain #parse parses} a
+ * request, checks and records who has sent it, and then runs the call's work.
+ */
+public enum OperatorRoute {
+  ROTATE("POST", "/v1/keys") {
+    @Override
+    public OperatorCall parse(HttpInput request) {
+      Purpose purpose = request.json(KeyApi.RotateRequest.class).purpose();
+      OperatorCall.Work rotate =
+          (replica, proposer) ->
+              replica
+                  .keyLifecycle()
+                  .rotate(purpose, replica.ports().clock().read(), proposer)
+                  .thenApply(key -> new KeyApi.RotateResponse(key.revision(), key.id().value()));
+      return OperatorCall.of("key.rotate", rotate)
+          .about(Ascii.toLowerCase(purpose.name()))
+          .withoutBarrier();
+    }
+  },
+
+  /** Sets the age at which the leader rotates the active keys. Zero turns that off. */
+  SCHEDULE_ROTATION("PUT", "/v1/keys/schedule") {
+    @Override
+    public OperatorCall parse(HttpInput request) {
+      Duration period = Duration.ofSeconds(request.json(KeyApi.Schedule.class).periodSeconds());
+      Command command = new KeyChange.ScheduleRotation(TimeUnit.MILLISECONDS.convert(period));
+      OperatorCall.Work schedule =
+          (replica, proposer) -> proposer.propose(command).thenApply(it -> done(it.orThrow()));
+      return OperatorCall.of("key.schedule", schedule).about(period).withoutBarrier();
+    }
+  },
+
+  /**
+   * Removes a key from the ring, and from the members' files. A later erasure covers all keys that
+   * were retired before it, so a client that retires several defers all erasures but the last.
+   */
+  RETIRE("POST", "/v1/keys/retire") {
+    @Override
+    public OperatorCall parse(HttpInput request) {
+      DekId key = KeyMessages.requestedKey(request);
+      boolean defersErasure = request.isTrue("defer_erasure");
+      OperatorCall.Work retire =
+          (replica, proposer) -> {
+            CompletableFuture<Record> retired =
+                replica.retirement().retire(key, proposer).thenApply(OperatorRoute::done);
+            return defersErasure ? retired : thenErase(retired, replica, proposer);
+          };
+      return OperatorCall.of("key.retire", retire).about(key);
+    }
+  },
+
+  REWRAP("POST", "/v1/keys/rewrap") {
+    @Override
+    public OperatorCall parse(HttpInput request) {
+      return OperatorCall.of(
+          "key.rewrap",
+          (replica, proposer) -> {
+            CompletableFuture<Record> rewrapped =
+                replica
+                    .keyLifecycle()
+                    .rewrap(proposer)
+                    .thenApply(it -> new KeyApi.RewrapResponse(it.revision(), it.keys()));
+            return thenErase(rewrapped, replica, proposer);
+          });
+    }
+  },
+
+  /** Begins a rekey, or takes the next step of the one that began at a revision. */
+  REKEY("POST", "/v1/keys/rekey") {
+    @Override
+    public OperatorCall parse(HttpInput request) {
+      Optional<Long> since = request.number("since");
+      return OperatorCall.of(
+          "key.rekey",
+          (replica, proposer) ->
+              since
+                  .map(revision -> replica.rekey().step(revision, proposer))
+                  .orElseGet(() -> replica.rekey().begin(proposer))
+                  .thenApply(OperatorRoute::progress));
+    }
+  },
+
+  /** Removes a member, which may be down. */
+  REMOVE_MEMBER("DELETE", "/v1/members/*") {
+    @Override
+    public OperatorCall parse(HttpInput request) {
+      String id = request.wildcard();
+      checkArgument(!id.isEmpty(), "The path must end with the id of a member.");
+      OperatorCall.Work remove =
+          (replica, proposer) -> {
+            Record response = new Api.WriteResponse(proposer.state().revision());
+            return proposer
+                .changeMembers(() -> replica.cluster().remove(id))
+                .thenApply(removed -> response);
+          };
+      return OperatorCall.of("member.remove", remove).about(id);
+    }
+  },
+
+  UPGRADE("POST", "/v1/cluster/upgrade") {
+    @Override
+    public OperatorCall parse(HttpInput request) {
+      return OperatorCall.of(
+          "cluster.upgrade",
+          (replica, proposer) ->
+              new Upgrades(replica.cluster())
+                  .upgrade(proposer)
+                  .thenApply(it -> new OperatorApi.Upgraded(it.version().value(), it.raised())));
+    }
+  },
+
+  /** Writes a snapshot on this member, and purges its log up to there. */
+  SNAPSHOT("POST", "/v1/snapshot") {
+    @Override
+    public OperatorCall parse(HttpInput request) {
+      return OperatorCall.of(
+          "snapshot",
+          (replica, proposer) ->
+              proposer.resume(replica.log().takeSnapshot()).thenApply(Record.class::cast));
+    }
+  },
+
+  /** Has every member replace its log and its snapshots with one new snapshot. */
+  COMPACTION("POST", "/v1/compaction") {
+    @Override
+    public OperatorCall parse(HttpInput request) {
+      return OperatorCall.of(
+          "compaction",
+          (replica, proposer) ->
+              proposer.resume(replica.cluster().compactAll()).thenApply(MemberApi.Compacted::new));
+    }
+  };
+
+  private final String method;
+  private final String pattern;
+
+  OperatorRoute(String method, String pattern) {
+    this.method = method;
+    this.pattern = pattern;
+  }
+
+  /** Checks a request, and returns what it asks for. Has no side effects. */
+  public abstract OperatorCall parse(HttpInput request);
+
+  public String method() {
+    return method;
+  }
+
+  /** The path. A final {@code *} matches the rest of a request's path. */
+  public String pattern() {
+    return pattern;
+  }
+
+  private static CompletableFuture<Record> thenErase(
+      CompletableFuture<Record> change, Replica replica, Proposer proposer) {
+    return change.thenCompose(
+        response -> replica.erasure().eraseAll(proposer).thenApply(members -> response));
+  }
+
+  private static Record done(Result.Done write) {
+    return new Api.WriteResponse(write.revision());
+  }
+
+  private static Record progress(Rekey.Progress progress) {
+    return new KeyApi.RekeyProgress(
+        progress.since(), Ascii.toLowerCase(progress.stage().name()), progress.remaining());
+  }
+}

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol;
+
+/** The JSON bodies for upgrades, recoveries and backups. See {@link Api}. */
+public final class OperatorApi {
+  /** Every response of an application's node has this header, unlike those of the secret store. */
+  public static final String APPLICATION_HEADER = "Pawl-Application";
+
+  private OperatorApi() {}
+
+  /** The cluster version after an upgrade, and whether this request raised it. */
+  public record Upgraded(int clusterVersion, boolean raised) {}
+
+  /** The id of a newly initialized or recovered cluster. */
+  public record InitResponse(String cluster) {}
+
+  /**
+   * A backup that is ready to be downloaded, in chunks, from the member that wrote it.
+   *
+   * @param id identifies the backup in {@code GET /v1/backup?id=ID&from=BYTE}
+   */
+  public record Backup(String id, long length) {}
+}

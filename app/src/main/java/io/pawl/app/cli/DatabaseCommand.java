@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.adapters.ratis.RatisEngine;
+import io.pawl.app.Release;
+import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.KekOptions;
+import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.core.internal.kek.KekLocation;
+import io.pawl.core.internal.node.Build;
+import io.pawl.core.internal.node.NewDatabase;
+import io.pawl.core.internal.node.directory.Engines;
+import io.pawl.core.internal.node.peers.ApplicationFrontend;
+import io.pawl.core.internal.node.settings.Address;
+import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Wording;
+import io.pawl.domain.key.DatabaseId;
+import io.pawl.domain.registry.NodeName;
+import io.pawl.secrets.api.OperatorWording;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Writes the data directory of an application's first node, as {@code NodeBuilder} does. */
+@Command(
+    description = {
+      "Create or restore the database of an application that embeds Pawl, offline.",
+      "For the secret store, use `pawl init` instead."
+    },
+    footer = "pawl database create --node n1 --data /var/lib/cards --store rocksdb --kek kek",
+    subcommands = {DatabaseCommand.Create.class, DatabaseCommand.Restore.class})
+final class DatabaseCommand extends PawlCommand {
+
+  /** A command that writes a new database. */
+  abstract static class Writing extends PawlCommand {
+    @Option(
+        names = "--node",
+        required = true,
+        paramLabel = "NAME",
+        description = "Name of the node that will use the directory. A standalone node is n1.")
+    private String node = "";
+
+    @Option(
+        names = "--data",
+        required = true,
+        paramLabel = "DIRECTORY",
+        description = "That node's data directory. It must not hold a database.")
+    private Path data = Path.of("");
+
+    @Option(
+        names = "--store",
+        required = true,
+        converter = ServeOptions.InstalledEngine.class,
+        completionCandidates = ServeOptions.EngineNames.class,
+        paramLabel = "ENGINE",
+        description = "Storage engine of the application: ${COMPLETION-CANDIDATES}.")
+    private String store = "";
+
+    @Mixin private final KekOptions kek = new KekOptions();
+
+    private record Written(String database, String member, String directory) {
+      @Override
+      public String toString() {
+        return """
+        Wrote a database for %s to %s.
+        Database ID: %s
+        Configure this ID on every node. Start %s on this directory, and the others with empty ones.\
+        """
+            .formatted(member, directory, database, member);
+      }
+    }
+
+    abstract DatabaseId write(NewDatabase target);
+
+    @Override
+    protected final Stream<Written> run(Console console) {
+      NewDatabase target =
+          new NewDatabase(parseArgument(this::build), parseArgument(this::settings));
+      try {
+        return Stream.of(new Written(write(target).toString(), node, data.toString()));
+      } catch (Fault fault) {
+        throw fault.sentinel() == ClusterError.ALREADY_INITIALIZED
+            ? Wording.withRemedy(
+                fault,
+                "Start the application to use that database, or pass an empty directory to --data.")
+            : fault;
+      }
+    }
+
+    private Build build() {
+      KekLocation source = kek.source();
+      checkArgument(
+          !(source instanceof KekLocation.Unconfigured), "Pass the application's KEK with --kek.");
+      return new Build(
+          Build.APPLICATION,
+          Release.version(),
+          CommitSlice.CATALOG,
+          new RatisEngine(),
+          source::open,
+          ApplicationFrontend::new,
+          OperatorWording.INSTANCE,
+          InstantSource.system());
+    }
+
+    /** Needs no addresses, because a cluster's only member may change them. */
+    private NodeSettings settings() {
+      return new NodeSettings(
+          new NodeName(node),
+          data,
+          /* database= */ Optional.empty(),
+          Engines.named(store),
+          Address.NONE,
+          Address.NONE,
+          List.of(Address.NONE.advertised()),
+          /* tls= */ null,
+          NodeSettings.Limits.DEFAULT,
+          /* backups= */ null);
+    }
+  }
+
+  @Command(
+      name = "create",
+      description = {
+        "Create an empty database for an application, and print its ID.",
+        "Run this once, on one node, as the user that runs the application."
+      },
+      footer = "pawl database create --node n1 --data /var/lib/cards --store rocksdb --kek kek")
+  static final class Create extends Writing {
+    @Override
+    DatabaseId write(NewDatabase target) {
+      return target.create();
+    }
+  }
+
+  @Command(
+      name = "restore",
+      description = {
+        "Create a database from an application's backup, and print its new ID.",
+        "Run this on one node, as the user that runs the application. It needs the backup's KEK."
+      },
+      footer =
+          "pawl database restore cards.backup --node n1 --data /var/lib/cards --store rocksdb --kek kek")
+  static final class Restore extends Writing {
+    @Parameters(paramLabel = "FILE", description = "Backup to restore.")
+    private Path backup = Path.of("");
+
+    @Override
+    DatabaseId write(NewDatabase target) {
+      try {
+        return target.restore(backup);
+      } catch (Fault fault) {
+        throw fault.sentinel() == CoreError.TABLE_UNKNOWN
+            ? Wording.withRemedy(
+                fault,
+                "If this is a backup of the secret store, restore it with `pawl init --from`. "
+                    + fault.remedy())
+            : fault;
+      }
+    }
+  }
+}

@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import static io.pawl.ports.testkit.Deadline.join;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.google.common.collect.Iterables;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.cli.command.ExitCode;
+import io.pawl.core.DataKey;
+import io.pawl.core.Database;
+import io.pawl.core.Ledger;
+import io.pawl.core.Member;
+import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.core.internal.protocol.tls.TestCa;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** The {@code pawl} command operates a running application, which has no code for that. */
+@Tag("faults")
+final class ApplicationOperatorTest {
+  private static final String KEY = "a-secret-key";
+  private static final String VALUE = "a-secret-value";
+
+  private final Logger logger = (Logger) LoggerFactory.getLogger("io.pawl.core");
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  private final StringBuilder printed = new StringBuilder();
+
+  @TempDir Path home;
+
+  @BeforeEach
+  void captureLog() {
+    log.start();
+    logger.setLevel(Level.DEBUG);
+    logger.setAdditive(false);
+    logger.addAppender(log);
+  }
+
+  @AfterEach
+  void nothing_has_revealed_the_row() {
+    logger.detachAppender(log);
+    logger.setAdditive(true);
+    logger.setLevel(null);
+    assertThat(logged() + printed).doesNotContain(KEY, VALUE);
+  }
+
+  @Test
+  void keys_and_backups_are_managed_and_each_change_is_logged_with_its_sender() {
+    try (ApplicationCluster cluster = start(1)) {
+      assertThat(succeed(cluster, "status"))
+          .contains("serving", cluster.database, "Leader:    n0")
+          .doesNotContain("Warning");
+      long old = join(cluster.node(0).database().keys().active(DataKey.Purpose.RAFT));
+      succeed(cluster, "rotate", "--purpose=raft");
+      succeed(cluster, "keys", "retire", Long.toString(old));
+      succeed(cluster, "rotate", "--every=30d");
+      assertThat(succeed(cluster, "keys", "list")).contains("every 30d").doesNotContain(old + " ");
+      for (String command : List.of("rekey", "snapshot", "compact", "upgrade")) {
+        succeed(cluster, command);
+      }
+
+      Path backup = home.resolve("backup");
+      succeed(cluster, "backup", "create", backup.toString());
+      assertThat(Output.of("backup", "list", backup.toString(), "--kek=" + cluster.kek).out())
+          .containsPattern("entry +1 +" + (KEY + VALUE).length());
+
+      assertThat(cluster.run("keys", "retire", "1").err()).contains("KEY_UNKNOWN");
+      assertThat(logged())
+          .contains(
+              Stream.of(
+                      "key.rotate raft has started",
+                      "key.rotate raft has succeeded",
+                      "key.retire " + old + " has succeeded",
+                      "key.retire 1 has ended with KEY_UNKNOWN",
+                      "key.rekey has succeeded",
+                      "backup.create has succeeded")
+                  .map("Operator alice at 127.0.0.1: "::concat)
+                  .toList());
+    }
+  }
+
+  @Test
+  void a_rotation_that_is_sent_twice_takes_effect_once() throws Exception {
+    try (ApplicationCluster cluster = start(1)) {
+      HttpClient client =
+          HttpClient.newBuilder().sslContext(Credentials.of(cluster.operator).context()).build();
+      HttpRequest rotation =
+          HttpRequest.newBuilder(URI.create("https://" + cluster.http(0) + "/v1/keys"))
+              .header("Idempotency-Key", "1-0123456789")
+              .POST(HttpRequest.BodyPublishers.ofString("{\"purpose\": \"raft\"}"))
+              .build();
+
+      String first = client.send(rotation, BodyHandlers.ofString()).body();
+
+      assertThat(client.send(rotation, BodyHandlers.ofString()).body()).isEqualTo(first);
+      assertThat(join(cluster.node(0).database().keys().list())).hasSize(3);
+    }
+  }
+
+  @Test
+  void the_commands_of_the_secret_store_say_that_they_do_not_apply() throws IOException {
+    try (ApplicationCluster cluster = start(1)) {
+      String large = Files.write(home.resolve("large"), new byte[1 << 20]).toString();
+      List<List<String>> commands =
+          List.of(
+              List.of("init"),
+              List.of("init", "--from=" + large),
+              List.of("restore", large, "--yes", "--force", "--save=" + home.resolve("undo")),
+              List.of("get", "secret/a"),
+              List.of("list", "secret/"),
+              List.of("delete", "secret/a"),
+              List.of("token", "create", "app:a"),
+              List.of("policy", "list"));
+
+      for (List<String> command : commands) {
+        assertThat(cluster.run(command.toArray(String[]::new)).err())
+            .as("%s", command)
+            .contains("WRONG_DATABASE_KIND", "pawl database restore");
+      }
+      assertThat(logged()).doesNotContain("Operator alice");
+      assertThat(join(Ledger.get(cluster.node(0).database(), KEY))).contains(VALUE);
+    }
+  }
+
+  @Test
+  void only_a_certificate_from_the_members_ca_can_operate_and_only_if_the_application_allows_it() {
+    try (ApplicationCluster cluster = start(1)) {
+      TlsFiles stranger = new TestCa(home, "others").issue("mallory");
+      List<String> anonymous =
+          List.of(
+              "--timeout=1s", "--addr=https://" + cluster.http(0), "--tls-ca=" + cluster.ca.file());
+      for (List<String> command : List.of(List.of("status"), List.of("rotate", "--purpose=raft"))) {
+        assertThat(cluster.runAs(stranger, command.toArray(String[]::new)).code()).isNotZero();
+        assertThat(
+                Output.of(Iterables.toArray(Iterables.concat(command, anonymous), String.class))
+                    .code())
+            .isNotZero();
+      }
+
+      cluster.startAll(n -> cluster.builder(n).disableOperatorRoutes());
+      assertThat(cluster.run("rotate", "--purpose=raft").err()).contains("turned off");
+      assertThat(cluster.run("backup", "create", home.resolve("backup").toString()).err())
+          .contains("turned off");
+      assertThat(cluster.run("recover", "--force").err()).contains("turned off");
+      succeed(cluster, "status");
+
+      cluster.startAll(n -> cluster.unprotected(n).allowAnyLocalUserToReadKeysAndDeleteRows());
+      assertThat(Output.of("rotate", "--purpose=raft", "--addr=http://" + cluster.http(0)).err())
+          .contains("cannot authenticate an operator");
+
+      assertThat(join(cluster.node(0).database().keys().list())).hasSize(2);
+    }
+  }
+
+  @Test
+  void a_cluster_shrinks_loses_its_quorum_and_is_recovered() {
+    try (ApplicationCluster cluster = start(3)) {
+      Database last = cluster.node(2).database();
+      join(
+          last.removeMember(
+              join(last.members()).stream()
+                  .filter(it -> it.name().equals("n2"))
+                  .findFirst()
+                  .orElseThrow()
+                  .id()));
+      assertThat(succeed(cluster, "members", "list")).contains("n1-").doesNotContain("n2-");
+
+      cluster.stop(1);
+      Deadline.await(
+          () -> cluster.run("status").out().contains("Warning:   n0: n1 is unreachable"));
+      Output status = cluster.run("status");
+      assertThat(status.code()).isEqualTo(ExitCode.NO_QUORUM.code());
+      assertThat(status.out()).contains("no quorum", "may be out of date");
+      Database survivor = cluster.node(0).database();
+      assertThat(join(survivor.members())).hasSize(2).noneMatch(Member::isConfirmed);
+
+      assertThat(cluster.run("recover", "--yes").err()).contains("RECOVERY_UNSAFE");
+      Output recovery = cluster.run("recover", "--force");
+
+      assertThat(ApplicationCluster.databaseIn(recovery)).isNotEqualTo(cluster.database);
+      assertThat(recovery.out() + recovery.err()).doesNotContain("token", "transit");
+      assertThat(join(Ledger.get(survivor, KEY))).contains(VALUE);
+      join(Ledger.put(survivor, "after", "the recovery"));
+    }
+  }
+
+  private ApplicationCluster start(int size) {
+    ApplicationCluster cluster = new ApplicationCluster(home, size);
+    cluster.startAll(cluster::builder);
+    join(Ledger.put(cluster.node(0).database(), KEY, VALUE));
+    return cluster;
+  }
+
+  @CanIgnoreReturnValue
+  private String succeed(ApplicationCluster cluster, String... command) {
+    Output output = cluster.run(command);
+    printed.append(output);
+    assertThat(output.code()).as("%s", output).isZero();
+    return output.out();
+  }
+
+  private String logged() {
+    synchronized (log) {
+      return log.list.stream().map(ILoggingEvent::getFormattedMessage).collect(joining("\n"));
+    }
+  }
+}
