@@ -35,7 +35,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Option;
 
 /** Commands that copy data from other secrets stores. */
@@ -75,7 +74,7 @@ final class ImportCommand extends PawlCommand {
 
     /** The number of findings of each kind in the final comparison. */
     private record Summary(Map<String, Integer> counts, boolean succeeded)
-        implements IExitCodeGenerator {
+        implements ExitCode.Source {
       @Override
       public int getExitCode() {
         return (succeeded ? ExitCode.OK : ExitCode.REFUSED).code();

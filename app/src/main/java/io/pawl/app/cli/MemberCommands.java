@@ -34,7 +34,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -140,7 +139,7 @@ final class MemberCommands {
         List<String> newest,
         List<Member> members,
         List<String> warnings)
-        implements IExitCodeGenerator {
+        implements ExitCode.Source {
 
       static ClusterStatus of(MemberApi.MemberList survey) {
         Optional<String> leader = survey.leader();

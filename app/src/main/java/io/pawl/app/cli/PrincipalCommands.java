@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,7 +34,7 @@ final class PrincipalCommands {
       String effect,
       long tokens,
       List<String> uncovered)
-      implements IExitCodeGenerator {
+      implements ExitCode.Source {
     @Override
     public String toString() {
       String others =

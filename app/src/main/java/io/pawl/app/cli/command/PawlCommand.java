@@ -15,7 +15,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -44,7 +43,7 @@ public abstract class PawlCommand {
   /**
    * Runs the command and returns its results. Each record is printed as it is consumed, using its
    * {@code toString()} or, with {@code --json}, as a JSON object. A record that implements {@link
-   * picocli.CommandLine.IExitCodeGenerator} also sets the exit code. The caller closes the stream.
+   * ExitCode.Source} also sets the exit code. The caller closes the stream.
    *
    * <p>A noun, such as {@code backup}, does not override this method, and takes no parameters,
    * which could swallow a misspelled verb. Its verbs are its subcommands.
@@ -142,9 +141,7 @@ public abstract class PawlCommand {
         console.print(text);
       }
     }
-    return result instanceof IExitCodeGenerator generator
-        ? generator.getExitCode()
-        : ExitCode.OK.code();
+    return result instanceof ExitCode.Source source ? source.getExitCode() : ExitCode.OK.code();
   }
 
   public final boolean isJson() {

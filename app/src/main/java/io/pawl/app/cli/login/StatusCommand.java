@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IExitCodeGenerator;
 
 /** Reports on a secret store or on an application, whichever is at the address. */
 @Command(
@@ -87,7 +86,7 @@ public final class StatusCommand extends ClusterCommand {
       List<String> problems,
       Optional<String> writesRefused,
       List<String> warnings)
-      implements IExitCodeGenerator {
+      implements ExitCode.Source {
 
     static ApplicationStatus of(MemberApi.MemberList survey) {
       List<MemberApi.MemberReport> members = survey.members();
