@@ -1592,6 +1592,7 @@ components:
       type: object
       properties:
         ring: {type: string, format: byte, description: The encoded key ring. Absent if the cluster has no keys yet.}
+        kind: {type: string, description: The kind of database. A node joins only its own kind.}
     Needed:
       type: object
       required: [needed]

@@ -120,7 +120,7 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "No member has written a backup for two intervals. Check their logs, and run `pawl backup create`."}
       - alert: PawlChangeUnfinished
-        expr: max by (kind) (pawl_warning{kind=~"upgrade_unfinished|kek_replacement_unfinished"}) == 1
+        expr: max by (kind) (pawl_warning{kind=~"upgrade_unfinished|kek_replacement_unfinished|database_id_outdated"}) == 1
         for: 7d
         labels: {severity: warning}
         annotations: {summary: "A member has reported {{ $labels.kind }} for a week. `pawl members list` says what is left to do."}

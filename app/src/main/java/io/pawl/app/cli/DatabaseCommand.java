@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
 final class DatabaseCommand extends PawlCommand {
 
   /** A command that writes a new database. */
-  abstract static class Writing extends PawlCommand {
+  abstract static class NewDatabaseCommand extends PawlCommand {
     @Option(
         names = "--node",
         required = true,
@@ -137,7 +137,7 @@ final class DatabaseCommand extends PawlCommand {
         "Run this once, on one node, as the user that runs the application."
       },
       footer = "pawl database create --node n1 --data /var/lib/cards --store rocksdb --kek kek")
-  static final class Create extends Writing {
+  static final class Create extends NewDatabaseCommand {
     @Override
     DatabaseId write(NewDatabase target) {
       return target.create();
@@ -152,7 +152,7 @@ final class DatabaseCommand extends PawlCommand {
       },
       footer =
           "pawl database restore cards.backup --node n1 --data /var/lib/cards --store rocksdb --kek kek")
-  static final class Restore extends Writing {
+  static final class Restore extends NewDatabaseCommand {
     @Parameters(paramLabel = "FILE", description = "Backup to restore.")
     private Path backup = Path.of("");
 

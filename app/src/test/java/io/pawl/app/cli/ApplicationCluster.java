@@ -2,6 +2,7 @@
 package io.pawl.app.cli;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.harness.TestNode;
@@ -13,6 +14,7 @@ import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.PortRange;
 import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,9 @@ final class ApplicationCluster implements AutoCloseable {
   final Path kek;
   final TestCa ca;
   final TlsFiles operator;
+
+  /** The addresses that a command tries first. */
+  final List<String> addressesBeforeNode0 = new ArrayList<>();
 
   private final Path home;
   private final List<String> raft;
@@ -95,6 +100,10 @@ final class ApplicationCluster implements AutoCloseable {
     return requireNonNull(running.get(node));
   }
 
+  void start(int node) {
+    running.put(node, builder(node).start());
+  }
+
   void stop(int node) {
     requireNonNull(running.remove(node)).close();
   }
@@ -113,10 +122,14 @@ final class ApplicationCluster implements AutoCloseable {
   }
 
   Output runAs(TlsFiles identity, String... command) {
+    String addresses =
+        Stream.concat(addressesBeforeNode0.stream(), Stream.of(http(0)))
+            .map("https://"::concat)
+            .collect(joining(","));
     Stream<String> connection =
         Stream.of(
             Output.UNTIL_DEADLINE,
-            "--addr=https://" + http(0),
+            "--addr=" + addresses,
             "--tls-ca=" + ca.file(),
             "--tls-cert=" + identity.certificate(),
             "--tls-key=" + identity.key());

@@ -15,6 +15,7 @@ import io.pawl.core.internal.replica.PortRange;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -184,6 +185,32 @@ final class ApplicationFilesTest {
       assertThat(restore.err()).contains("TABLE_UNKNOWN");
       assertThat(Output.of("get", "secret/before", address).out()).contains("kept");
       assertThat(node.http().put("after", "accepted").statusCode()).isEqualTo(204);
+    }
+  }
+
+  @Test
+  void its_node_does_not_join_the_secret_store(@TempDir Path directory) {
+    try (TestNode store = new TestNode(directory)) {
+      store.engine = "mvstore";
+      store.kek = kek;
+      store.start();
+      String http = "127.0.0.1:" + PortRange.OF_THIS_JVM.next();
+      NodeBuilder builder =
+          Node.builder()
+              .name("application")
+              .database(store.clusterId().database().toString())
+              .data(directory.resolve("application"))
+              .kek(KekSource.file(kek))
+              .store("mvstore")
+              .listen("127.0.0.1:" + PortRange.OF_THIS_JVM.next(), http)
+              .peers(http, URI.create(store.http().url()).getAuthority())
+              .allowAnyLocalUserToReadKeysAndDeleteRows();
+
+      try (Node node = builder.start()) {
+        assertThatThrownBy(() -> node.awaitReady(Deadline.TIMEOUT))
+            .hasMessageContaining("WRONG_DATABASE_KIND");
+      }
+      assertThat(store.http().put("after", "accepted").statusCode()).isEqualTo(204);
     }
   }
 }

@@ -10,20 +10,25 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.common.collect.Iterables;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.core.DataKey;
 import io.pawl.core.Database;
 import io.pawl.core.Ledger;
 import io.pawl.core.Member;
+import io.pawl.core.Node;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
+import io.pawl.core.internal.replica.PortRange;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +70,7 @@ final class ApplicationOperatorTest {
   }
 
   @Test
-  void keys_and_backups_are_managed_and_each_change_is_logged_with_its_sender() {
+  void keys_and_backups_are_managed_and_each_change_is_logged_with_its_sender() throws Exception {
     try (ApplicationCluster cluster = start(1)) {
       assertThat(succeed(cluster, "status"))
           .contains("serving", cluster.database, "Leader:    n0")
@@ -85,6 +90,7 @@ final class ApplicationOperatorTest {
           .containsPattern("entry +1 +" + (KEY + VALUE).length());
 
       assertThat(cluster.run("keys", "retire", "1").err()).contains("KEY_UNKNOWN");
+      send(cluster, request(cluster, "/v1/members/n9%20has%20succeeded.%0A").DELETE());
       assertThat(logged())
           .contains(
               Stream.of(
@@ -93,7 +99,9 @@ final class ApplicationOperatorTest {
                       "key.retire " + old + " has succeeded",
                       "key.retire 1 has ended with KEY_UNKNOWN",
                       "key.rekey has succeeded",
-                      "backup.create has succeeded")
+                      "backup.create has succeeded",
+                      "backup.download has started",
+                      "member.remove n9%20has%20succeeded.%0A has started")
                   .map("Operator alice at 127.0.0.1: "::concat)
                   .toList());
     }
@@ -102,18 +110,42 @@ final class ApplicationOperatorTest {
   @Test
   void a_rotation_that_is_sent_twice_takes_effect_once() throws Exception {
     try (ApplicationCluster cluster = start(1)) {
-      HttpClient client =
-          HttpClient.newBuilder().sslContext(Credentials.of(cluster.operator).context()).build();
-      HttpRequest rotation =
-          HttpRequest.newBuilder(URI.create("https://" + cluster.http(0) + "/v1/keys"))
+      HttpRequest.Builder rotation =
+          request(cluster, "/v1/keys")
               .header("Idempotency-Key", "1-0123456789")
-              .POST(HttpRequest.BodyPublishers.ofString("{\"purpose\": \"raft\"}"))
-              .build();
+              .POST(BodyPublishers.ofString("{\"purpose\": \"raft\"}"));
 
-      String first = client.send(rotation, BodyHandlers.ofString()).body();
+      String first = send(cluster, rotation);
 
-      assertThat(client.send(rotation, BodyHandlers.ofString()).body()).isEqualTo(first);
+      assertThat(send(cluster, rotation)).isEqualTo(first);
       assertThat(join(cluster.node(0).database().keys().list())).hasSize(3);
+    }
+  }
+
+  @Test
+  void an_operator_who_acts_as_a_member_is_logged_and_cannot_forge_a_line() throws Exception {
+    try (ApplicationCluster cluster = start(1)) {
+      String join =
+          """
+          {"cluster": "", "id": "alice-1", "address": "a:1\\nforged", "listen": "a:2", \
+          "member": false, "supported_version": 6}\
+          """;
+
+      send(cluster, request(cluster, "/v1/compaction?member=n0").POST(BodyPublishers.noBody()));
+
+      assertThat(logged()).contains("Member alice at 127.0.0.1 has requested /v1/compaction.");
+      assertThat(send(cluster, request(cluster, "/v1/members").POST(BodyPublishers.ofString(join))))
+          .contains("control characters");
+    }
+  }
+
+  @Test
+  void a_backup_and_a_compaction_skip_an_address_that_is_down() {
+    try (ApplicationCluster cluster = start(1)) {
+      cluster.addressesBeforeNode0.add("127.0.0.1:" + PortRange.OF_THIS_JVM.next());
+
+      succeed(cluster, "backup", "create", home.resolve("backup").toString());
+      succeed(cluster, "compact");
     }
   }
 
@@ -173,7 +205,7 @@ final class ApplicationOperatorTest {
   }
 
   @Test
-  void a_cluster_shrinks_loses_its_quorum_and_is_recovered() {
+  void a_cluster_shrinks_loses_its_quorum_and_is_recovered() throws IOException {
     try (ApplicationCluster cluster = start(3)) {
       Database last = cluster.node(2).database();
       join(
@@ -201,7 +233,30 @@ final class ApplicationOperatorTest {
       assertThat(recovery.out() + recovery.err()).doesNotContain("token", "transit");
       assertThat(join(Ledger.get(survivor, KEY))).contains(VALUE);
       join(Ledger.put(survivor, "after", "the recovery"));
+
+      String newId = ApplicationCluster.databaseIn(recovery);
+      awaitWarning(cluster.node(0), "The database's ID is now " + newId);
+      // A member that has missed the recovery must not advise replacing the recovered one.
+      cluster.start(1);
+      awaitWarning(cluster.node(1), "A peer belongs to another cluster");
+      assertThat(cluster.node(1).health().warnings())
+          .noneMatch(it -> it.message().contains("or replace it"));
+
+      cluster.stop(1);
+      cluster.stop(0);
+      MoreFiles.deleteRecursively(cluster.data(1), RecursiveDeleteOption.ALLOW_INSECURE);
+      cluster.database = newId;
+      cluster.start(0);
+      cluster.start(1);
+      cluster.node(1).awaitReady(Deadline.TIMEOUT);
+      Deadline.await(() -> !cluster.run("status").out().contains("Warning"));
     }
+  }
+
+  private static void awaitWarning(Node node, String text) {
+    Deadline.await(
+        () -> text + " in " + node.health(),
+        () -> node.health().warnings().stream().anyMatch(it -> it.message().startsWith(text)));
   }
 
   private ApplicationCluster start(int size) {
@@ -217,6 +272,21 @@ final class ApplicationOperatorTest {
     printed.append(output);
     assertThat(output.code()).as("%s", output).isZero();
     return output.out();
+  }
+
+  private static HttpRequest.Builder request(ApplicationCluster cluster, String target) {
+    return HttpRequest.newBuilder(URI.create("https://" + cluster.http(0) + target));
+  }
+
+  /** Sends a request as the operator, and returns the body of the response. */
+  @CanIgnoreReturnValue
+  private static String send(ApplicationCluster cluster, HttpRequest.Builder request)
+      throws IOException, InterruptedException {
+    return HttpClient.newBuilder()
+        .sslContext(Credentials.of(cluster.operator).context())
+        .build()
+        .send(request.build(), BodyHandlers.ofString())
+        .body();
   }
 
   private String logged() {

@@ -37,6 +37,11 @@ public final class UninitializedNode implements Standby {
   }
 
   @Override
+  public String kind() {
+    return "secret-store";
+  }
+
+  @Override
   public Fault refusal() {
     return new Fault(ClusterError.NOT_INITIALIZED, "");
   }

@@ -165,7 +165,7 @@ public final class Database {
   }
 
   /**
-   * Returns the name of every table that has rows, with their number, as of one {@linkplain
+   * Returns the name of every table that has rows, with its row count, as of one {@linkplain
    * #read(View.Query) read}. Its time grows with the number of rows. To remove the rows of a table
    * that no code uses any more, open that table with {@link Codec#BYTES}.
    */

@@ -2,9 +2,9 @@
 package io.pawl.core;
 
 import io.pawl.core.internal.node.RunningNode;
-import io.pawl.core.internal.node.monitor.Outlook;
 import io.pawl.core.internal.node.monitor.RowUsage;
 import io.pawl.core.internal.node.monitor.Vitals;
+import io.pawl.core.internal.node.monitor.WarningReport;
 import io.pawl.core.internal.replica.call.ClusterCalls;
 import io.pawl.core.internal.replica.transaction.TransactionCounts;
 import io.pawl.domain.fault.Fault;
@@ -100,7 +100,7 @@ public final class Node implements AutoCloseable {
     // Read the cause first, so that a node that has halted is never reported as ready.
     Optional<Fault> haltCause = node.haltCause();
     Vitals vitals = node.vitals();
-    List<Warning> warnings = node.outlook().warnings().stream().map(Warning::of).toList();
+    List<Warning> warnings = node.warningReport().warnings().stream().map(Warning::of).toList();
     return new Health(vitals.problems(), warnings, vitals.writesRefused(), haltCause);
   }
 
@@ -108,7 +108,7 @@ public final class Node implements AutoCloseable {
   public Metrics metrics() {
     TransactionCounts counts = node.calls().counts();
     Vitals vitals = node.vitals();
-    Outlook outlook = node.outlook();
+    WarningReport report = node.warningReport();
     return new Metrics(
         counts.commits(),
         counts.conflicts(),
@@ -116,8 +116,8 @@ public final class Node implements AutoCloseable {
         figure(vitals, RowUsage::limit),
         figure(vitals, RowUsage::toReencrypt),
         vitals.isLeader(),
-        outlook.lastBackup(),
-        outlook.certificateExpiry());
+        report.lastBackup(),
+        report.certificateExpiry());
   }
 
   private static OptionalLong figure(Vitals vitals, ToLongFunction<RowUsage> figure) {

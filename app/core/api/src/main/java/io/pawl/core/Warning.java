@@ -23,6 +23,12 @@ public record Warning(Kind kind, String message) {
     CERTIFICATE_INVALID,
     /** Another member does not respond, or is suspended. There is one warning for each. */
     MEMBER_UNREACHABLE,
+    /** A member's address, or a peer's, belongs to another cluster. A recovery can cause that. */
+    FOREIGN_PEER,
+    /**
+     * A recovery has given the database another ID than the one that this node was started with.
+     */
+    DATABASE_ID_OUTDATED,
     /** This node supports a higher cluster version than the cluster's. */
     UPGRADE_UNFINISHED,
     /** This node has two KEKs, or the cluster still needs a replaced one. */
@@ -36,6 +42,23 @@ public record Warning(Kind kind, String message) {
   }
 
   static Warning of(MemberStatus.Warning warning) {
-    return new Warning(Kind.valueOf(WarningKind.of(warning).name()), warning.message());
+    return new Warning(kindOf(WarningKind.of(warning)), warning.message());
+  }
+
+  private static Kind kindOf(WarningKind kind) {
+    return switch (kind) {
+      case BACKUP_FAILING -> Kind.BACKUP_FAILING;
+      case BACKUP_OVERDUE -> Kind.BACKUP_OVERDUE;
+      case CERTIFICATE_EXPIRING -> Kind.CERTIFICATE_EXPIRING;
+      case CERTIFICATE_INVALID -> Kind.CERTIFICATE_INVALID;
+      case MEMBER_UNREACHABLE -> Kind.MEMBER_UNREACHABLE;
+      case FOREIGN_PEER -> Kind.FOREIGN_PEER;
+      case DATABASE_ID_OUTDATED -> Kind.DATABASE_ID_OUTDATED;
+      case UPGRADE_UNFINISHED -> Kind.UPGRADE_UNFINISHED;
+      case KEK_REPLACEMENT_UNFINISHED -> Kind.KEK_REPLACEMENT_UNFINISHED;
+      case KEY_RING_FILLING_UP -> Kind.KEY_RING_FILLING_UP;
+      case ROW_LIMIT_NEAR -> Kind.ROW_LIMIT_NEAR;
+      case DISK_SPACE_LOW -> Kind.DISK_SPACE_LOW;
+    };
   }
 }

@@ -33,6 +33,7 @@ import java.util.function.ObjLongConsumer;
  */
 public record BackupCheck(
     String file,
+    String database,
     String cluster,
     long revision,
     Optional<Long> values,
@@ -57,6 +58,7 @@ public record BackupCheck(
       Optional<List<BackupTables.Size>> tables = visitor.tables.ofApplication();
       return new BackupCheck(
           file.toString(),
+          backup.cluster().database().toString(),
           backup.cluster().toString(),
           visitor.revision,
           tables.isPresent()
@@ -91,14 +93,14 @@ public record BackupCheck(
                         .formatted(it.stream().mapToLong(BackupTables.Size::rows).sum()))
             .orElseGet(() -> values.orElseThrow() + " values");
     return """
-    %s: revision %s of cluster %s, %s, %s ciphertexts, %s keys. \
+    %s: revision %s of database %s, %s, %s ciphertexts, %s keys. \
     The backup is authentic, and all ciphertexts were decrypted successfully. \
     It needs KEK %s.%s\
     """
         .formatted(
             file,
             revision,
-            cluster,
+            database,
             content,
             ciphertexts,
             keys,

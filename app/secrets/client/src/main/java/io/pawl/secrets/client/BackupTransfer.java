@@ -13,8 +13,10 @@ import java.io.OutputStream;
 import java.net.http.HttpResponse;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.UUID;
 
 /** Uploads and downloads backups in chunks. */
 record BackupTransfer(HttpTransport transport) {
@@ -36,19 +38,24 @@ record BackupTransfer(HttpTransport transport) {
     }
   }
 
-  /** Creates a backup and downloads it to a new file. A failed download leaves no file behind. */
+  /** Creates a backup and downloads it to a new file, which appears only once it is complete. */
   OperatorApi.Backup download(Path file, TransferListener listener) throws IOException {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new FileAlreadyExistsException(file.toString());
+    }
     OperatorApi.Backup backup =
         transport.readWithoutFailover(OperatorApi.Backup.class, Call.of("POST", "/v1/backup"));
-    try (OutputStream out = OwnerOnly.newOutputStream(file)) {
-      download(backup, out, listener);
-    } catch (FileAlreadyExistsException e) {
-      throw e;
-    } catch (IOException | RuntimeException e) {
-      Files.deleteIfExists(file);
-      throw e;
+    Path partial = file.resolveSibling(UUID.randomUUID() + ".partial");
+    try {
+      try (OutputStream out = OwnerOnly.newOutputStream(partial)) {
+        download(backup, out, listener);
+      }
+      DurableFile.sync(partial);
+      Files.move(partial, file);
+    } finally {
+      Files.deleteIfExists(partial);
     }
-    DurableFile.sync(file);
+    DurableFile.sync(file.resolveSibling("."));
     return backup;
   }
 

@@ -76,6 +76,7 @@ public final class ClusterAdmin {
    * @throws Fault {@code COMPACTION_INCOMPLETE}, which names the members that did not
    */
   public MemberApi.Compacted compact() {
+    findServingMember();
     return transport.readWithoutFailover(
         MemberApi.Compacted.class, Call.of("POST", "/v1/compaction"));
   }
@@ -260,6 +261,12 @@ public final class ClusterAdmin {
 
   /** Like {@link #backup(Path)}, and reports the progress of the download. */
   public OperatorApi.Backup backup(Path file, TransferListener listener) throws IOException {
+    findServingMember();
     return new BackupTransfer(transport).download(file, listener);
+  }
+
+  /** Fails over, if need be, before a request that stays with one member. */
+  private void findServingMember() {
+    var unused = transport.revision();
   }
 }

@@ -145,7 +145,7 @@ public final class InMemoryMember {
             replica.ports().clock(),
             replica.ports().entropy());
     Initializer initializer = unavailable(Initializer.class);
-    LocalNode localNode = new LocalNode(unavailable(Standby.class), initializer);
+    LocalNode localNode = new LocalNode(new AlwaysServing(), initializer);
     Server.Platform platform =
         new Server.Platform(
             new Readiness(replica, Optional::empty, Optional::empty, OperatorWording.INSTANCE),
@@ -286,6 +286,33 @@ public final class InMemoryMember {
     @Override
     public String export(List<Sample> samples) {
       return "";
+    }
+  }
+
+  private static final class AlwaysServing implements Standby {
+    @Override
+    public String kind() {
+      return "secret-store";
+    }
+
+    @Override
+    public boolean isServing() {
+      return true;
+    }
+
+    @Override
+    public boolean isMoving() {
+      return false;
+    }
+
+    @Override
+    public Fault refusal() {
+      throw new IllegalStateException("A member in memory is never in standby.");
+    }
+
+    @Override
+    public Optional<StoredMember> storedMember() {
+      return Optional.empty();
     }
   }
 }

@@ -12,6 +12,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.log.Member;
@@ -57,13 +58,16 @@ record JoinClient(NodeResources node) {
    * Checks that this node supports a peer's cluster version and can unwrap its keys. Returns false
    * if the peer is not serving.
    *
-   * @throws Fault if the version is unsupported, or a key cannot be unwrapped
+   * @throws Fault if the database is of another kind, its version is unsupported, or a key cannot
+   *     be unwrapped
    */
   boolean verify(MemberStatus peer) {
     String subject = "The cluster at " + peer.member().clientAddress();
     peer.versions().cluster().requireSupported(subject);
     try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(peer.cluster()))) {
-      Optional<KeyRing> ring = node.peers().keyRing(peer.member().clientAddress()).join();
+      MemberApi.Ring response = node.peers().keyRing(peer.member().clientAddress()).join();
+      response.kind().ifPresent(kind -> requireOwnKind(kind, subject));
+      Optional<KeyRing> ring = response.ring().map(it -> KeyRingCodec.decode(it).orElseThrow());
       if (ring.isEmpty()) {
         return false; // A new cluster has neither keys nor a version to check yet.
       }
@@ -75,6 +79,13 @@ record JoinClient(NodeResources node) {
       return true;
     } catch (CompletionException unreachable) {
       return false;
+    }
+  }
+
+  private void requireOwnKind(String kind, String subject) {
+    if (!kind.equals(node.build().kind())) {
+      throw ClusterError.WRONG_DATABASE_KIND.fault(
+          "%s has a database of the kind '%s', not '%s'.", subject, kind, node.build().kind());
     }
   }
 

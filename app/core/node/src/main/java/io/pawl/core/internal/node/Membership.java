@@ -25,8 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Polls the peers, and reports to the {@link Lifecycle} what it finds. While no member is running,
@@ -34,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * belongs to the cluster, has lost no entries, and has not diverged from the others.
  */
 final class Membership implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration SETTLED_POLL_INTERVAL = Duration.ofSeconds(2);
   private static final Duration KEK_RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -48,11 +46,11 @@ final class Membership implements AutoCloseable {
 
   private volatile boolean isClosed;
   private volatile int foreignPeers;
+  private volatile Optional<String> foreignPeerAdvice = Optional.empty();
   private volatile boolean awaitsInitialization;
 
   // Confined to the polling thread.
   private long nextSurveyNanos;
-  private Optional<String> loggedAdvice = Optional.empty();
 
   Membership(NodeResources node, Supervisor supervisor) {
     this.node = node;
@@ -71,6 +69,11 @@ final class Membership implements AutoCloseable {
   /** How many of the known nodes ran in another cluster, when they were last asked. */
   int foreignPeers() {
     return foreignPeers;
+  }
+
+  /** What to do about those nodes, if there are any. */
+  Optional<String> foreignPeerAdvice() {
+    return foreignPeerAdvice;
   }
 
   /**
@@ -234,11 +237,7 @@ final class Membership implements AutoCloseable {
 
   private void watchLineage(Survey survey) {
     foreignPeers = survey.foreigners().size();
-    Optional<String> advice = survey.advice().filter(any -> foreignPeers > 0);
-    if (advice.isPresent() && !advice.equals(loggedAdvice)) {
-      LOG.error("A peer belongs to another cluster. {}", advice.get());
-    }
-    loggedAdvice = advice;
+    foreignPeerAdvice = survey.advice().filter(any -> foreignPeers > 0);
   }
 
   private static List<Member> formerPeers(NodeState state) {

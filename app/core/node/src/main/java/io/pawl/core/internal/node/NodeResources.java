@@ -15,6 +15,7 @@ import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Wording;
+import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
@@ -134,13 +135,22 @@ record NodeResources(
   }
 
   /** Measures the disk, and may read the TLS files. */
-  NodeCondition condition() {
+  NodeCondition condition(Optional<String> foreignPeer) {
     return new NodeCondition(
         Instant.ofEpochMilli(scheduler.millis()),
         certificate(),
         backups.map(ScheduledBackups::status),
         settings.diskSpace(),
-        kekIds());
+        kekIds(),
+        newDatabase(),
+        foreignPeer);
+  }
+
+  private Optional<DatabaseId> newDatabase() {
+    return directory
+        .identity()
+        .map(member -> member.clusterId().database())
+        .filter(actual -> !settings.database().orElse(actual).equals(actual));
   }
 
   private List<String> kekIds() {

@@ -13,8 +13,8 @@ import io.pawl.core.internal.node.lifecycle.ExpectedDatabase;
 import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.monitor.NodeObserver;
 import io.pawl.core.internal.node.monitor.NodeWarnings;
-import io.pawl.core.internal.node.monitor.Outlook;
 import io.pawl.core.internal.node.monitor.Vitals;
+import io.pawl.core.internal.node.monitor.WarningReport;
 import io.pawl.core.internal.node.peers.HttpPeerTransport;
 import io.pawl.core.internal.node.peers.InProcessTransport;
 import io.pawl.core.internal.node.peers.PeerClient;
@@ -127,7 +127,7 @@ public final class RunningNode implements AutoCloseable {
     NodeResources node = open(build, settings, mayJoin);
     logDatabase(node);
     warnings = node.warnings();
-    warnings.update(node.condition(), Optional.empty());
+    warnings.update(node.condition(/* foreignPeer= */ Optional.empty()), Optional.empty());
     supervisor = new Supervisor(node);
     setup = new ClusterSetup(node, supervisor);
     startup = new Startup(node, supervisor, setup);
@@ -230,7 +230,7 @@ public final class RunningNode implements AutoCloseable {
 
   private NodeObserver.Observation observe(NodeResources node) {
     NodeObserver.Observation observation = supervisor.observe();
-    warnings.update(node.condition(), observation.cluster());
+    warnings.update(node.condition(membership.foreignPeerAdvice()), observation.cluster());
     return observation;
   }
 
@@ -312,7 +312,7 @@ public final class RunningNode implements AutoCloseable {
   }
 
   /** The node's warnings, and the figures behind them. Never blocks. */
-  public Outlook outlook() {
+  public WarningReport warningReport() {
     return warnings.latest();
   }
 

@@ -150,6 +150,11 @@ final class Supervisor implements Standby, AutoCloseable {
   }
 
   @Override
+  public String kind() {
+    return node.build().kind();
+  }
+
+  @Override
   public Fault refusal() {
     if (isClosed) {
       return shuttingDown();

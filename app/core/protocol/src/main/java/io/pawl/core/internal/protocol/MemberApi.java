@@ -256,8 +256,13 @@ public final class MemberApi {
   /** The names of the members that have compacted their logs. */
   public record Compacted(List<String> members) {}
 
-  /** The encoded key ring with its wrapped keys, or empty if the cluster has no keys yet. */
-  public record Ring(Optional<Bytes> ring) {}
+  /**
+   * What a node checks before it joins.
+   *
+   * @param ring the encoded key ring with its wrapped keys; empty if the cluster has no keys yet
+   * @param kind tells an application's database from others. A release before 5.0 leaves it out
+   */
+  public record Ring(Optional<Bytes> ring, Optional<String> kind) {}
 
   /** Whether a member's log needs a key. */
   public record Needed(boolean needed) {}

@@ -14,7 +14,8 @@ public enum ApiError implements Sentinel {
       Kind.ENVIRONMENT,
       "The TLS handshake failed.",
       "The client must trust the CA of the port's certificate, and use a host that it names. A client"
-          + " certificate must be current, and from the clients' CA."),
+          + " certificate must be current, and from the clients' CA, or for an application, the members' CA."
+          + " Also check that the port is the HTTP port, and not Raft's."),
   ORIGIN_REFUSED(
       Kind.FORBIDDEN,
       "The request appears to be a cross-site request from a browser.",

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * methods block.
  */
 public final class BackupSpool {
-  private static final int MAX_PART_BYTES = 1 << 20;
+  public static final int MAX_PART_BYTES = 1 << 20;
   private static final long MAX_IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private final Supplier<Path> path;

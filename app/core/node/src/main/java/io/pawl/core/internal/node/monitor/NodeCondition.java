@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.monitor;
 
+import io.pawl.domain.key.DatabaseId;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 import java.time.Instant;
@@ -13,10 +14,14 @@ import java.util.Optional;
  * @param certificate empty without TLS
  * @param backups empty if none are scheduled
  * @param kekIds starts with the new KEK during a replacement
+ * @param newDatabase the database's ID, if the node was started with another
+ * @param foreignPeer what to do about a peer that runs in another cluster, if there is one
  */
 public record NodeCondition(
     Instant now,
     Optional<MemberStatus.Certificate> certificate,
     Optional<MemberStatus.Backups> backups,
     DiskSpace disk,
-    List<String> kekIds) {}
+    List<String> kekIds,
+    Optional<DatabaseId> newDatabase,
+    Optional<String> foreignPeer) {}

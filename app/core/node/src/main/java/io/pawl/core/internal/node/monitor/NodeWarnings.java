@@ -16,7 +16,8 @@ public final class NodeWarnings {
   private static final Logger LOG = LoggerFactory.getLogger(NodeWarnings.class);
 
   private final WarningRules rules;
-  private volatile Outlook latest = new Outlook(List.of(), Optional.empty(), Optional.empty());
+  private volatile WarningReport latest =
+      new WarningReport(List.of(), Optional.empty(), Optional.empty());
 
   public NodeWarnings(Instant startedAt, Wording wording) {
     this.rules = new WarningRules(startedAt, wording);
@@ -31,7 +32,7 @@ public final class NodeWarnings {
     List<Warning> before = latest.warnings();
     List<Warning> now = rules.evaluate(node, cluster);
     latest =
-        new Outlook(
+        new WarningReport(
             now,
             node.backups().flatMap(MemberStatus.Backups::lastSuccess),
             node.certificate().map(MemberStatus.Certificate::expiry));
@@ -48,7 +49,7 @@ public final class NodeWarnings {
   }
 
   /** Never blocks. */
-  public Outlook latest() {
+  public WarningReport latest() {
     return latest;
   }
 }

@@ -5,7 +5,9 @@ import static io.pawl.core.internal.node.monitor.WarningKind.BACKUP_FAILING;
 import static io.pawl.core.internal.node.monitor.WarningKind.BACKUP_OVERDUE;
 import static io.pawl.core.internal.node.monitor.WarningKind.CERTIFICATE_EXPIRING;
 import static io.pawl.core.internal.node.monitor.WarningKind.CERTIFICATE_INVALID;
+import static io.pawl.core.internal.node.monitor.WarningKind.DATABASE_ID_OUTDATED;
 import static io.pawl.core.internal.node.monitor.WarningKind.DISK_SPACE_LOW;
+import static io.pawl.core.internal.node.monitor.WarningKind.FOREIGN_PEER;
 import static io.pawl.core.internal.node.monitor.WarningKind.KEK_REPLACEMENT_UNFINISHED;
 import static io.pawl.core.internal.node.monitor.WarningKind.KEY_RING_FILLING_UP;
 import static io.pawl.core.internal.node.monitor.WarningKind.MEMBER_UNREACHABLE;
@@ -14,15 +16,18 @@ import static io.pawl.core.internal.node.monitor.WarningKind.UPGRADE_UNFINISHED;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
 import com.google.common.collect.Streams;
+import com.google.common.math.LongMath;
 import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Wording;
+import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.MemberStatus.Warning;
 import io.pawl.ports.peers.Report;
 import io.pawl.ports.peers.RowCount;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,9 +54,11 @@ record WarningRules(Instant startedAt, Wording wording) {
             node.backups().stream().flatMap(backups -> ofBackups(backups, node.now())),
             node.certificate().stream().flatMap(it -> ofCertificate(it, node.now())),
             ofDisk(node.disk()).stream(),
+            node.foreignPeer().stream().map(WarningRules::ofForeignPeer),
+            node.newDatabase().stream().map(WarningRules::ofNewDatabase),
             // A node that is joining replays old entries, which say nothing about the present.
             cluster.filter(it -> !it.members().isEmpty()).stream()
-                .flatMap(it -> ofCluster(it, node.kekIds())))
+                .flatMap(it -> ofCluster(it, node)))
         .toList();
   }
 
@@ -90,28 +97,43 @@ record WarningRules(Instant startedAt, Wording wording) {
         ? Optional.empty()
         : Optional.of(
             DISK_SPACE_LOW.warning(
-                "The data disk has less than twice its reserve of %s bytes free. Below the reserve, the cluster refuses writes. Grow the disk, or free space on it.",
-                disk.reserve()));
+                "The data disk has less than twice its reserve of %s MiB free. Below the reserve, the cluster refuses writes. Grow the disk, or free space on it.",
+                LongMath.divide(disk.reserve(), 1 << 20, RoundingMode.CEILING)));
   }
 
-  private Stream<Warning> ofCluster(ClusterObservation cluster, List<String> kekIds) {
+  private static Warning ofForeignPeer(String advice) {
+    return FOREIGN_PEER.warning("A peer belongs to another cluster. %s", advice);
+  }
+
+  private static Warning ofNewDatabase(DatabaseId id) {
+    return DATABASE_ID_OUTDATED.warning(
+        "The database's ID is now %s. Configure that ID and restart this node, which no longer starts with the old one.",
+        id);
+  }
+
+  private Stream<Warning> ofCluster(ClusterObservation cluster, NodeCondition node) {
     MemberStatus self = cluster.self();
     return Streams.concat(
-        cluster.absentees().map(WarningRules::ofAbsentee),
+        cluster.absentees().map(report -> ofAbsentMember(report, node)),
         self.rows().flatMap(WarningRules::ofRows).stream(),
         cluster.ring().stream()
             .flatMap(
                 ring ->
-                    Stream.of(ofVersions(self.versions()), ofKeks(ring, kekIds), ofRingSize(ring)))
+                    Stream.of(
+                        ofVersions(self.versions()), ofKeks(ring, node.kekIds()), ofRingSize(ring)))
             .flatMap(Optional::stream));
   }
 
-  private static Warning ofAbsentee(Report report) {
+  /** A member that has been recovered holds the data to keep, so it must not be replaced. */
+  private static Warning ofAbsentMember(Report report, NodeCondition node) {
     return MEMBER_UNREACHABLE.warning(
-        "%s is %s at %s. Check its log, and restart or replace it before another member fails.",
+        "%s is %s at %s. %s",
         report.member().node(),
         report.status().isEmpty() ? "unreachable" : "suspended",
-        report.member().clientAddress());
+        report.member().clientAddress(),
+        node.foreignPeer().isPresent()
+            ? "Replace no member while a peer belongs to another cluster."
+            : "Check its log, and restart or replace it before another member fails.");
   }
 
   private static Optional<Warning> ofRows(RowCount rows) {

@@ -94,6 +94,10 @@ public final class ApplicationFrontend implements Frontend {
     }
 
     private Record respondToMember(PeerRoute route, PeerListener.Request request) {
+      // An operator's certificate works here too. A member repeats its join every few seconds.
+      if (route.writes() && route != PeerRoute.JOIN) {
+        LOG.info("Member {} has requested {}.", request.describeSender(), route.path());
+      }
       LocalNode local =
           new LocalNode(node.standby(), node.initializer(), serving().map(Attached::replica));
       return Responder.respond(local, route, request, sender -> request.requireFrom(sender.node()));

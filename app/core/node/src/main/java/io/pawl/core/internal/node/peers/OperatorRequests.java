@@ -2,8 +2,9 @@
 package io.pawl.core.internal.node.peers;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.stream.Collectors.joining;
 
-import com.google.common.base.CharMatcher;
+import com.google.common.net.UrlEscapers;
 import io.pawl.core.internal.node.frontend.BackupSpool;
 import io.pawl.core.internal.node.frontend.Initializer;
 import io.pawl.core.internal.node.routes.KeyMessages;
@@ -16,10 +17,12 @@ import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,10 +55,14 @@ record OperatorRequests(Calls calls, Initializer initializer, Supplier<BackupSpo
   }
 
   private Record change(OperatorCall call, PeerListener.Request request) {
-    String operation = (call.name() + " " + String.join(" ", call.resources())).strip();
+    // Escape what the sender has chosen, so that it can forge neither a line nor an outcome.
+    String operation =
+        Stream.concat(Stream.of(call.name()), call.resources().stream())
+            .map(UrlEscapers.urlPathSegmentEscaper()::escape)
+            .collect(joining(" "));
     String scope = senderOf(request) + "\n" + operation;
     Optional<RequestId> id = request.idempotencyKey().map(key -> RequestId.of(scope, key));
-    return logged(operation, request, () -> calls.runBriefly(id, call.work()::run).join());
+    return logged(operation, request, () -> calls.runWithBriefRetries(id, call.work()::run).join());
   }
 
   private Record revision() {
@@ -75,7 +82,13 @@ record OperatorRequests(Calls calls, Initializer initializer, Supplier<BackupSpo
 
   private Record downloadBackup(PeerListener.Request request) {
     String id = request.parameter("id").orElse("");
-    return new PeerListener.Download(backups.get().read(id, request.number("from").orElse(0L)));
+    long from = request.number("from").orElse(0L);
+    Bytes chunk = backups.get().read(id, from);
+    // Nobody can decrypt a backup without its start, which holds the keys.
+    if (from < BackupSpool.MAX_PART_BYTES) {
+      LOG.info("{} has started.", subjectOf("backup.download", request));
+    }
+    return new PeerListener.Download(chunk);
   }
 
   private Record recover(PeerListener.Request request) {
@@ -88,18 +101,15 @@ record OperatorRequests(Calls calls, Initializer initializer, Supplier<BackupSpo
 
   private Record afterBarrier(Function<Replica, Record> query) {
     return calls
-        .runBriefly(Optional.empty(), (replica, request) -> completedFuture(query.apply(replica)))
+        .runWithBriefRetries(
+            Optional.empty(), (replica, proposer) -> completedFuture(query.apply(replica)))
         .join();
   }
 
   /** Logs a change before it starts, so that a crash cannot hide who has asked for it. */
   private static Record logged(
       String operation, PeerListener.Request request, Supplier<Record> change) {
-    String sender = senderOf(request) + " at " + request.source().getHostAddress();
-    // Replace line breaks, so that a request cannot forge a line.
-    String subject =
-        CharMatcher.javaIsoControl()
-            .replaceFrom("Operator %s: %s".formatted(sender, operation), ' ');
+    String subject = subjectOf(operation, request);
     LOG.info("{} has started.", subject);
     try {
       Record response = change.get();
@@ -110,6 +120,10 @@ record OperatorRequests(Calls calls, Initializer initializer, Supplier<BackupSpo
       LOG.warn("{} has ended with {}.", subject, failure.sentinel());
       throw failure;
     }
+  }
+
+  private static String subjectOf(String operation, PeerListener.Request request) {
+    return "Operator %s: %s".formatted(request.describeSender(), operation);
   }
 
   private static String senderOf(PeerListener.Request request) {

@@ -6,8 +6,6 @@ import io.pawl.core.internal.node.routes.PeerRoute;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.registry.DekId;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
@@ -154,10 +152,9 @@ public final class PeerClient implements Peers {
     return transport.send(address, request, CLUSTER_TIMEOUT, MemberApi.MemberList.class);
   }
 
-  public CompletableFuture<Optional<KeyRing>> keyRing(String address) {
-    return transport
-        .send(address, PeerRequest.to(PeerRoute.KEY_RING), CLUSTER_TIMEOUT, MemberApi.Ring.class)
-        .thenApply(response -> response.ring().map(it -> KeyRingCodec.decode(it).orElseThrow()));
+  public CompletableFuture<MemberApi.Ring> keyRing(String address) {
+    PeerRequest request = PeerRequest.to(PeerRoute.KEY_RING);
+    return transport.send(address, request, CLUSTER_TIMEOUT, MemberApi.Ring.class);
   }
 
   public CompletableFuture<MemberApi.JoinResponse> join(

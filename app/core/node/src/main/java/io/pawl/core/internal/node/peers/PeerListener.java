@@ -4,6 +4,7 @@ package io.pawl.core.internal.node.peers;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
+import com.google.common.net.UrlEscapers;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.protocol.HttpInput;
@@ -140,6 +141,12 @@ final class PeerListener implements AutoCloseable {
       return Json.read(body.toArray(), type);
     }
 
+    /** Names the sender for the log. */
+    String describeSender() {
+      String name = sender.map(NodeName::value).orElse("anonymous");
+      return UrlEscapers.urlPathSegmentEscaper().escape(name) + " at " + source.getHostAddress();
+    }
+
     void requireFrom(NodeName node) {
       if (!sender.orElse(node).equals(node)) {
         throw RequestError.NOT_PERMITTED.fault(
@@ -170,7 +177,10 @@ final class PeerListener implements AutoCloseable {
             context.map(PeerListener::requireCertificate).ifPresent(channel.pipeline()::addLast);
             channel
                 .pipeline()
-                .addLast(new HttpServerCodec(), new Aggregator(), new Connection(address, source));
+                .addLast(
+                    new HttpServerCodec(),
+                    new Aggregator(address),
+                    new Connection(address, source));
           }
         };
     ChannelFuture bound =
@@ -196,12 +206,16 @@ final class PeerListener implements AutoCloseable {
 
   /** No route takes a large body, so a request with one is meant for some other route. */
   private final class Aggregator extends HttpObjectAggregator {
-    Aggregator() {
+    private final Address address;
+
+    Aggregator(Address address) {
       super(MAX_BODY_BYTES);
+      this.address = address;
     }
 
     @Override
     protected void handleOversizedMessage(ChannelHandlerContext channel, HttpMessage request) {
+      var unusedSender = authenticate(channel, request, address);
       var unused = channel.writeAndFlush(problem(handler.unknownRoute()));
     }
   }
@@ -227,27 +241,9 @@ final class PeerListener implements AutoCloseable {
               Optional.ofNullable(message.headers().get("Idempotency-Key")),
               Bytes.wrap(ByteBufUtil.getBytes(message.content())),
               source,
-              authenticate(channel, message));
+              authenticate(channel, message, address));
       anonymous.remove(source, channel.channel());
       workers.execute(() -> channel.writeAndFlush(respond(request)));
-    }
-
-    /**
-     * Checks every request, because a certificate can expire or lose its CA after the handshake.
-     */
-    private Optional<NodeName> authenticate(
-        ChannelHandlerContext channel, FullHttpRequest message) {
-      checkArgument(!message.headers().contains("Origin"), "Request from a web page.");
-      if (tls.isEmpty()) {
-        String host = HostAndPort.fromString(message.headers().get("Host", "")).getHost();
-        boolean isOwnHost =
-            Credentials.isLoopback(host) || host.equals(address.advertised().getHost());
-        checkArgument(isOwnHost, "Request from a web page.");
-        return Optional.empty();
-      }
-      SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
-      checkArgument(tls.get().trustsPeer(session), "The certificate is no longer trusted.");
-      return Optional.of(Credentials.peerName(session).orElseThrow());
     }
 
     @Override
@@ -260,6 +256,22 @@ final class PeerListener implements AutoCloseable {
       LOG.debug("Closing the connection from {}.", channel.channel().remoteAddress(), cause);
       var unused = channel.close();
     }
+  }
+
+  /** Checks every request, because a certificate can expire or lose its CA after the handshake. */
+  private Optional<NodeName> authenticate(
+      ChannelHandlerContext channel, HttpMessage message, Address address) {
+    checkArgument(!message.headers().contains("Origin"), "Request from a web page.");
+    if (tls.isEmpty()) {
+      String host = HostAndPort.fromString(message.headers().get("Host", "")).getHost();
+      boolean isOwnHost =
+          Credentials.isLoopback(host) || host.equals(address.advertised().getHost());
+      checkArgument(isOwnHost, "Request from a web page.");
+      return Optional.empty();
+    }
+    SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
+    checkArgument(tls.get().trustsPeer(session), "The certificate is no longer trusted.");
+    return Optional.of(Credentials.peerName(session).orElseThrow());
   }
 
   private FullHttpResponse respond(Request request) {

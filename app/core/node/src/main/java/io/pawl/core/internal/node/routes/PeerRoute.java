@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.routes;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static io.pawl.core.internal.node.routes.PeerCall.Trait.MONITORING;
 import static io.pawl.core.internal.node.routes.PeerCall.Trait.PRECEDES_JOIN;
 import static io.pawl.core.internal.node.routes.PeerCall.Trait.ROUTINE;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import io.pawl.core.internal.protocol.HttpInput;
 import io.pawl.core.internal.protocol.MemberApi;
@@ -69,6 +71,10 @@ public enum PeerRoute {
     public PeerCall parse(HttpInput request, LocalNode node) {
       MemberApi.JoinRequest body = request.json(MemberApi.JoinRequest.class);
       Member joiner = new Member(body.id(), body.listen(), body.address());
+      // Every member logs these, so a line break could forge an entry in their logs.
+      checkArgument(
+          LINE_BREAKS.matchesNoneOf(body.id() + body.listen() + body.address()),
+          "A member's id and addresses must not contain control characters.");
       ClusterVersion supported = new ClusterVersion(body.supportedVersion());
       PeerCall.Work step =
           threads -> {
@@ -104,8 +110,7 @@ public enum PeerRoute {
   KEY_RING("GET", "/v1/keys/ring", Needs.READ_BARRIER) {
     @Override
     public PeerCall parse(HttpInput request, LocalNode node) {
-      return PeerCall.of("key.ring", threads -> completedFuture(ring(node.replica())))
-          .with(PRECEDES_JOIN);
+      return PeerCall.of("key.ring", threads -> completedFuture(ring(node))).with(PRECEDES_JOIN);
     }
   },
 
@@ -168,6 +173,9 @@ public enum PeerRoute {
     /** A member is serving, and has applied every acknowledged write. */
     READ_BARRIER
   }
+
+  private static final CharMatcher LINE_BREAKS =
+      CharMatcher.javaIsoControl().or(CharMatcher.anyOf("\u2028\u2029"));
 
   private final String method;
   private final String pattern;
@@ -242,8 +250,10 @@ public enum PeerRoute {
         .orElseGet(() -> node.storedMember().status());
   }
 
-  private static MemberApi.Ring ring(Replica replica) {
-    return new MemberApi.Ring(KeyTable.ring(replica.state()).map(KeyRingCodec::encode));
+  private static MemberApi.Ring ring(LocalNode node) {
+    return new MemberApi.Ring(
+        KeyTable.ring(node.replica().state()).map(KeyRingCodec::encode),
+        Optional.of(node.standby().kind()));
   }
 
   private static MemberApi.Needed needed(Replica replica, String recipient, DekId key) {

@@ -87,7 +87,9 @@ final class NodeWarningsTest {
   private List<String> observe(
       Instant now, Optional<Certificate> certificate, Optional<Backups> backups, DiskSpace disk) {
     warnings.update(
-        new NodeCondition(now, certificate, backups, disk, List.of("kek")), Optional.empty());
+        new NodeCondition(
+            now, certificate, backups, disk, List.of("kek"), Optional.empty(), Optional.empty()),
+        Optional.empty());
     return warnings.latest().warnings().stream().map(MemberStatus.Warning::message).toList();
   }
 

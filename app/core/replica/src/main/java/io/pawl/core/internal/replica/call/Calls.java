@@ -46,9 +46,8 @@ public final class Calls {
   public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /**
-   * The most calls in progress that need a quorum, and the most that need none. This is far more
-   * than it takes to saturate a node, yet few enough that the process can afford a blocked thread
-   * for each.
+   * The most calls in progress under each of the two limits. This is far more than it takes to
+   * saturate a node, yet few enough that the process can afford a blocked thread for each.
    */
   public static final int MAX_CALLS = 10_000;
 
@@ -71,9 +70,10 @@ public final class Calls {
   private final CallLimit limit = new CallLimit(MAX_CALLS);
 
   /**
-   * For the calls that must work during an outage, when waiting ones can use up the other limit.
+   * For stale reads, and for the calls that diagnose an outage or end it. Those must work when
+   * waiting calls have used up the other limit.
    */
-  private final CallLimit localLimit = new CallLimit(MAX_CALLS);
+  private final CallLimit reservedLimit = new CallLimit(MAX_CALLS);
 
   /** In the order of their start, so that a simulation aborts them in the same order every time. */
   private final Set<Call<?>> running = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -243,28 +243,28 @@ public final class Calls {
    * @param requestId makes a proposal take effect at most once, even in several calls
    * @param work follows a read barrier, on a thread that may block
    */
-  public <T> CompletableFuture<T> runBriefly(
+  public <T> CompletableFuture<T> runWithBriefRetries(
       Optional<RequestId> requestId, BiFunction<Replica, Proposer, CompletableFuture<T>> work) {
     Retries.Policy policy =
         new Retries.Policy(Set.of(), BRIEF_TIMEOUT, Duration.ofHours(1), LogError.OVERLOADED);
-    return start(policy, work::apply, requestId);
+    return start(reservedLimit, policy, work::apply, requestId);
   }
 
   private <T> CompletableFuture<T> start(Retries.Policy policy, Call.Body<T> body) {
-    return start(policy, body, Optional.empty());
+    return start(limit, policy, body, Optional.empty());
   }
 
   private <T> CompletableFuture<T> start(
-      Retries.Policy policy, Call.Body<T> body, Optional<RequestId> requestId) {
+      CallLimit slots, Retries.Policy policy, Call.Body<T> body, Optional<RequestId> requestId) {
     Call.Body<T> inBackground =
         (replica, attempt) -> attempt.inBackground(() -> body.run(replica, attempt));
-    return admit(limit, slot -> start(new Call<>(host, policy, inBackground, requestId), slot));
+    return admit(slots, slot -> start(new Call<>(host, policy, inBackground, requestId), slot));
   }
 
   /** Runs a step once, and without a member. The caller's thread must be allowed to block. */
   <T> CompletableFuture<T> runOnce(Supplier<CompletableFuture<T>> step) {
     return admit(
-        localLimit,
+        reservedLimit,
         slot -> {
           CompletableFuture<T> outcome =
               completedFuture(step)
@@ -285,7 +285,7 @@ public final class Calls {
   }
 
   private CallLimit limitOf(CallMode mode) {
-    return mode == CallMode.READ_STALE ? localLimit : limit;
+    return mode == CallMode.READ_STALE ? reservedLimit : limit;
   }
 
   private <T> CompletableFuture<T> admit(

@@ -39,7 +39,8 @@ public record ClusterCalls(Calls calls, Supplier<CompletableFuture<List<Report>>
   /** Waits for a quorum only briefly, and otherwise returns what this node knows. */
   public CompletableFuture<Members> members() {
     return calls
-        .runBriefly(Optional.empty(), (replica, request) -> replica.cluster().memberStatuses())
+        .runWithBriefRetries(
+            Optional.empty(), (replica, proposer) -> replica.cluster().memberStatuses())
         .thenApply(reports -> new Members(reports, /* isConfirmed= */ true))
         .exceptionallyCompose(
             noQuorum ->

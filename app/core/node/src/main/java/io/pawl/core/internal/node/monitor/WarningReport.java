@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param lastBackup when the node's latest scheduled backup began
  */
-public record Outlook(
+public record WarningReport(
     List<MemberStatus.Warning> warnings,
     Optional<Instant> lastBackup,
     Optional<Instant> certificateExpiry) {}
