@@ -4,19 +4,12 @@ package example.notebook;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
-import io.pawl.domain.fault.Fault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 
-/** Starts three members, replicates a note, provokes every outcome of the registry, and crashes. */
+/** Starts three members, replicates a note, and crashes. */
 public final class Main {
-  private static final String WRITER = "alpha";
-
-  /** Hashes to the same 16-bit slot as {@link #WRITER}. */
-  private static final String COLLIDING_WRITER = "beta-40308";
-
   private Main() {}
 
   public static void main(String[] args) {
@@ -37,14 +30,6 @@ public final class Main {
       System.out.println("n3 changed it with a compare-and-set");
       System.out.println(
           "n1 read it: " + new Notebook(n1.database()).read("spare key").join().orElseThrow());
-
-      System.out.printf("%nscenario        writer       epoch  incarnation  result%n");
-      register(n1, "first start", WRITER, 0, 1);
-      register(n2, "restart", WRITER, 1, 2);
-      register(n3, "lost response", WRITER, 1, 2);
-      register(n1, "cloned machine", WRITER, 1, 3);
-      register(n2, "restored disk", WRITER, 0, 4);
-      register(n3, "hash collision", COLLIDING_WRITER, 0, 5);
 
       // Like kill -9, this closes no node and runs no shutdown hook.
       Runtime.getRuntime().halt(0);
@@ -67,22 +52,5 @@ public final class Main {
         .peers("127.0.0.1:7211", "127.0.0.1:7212", "127.0.0.1:7213")
         // This demonstration stores nothing of value. A real cluster calls tls(...), as Shell does.
         .allowAnyLocalUserToReadKeysAndDeleteRows();
-  }
-
-  private static void register(
-      Node member, String scenario, String writer, int epoch, int incarnation) {
-    String result = tryToRegister(member, writer, epoch, incarnation);
-    System.out.printf("%-15s %-12s %-6s %-12s %s%n", scenario, writer, epoch, incarnation, result);
-  }
-
-  /** Real writers generate random incarnations. Small numbers are easier to follow. */
-  static String tryToRegister(Node member, String writer, int epoch, int incarnation) {
-    return member
-        .database()
-        .keys()
-        .registerWriter(writer, epoch, new UUID(0, incarnation))
-        .thenApply(accepted -> accepted.name())
-        .exceptionally(refusal -> ((Fault) refusal.getCause()).sentinel().name())
-        .join();
   }
 }

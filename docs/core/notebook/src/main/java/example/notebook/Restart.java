@@ -24,7 +24,6 @@ public final class Restart {
 
       new Notebook(n2.database()).write("bicycle lock", "1729").join();
       System.out.println("n2 wrote another note");
-      System.out.println("a request for its old epoch: " + Main.tryToRegister(n1, "n2", 0, 1));
 
       Keys keys = n1.database().keys();
       long old = keys.active(Purpose.STORAGE).join();

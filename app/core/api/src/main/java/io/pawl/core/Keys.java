@@ -14,16 +14,10 @@ import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.registry.DekId;
-import io.pawl.domain.registry.Incarnation;
-import io.pawl.domain.registry.LocalEpoch;
-import io.pawl.domain.registry.NodeId;
-import io.pawl.domain.registry.NodeName;
-import io.pawl.domain.registry.RegistrationOutcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -38,23 +32,8 @@ import java.util.function.Consumer;
  * }</pre>
  */
 public final class Keys {
-  /**
-   * The highest epoch that {@link #registerWriter} accepts. It is far below the epoch at which the
-   * leader rotates a key that is running out of epochs.
-   */
-  private static final int MAX_EPOCH = 1000;
 
   private final KeyCalls calls;
-
-  /** How the writer registry has accepted a {@linkplain #registerWriter registration}. */
-  public enum Registered {
-    /** The writer had not used the key before. */
-    INSERTED,
-    /** The epoch is higher than the writer's previous one. */
-    ADVANCED,
-    /** The same incarnation has already registered this epoch. */
-    REPLAYED
-  }
 
   Keys(KeyCalls calls) {
     this.calls = calls;
@@ -157,38 +136,6 @@ public final class Keys {
    */
   public CompletableFuture<Integer> rewrap() {
     return Conversions.map(calls.rewrap(), rewrapped -> rewrapped.keys());
-  }
-
-  /**
-   * Asks the writer registry for an epoch under the active storage key, as a member does before it
-   * encrypts. This is for studying the registry. Members register their own epochs, and the caller
-   * gains no key and no nonce. The registration is real, however: the writer keeps its slot, one of
-   * 65,536, until the key is retired.
-   *
-   * <p>Fails with {@code SLOT_TAKEN}, {@code EPOCH_ROLLBACK} or {@code WRITER_CLONED} if the
-   * registry refuses the epoch.
-   *
-   * @param writer a name like that of a node
-   * @param epoch from 0 to 1,000
-   * @param incarnation identifies the writer's process, and so tells a retry from a clone
-   */
-  public CompletableFuture<Registered> registerWriter(String writer, int epoch, UUID incarnation) {
-    checkArgument(epoch <= MAX_EPOCH, "The epoch must be at most %s, not %s.", MAX_EPOCH, epoch);
-    return Conversions.map(
-        calls.registerWriter(
-            NodeId.of(new NodeName(writer)),
-            new LocalEpoch(epoch),
-            new Incarnation(
-                incarnation.getMostSignificantBits(), incarnation.getLeastSignificantBits())),
-        Keys::describe);
-  }
-
-  private static Registered describe(RegistrationOutcome.Accepted outcome) {
-    return switch (outcome.acceptance()) {
-      case INSERTED -> Registered.INSERTED;
-      case ADVANCED -> Registered.ADVANCED;
-      case REPLAYED -> Registered.REPLAYED;
-    };
   }
 
   private static RekeyProgress describe(Rekey.Progress progress) {

@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
@@ -103,13 +102,6 @@ final class AdministrationTest {
   void a_period_that_would_round_to_zero_does_not_turn_rotation_off() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> keys.scheduleRotation(Duration.ofNanos(5)));
-  }
-
-  /** The leader rotates a key once any writer has few epochs left. */
-  @Test
-  void a_registration_cannot_use_up_the_epochs_of_a_key() {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> keys.registerWriter("n1", 65_535, new UUID(0, 1)));
   }
 
   @Test

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.simulation.SimulatedCluster.Outcome;
-import io.pawl.domain.fault.Fault;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -64,32 +61,5 @@ final class CoreProperties {
                 assertThat(outcome).isIn(Outcome.SUCCEEDED, Outcome.IN_DOUBT);
               }
             });
-  }
-
-  @Example
-  void registrations_provoke_every_outcome_of_the_registry() {
-    Simulation.of(1)
-        .drive(
-            new Scenario<>(0, List.of(new Scenario.Step<>(List.of(), "registrations"))),
-            (cluster, action) -> {
-              assertThat(register(cluster, "alpha", 0, 1)).isEqualTo("INSERTED");
-              assertThat(register(cluster, "alpha", 1, 2)).isEqualTo("ADVANCED");
-              assertThat(register(cluster, "alpha", 1, 2)).isEqualTo("REPLAYED");
-              assertThat(register(cluster, "alpha", 1, 3)).isEqualTo("WRITER_CLONED");
-              assertThat(register(cluster, "alpha", 0, 4)).isEqualTo("EPOCH_ROLLBACK");
-              // This name hashes to the same slot.
-              assertThat(register(cluster, "beta-40308", 0, 5)).isEqualTo("SLOT_TAKEN");
-            });
-  }
-
-  private static String register(
-      SimulatedCluster cluster, String writer, int epoch, int incarnation) {
-    try {
-      return cluster
-          .call(db -> db.keys().registerWriter(writer, epoch, new UUID(0, incarnation)))
-          .name();
-    } catch (Fault refusal) {
-      return refusal.sentinel().name();
-    }
   }
 }

@@ -15,13 +15,6 @@ import io.pawl.domain.key.RingKey;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.registry.DekId;
-import io.pawl.domain.registry.Incarnation;
-import io.pawl.domain.registry.LocalEpoch;
-import io.pawl.domain.registry.NodeId;
-import io.pawl.domain.registry.Register;
-import io.pawl.domain.registry.Registration;
-import io.pawl.domain.registry.RegistrationOutcome;
-import io.pawl.domain.registry.RegistrationResults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -84,18 +77,6 @@ public record KeyCalls(Calls calls) {
    */
   public CompletableFuture<Void> rekey(Consumer<Rekey.Progress> listener) {
     return new RekeyCall(calls, listener).start();
-  }
-
-  /** Registers an epoch under the active storage key, for a writer outside the cluster. */
-  public CompletableFuture<RegistrationOutcome.Accepted> registerWriter(
-      NodeId writer, LocalEpoch epoch, Incarnation incarnation) {
-    return calls.run(
-        (replica, attempt) -> {
-          DekId key = replica.cipher().ring().activeStorage();
-          return attempt
-              .propose(new Register(new Registration(key, writer, epoch, incarnation)))
-              .thenApply(result -> RegistrationResults.outcomeOf(result.orThrow()));
-        });
   }
 
   /** Removes the previous key ring from every member's files. */
