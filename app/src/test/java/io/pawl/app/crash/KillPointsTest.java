@@ -128,7 +128,7 @@ final class KillPointsTest {
           trial.runStep(id);
 
           try {
-            assertThat(trial.site.standalone().database(id).recover(false)).isEqualTo(id);
+            assertThat(trial.site.standalone().database(id).recover()).isEqualTo(id);
           } catch (Fault alreadyRecovered) {
             assertThat(alreadyRecovered).hasMessageStartingWith("RECOVERY_REFUSED");
           }

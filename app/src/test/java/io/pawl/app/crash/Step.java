@@ -36,7 +36,7 @@ enum Step {
     switch (this) {
       case CREATE -> System.out.println(site.standalone().create());
       case RESTORE -> System.out.println(site.standalone().restore(Path.of(input)));
-      case RECOVER -> System.out.println(site.standalone().database(input).recover(false));
+      case RECOVER -> System.out.println(site.standalone().database(input).recover());
       case REKEY -> rekey(site.standalone());
       case ADMIT, JOIN -> grow(site.member(node, input));
     }

@@ -29,7 +29,7 @@ enum JavaWording implements Wording {
           "`pawl members list` and `Database.members` show the state of each member.";
       case RECOVER -> "Run `pawl recover`, or call `NodeBuilder.recover`.";
       case SALVAGE ->
-          "To salvage it, run `pawl recover --force`, or call `NodeBuilder.recover` with force.";
+          "To salvage it, run `pawl recover --force`, or call `NodeBuilder.forceRecovery`.";
       case CREATE_DATABASE ->
           "To do that, run `pawl database create` or call `NodeBuilder.create`, on one node.";
       case START_EMPTY -> "Pass that directory to `NodeBuilder.data`.";
@@ -62,19 +62,19 @@ enum JavaWording implements Wording {
           "No peer can add this node. Check that `NodeBuilder.peers`"
               + " lists the addresses at which members serve requests, not those for Raft.";
       case CONSIDER_RECOVERY ->
-          "If the quorum is lost for good, see `pawl recover` or `NodeBuilder.recover`.";
+          "If the quorum is lost for good, see `pawl recover` or `NodeBuilder.forceRecovery`.";
       case RESUME_ALONE ->
           "To resume, run `pawl recover --yes`, or stop the node and call `NodeBuilder.recover`.";
       case RECOVER_AGAIN ->
           "If the recovery has failed, run `pawl recover` or call `NodeBuilder.recover` again.";
       case RESTORE_OR_SALVAGE ->
           "Otherwise, restore a backup with `pawl database restore` or `NodeBuilder.restore` on a node with an empty data"
-              + " directory, or salvage what is still readable with `pawl recover --force` or a forced `NodeBuilder.recover`.";
+              + " directory, or salvage what is still readable with `pawl recover --force` or `NodeBuilder.forceRecovery`.";
       case CONFIGURE_PEERS ->
           "Configure it with `NodeBuilder.listen`, and with its name, peers and database ID.";
       case MOVE_OR_FORK ->
           "If this is the only current copy, and the original will never run again, call"
-              + " `NodeBuilder.recover` without force, which keeps the ID."
+              + " `NodeBuilder.recover`, which keeps the ID."
               + " To run this directory as a separate database with a new ID, start it once"
               + " without `NodeBuilder.database`.";
       case READ_OR_REMOVE -> "Transactions can still read and remove rows.";

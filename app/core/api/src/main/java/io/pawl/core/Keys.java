@@ -166,7 +166,7 @@ public final class Keys {
           case RAFT -> DataKey.Purpose.RAFT;
         },
         usage.state() == KeyState.ACTIVE,
-        Optional.of(Instant.ofEpochMilli(key.createdAt().unixMillis())),
+        Instant.ofEpochMilli(key.createdAt().unixMillis()),
         usage.ciphertexts());
   }
 

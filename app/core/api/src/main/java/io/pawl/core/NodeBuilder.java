@@ -299,19 +299,33 @@ public final class NodeBuilder {
 
   /**
    * Starts a new cluster from the data of this node, which must be stopped. Use this after all data
-   * directories have been moved, or with force, after a majority has been lost for good. Leave the
-   * other nodes running, and {@link #start} this one afterwards.
+   * directories have been moved. Leave the other nodes running, and {@link #start} this one
+   * afterwards.
    *
-   * <p>Without force, no acknowledged write is lost. The database keeps its ID, and the other nodes
-   * join by themselves. Do not recover a copy whose original may still run.
+   * <p>No acknowledged write is lost. The database keeps its ID, and the other nodes join by
+   * themselves. Do not recover a copy whose original may still run.
    *
-   * @param force whether to proceed even if unreachable or damaged members may have later writes.
-   *     The database then gets a new ID, and the other nodes need that ID and empty directories
    * @return the database's ID
    * @throws Fault {@code RECOVERY_REFUSED} while the old cluster can elect a leader, or {@code
    *     RECOVERY_UNSAFE} if writes could be lost
    */
-  public String recover(boolean force) {
+  public String recover() {
+    return recover(/* force= */ false);
+  }
+
+  /**
+   * Like {@link #recover()}, but <b>accepts the loss of the writes</b> that only unreachable or
+   * damaged members have. Use this after a majority has been lost for good. Every node needs the
+   * new ID, and the other nodes need empty directories.
+   *
+   * @return the database's new ID
+   * @throws Fault {@code RECOVERY_REFUSED} while the old cluster can elect a leader
+   */
+  public String forceRecovery() {
+    return recover(/* force= */ true);
+  }
+
+  private String recover(boolean force) {
     NodeSettings settings = settingsForExistingDatabase();
     Build build = build();
     return OwnThread.call(() -> RunningNode.recover(build, settings, force)).toString();
@@ -322,8 +336,8 @@ public final class NodeBuilder {
    *
    * <p>A standalone node is ready when this method returns, which it waits for up to two minutes.
    * If its directory was copied or moved, it continues under new keys and a new ID. With a
-   * configured ID, it fails until {@link #recover} has been called. A node with peers does not wait
-   * for them: see {@link Node#awaitReady}.
+   * configured ID, it fails until {@link #recover()} has been called. A node with peers does not
+   * wait for them: see {@link Node#awaitReady}.
    *
    * @throws Fault {@code TLS_REQUIRED} if a node with peers lacks {@link #tls}, {@code
    *     NOT_INITIALIZED} if a standalone node's directory holds no database, or {@code

@@ -41,9 +41,9 @@ final class AdministrationTest {
 
     assertThat(member.await(keys.list()))
         .containsExactlyInAnyOrder(
-            new DataKey(raft, RAFT, true, Optional.of(start), 0),
-            new DataKey(old, STORAGE, false, Optional.of(start), 1),
-            new DataKey(active, STORAGE, true, Optional.of(start.plusSeconds(1)), 0));
+            new DataKey(raft, RAFT, true, start, 0),
+            new DataKey(old, STORAGE, false, start, 1),
+            new DataKey(active, STORAGE, true, start.plusSeconds(1), 0));
   }
 
   @Test

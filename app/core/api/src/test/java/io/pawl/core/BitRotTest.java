@@ -79,7 +79,7 @@ final class BitRotTest {
       cluster.start(0);
 
       assertThat(awaitSuspended(cluster.node(0)))
-          .contains("The Raft log is corrupt", "a forced `NodeBuilder.recover`");
+          .contains("The Raft log is corrupt", "`NodeBuilder.forceRecovery`");
       cluster.node(0).recover(/* force= */ true);
       cluster.start(0);
       assertHasWrites(cluster, "before");

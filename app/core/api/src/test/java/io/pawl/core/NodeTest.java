@@ -109,13 +109,13 @@ final class NodeTest {
   void a_survivor_recovers_a_cluster_that_has_lost_its_majority() throws IOException {
     try (Nodes nodes = clusterWithEntry(2)) {
       nodes.stop(1);
-      assertThatThrownBy(() -> nodes.builder(1).recover(/* force= */ true))
+      assertThatThrownBy(() -> nodes.builder(1).forceRecovery())
           .hasMessageStartingWith("RECOVERY_REFUSED");
       nodes.wipe(0);
-      assertThatThrownBy(() -> nodes.builder(1).recover(/* force= */ false))
+      assertThatThrownBy(() -> nodes.builder(1).recover())
           .hasMessageStartingWith("RECOVERY_UNSAFE");
 
-      String recovered = nodes.builder(1).recover(/* force= */ true);
+      String recovered = nodes.builder(1).forceRecovery();
 
       assertThat(recovered).isNotEqualTo(nodes.id());
       assertThatThrownBy(() -> nodes.start(1))
@@ -139,7 +139,7 @@ final class NodeTest {
       }
       nodes.start(1 - leader);
 
-      assertThat(nodes.builder(leader).recover(/* force= */ false)).isEqualTo(nodes.id());
+      assertThat(nodes.builder(leader).recover()).isEqualTo(nodes.id());
 
       nodes.start(leader);
       nodes.get(1 - leader).awaitReady(TIMEOUT);

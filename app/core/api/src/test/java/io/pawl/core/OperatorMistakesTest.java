@@ -44,7 +44,7 @@ final class OperatorMistakesTest {
       assertThatThrownBy(standalone(directory).backups(backups(), INTERVAL, 2)::start)
           .hasMessageContainingAll(
               "NOT_INITIALIZED", home.resolve(directory) + " holds no database");
-      assertThatThrownBy(() -> standalone(directory).recover(/* force= */ true))
+      assertThatThrownBy(() -> standalone(directory).forceRecovery())
           .hasMessageStartingWith("NOT_INITIALIZED");
     }
 
@@ -105,8 +105,7 @@ final class OperatorMistakesTest {
     TestDirectories.copy(home.resolve("data"), home.resolve("copy"));
 
     assertThatThrownBy(copy::start).hasMessageContaining("before its first start");
-    assertThatThrownBy(() -> copy.recover(/* force= */ false))
-        .hasMessageStartingWith("RECOVERY_UNSAFE");
+    assertThatThrownBy(() -> copy.recover()).hasMessageStartingWith("RECOVERY_UNSAFE");
   }
 
   @Test
@@ -117,12 +116,12 @@ final class OperatorMistakesTest {
     String id = restored.restore(home.resolve("backup"));
     TestDirectories.delete(Nodes.logIn(home.resolve("restored")));
 
-    assertThatThrownBy(() -> standalone("restored").kek(kek(2)).recover(/* force= */ true))
+    assertThatThrownBy(() -> standalone("restored").kek(kek(2)).forceRecovery())
         .isInstanceOf(Fault.class);
-    assertThatThrownBy(() -> standalone("restored").store("rocksdb").recover(/* force= */ true))
+    assertThatThrownBy(() -> standalone("restored").store("rocksdb").forceRecovery())
         .isInstanceOf(Fault.class);
 
-    assertThat(restored.recover(/* force= */ true)).isNotEqualTo(id);
+    assertThat(restored.forceRecovery()).isNotEqualTo(id);
     try (Node node = restored.start()) {
       assertHasEntry(node);
     }
@@ -138,14 +137,14 @@ final class OperatorMistakesTest {
       nodes.startAll();
       join(Ledger.put(nodes.database(0), "key", "value"));
       nodes.stopAll();
-      assertThatThrownBy(() -> standalone("n0").name("n0").recover(/* force= */ true))
+      assertThatThrownBy(() -> standalone("n0").name("n0").forceRecovery())
           .hasMessageContaining("but this node is standalone");
       TestDirectories.copy(home.resolve("old copy"), nodes.data(0));
 
-      assertThatThrownBy(() -> nodes.builder(0).recover(/* force= */ false))
+      assertThatThrownBy(() -> nodes.builder(0).recover())
           .hasMessageContainingAll("RECOVERY_UNSAFE", "may be an old copy", nodes.http(1));
       nodes.start(1);
-      assertThatThrownBy(() -> nodes.builder(0).recover(/* force= */ false))
+      assertThatThrownBy(() -> nodes.builder(0).recover())
           .hasMessageContainingAll("RECOVERY_UNSAFE", "n1 has a newer one");
     }
   }

@@ -77,15 +77,14 @@ final class StandaloneNodeTest {
 
     assertThatThrownBy(moved::start)
         .hasMessageContainingAll("copied or moved", "`NodeBuilder.recover`");
-    String id = moved.recover(/* force= */ false);
+    String id = moved.recover();
 
     assertThat(Node.databaseIdOf(home.resolve("data"))).contains(id);
     try (Node node = moved.start()) {
       assertHasEntry(node);
     }
-    assertThat(moved.recover(/* force= */ false)).isEqualTo(id);
-    assertThatThrownBy(() -> moved.recover(/* force= */ true))
-        .hasMessageStartingWith("RECOVERY_REFUSED");
+    assertThat(moved.recover()).isEqualTo(id);
+    assertThatThrownBy(() -> moved.forceRecovery()).hasMessageStartingWith("RECOVERY_REFUSED");
   }
 
   @Test
@@ -94,9 +93,10 @@ final class StandaloneNodeTest {
     TestDirectories.delete(memberDirectory().resolve("log"));
 
     assertThatThrownBy(standalone("data")::start)
-        .hasMessageContainingAll("no other member to repair it from", "`NodeBuilder.recover`");
+        .hasMessageContainingAll(
+            "no other member to repair it from", "`NodeBuilder.forceRecovery`");
 
-    var unused = standalone("data").recover(/* force= */ true);
+    var unused = standalone("data").forceRecovery();
     try (Node node = standalone("data").start()) {
       assertHasEntry(node);
     }

@@ -67,7 +67,7 @@ final class TlsRequirementTest {
         List.of(
             () -> builder.get().create(),
             () -> builder.get().restore(home.resolve("backup")),
-            () -> builder.get().database(ID).recover(/* force= */ false),
+            () -> builder.get().database(ID).recover(),
             () -> builder.get().database(ID).start().close());
 
     for (ThrowingCallable call : calls) {
