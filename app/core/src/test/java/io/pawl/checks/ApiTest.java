@@ -76,7 +76,7 @@ final class ApiTest {
   /** Also writes the current listing to a directory, from which it can be copied. */
   static void assertMatchesListing(DeclaredApi api, Audience audience, Path output)
       throws IOException {
-    String name = audience.name().toLowerCase(Locale.ROOT) + ".txt";
+    String name = fileOf(audience);
     Path current = Files.createDirectories(output).resolve(name);
     Files.writeString(current, api.listing(audience));
 
@@ -86,5 +86,9 @@ final class ApiTest {
                 + " cp %s %s",
             current.toAbsolutePath(), ROOT.resolve(LISTINGS).toAbsolutePath().normalize())
         .hasSameTextualContentAs(ROOT.resolve(LISTINGS + name));
+  }
+
+  static String fileOf(Audience audience) {
+    return audience.name().toLowerCase(Locale.ROOT) + ".txt";
   }
 }
