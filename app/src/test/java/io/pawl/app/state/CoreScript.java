@@ -8,14 +8,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.state.GoldenApplication.Fill;
 import io.pawl.domain.arbitrary.KeyFixtures;
+import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.commit.Read;
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.commit.Write;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.KeyChange;
-import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.ExpireResults;
@@ -31,7 +32,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Write limits, transactions and the expiry of results. */
+/** Write limits, transactions, claims and the expiry of results. */
 final class CoreScript extends Script {
   /** More than one expiry removes. */
   private static final int RESULTS = 300;
@@ -51,6 +52,7 @@ final class CoreScript extends Script {
     commitAndReseal();
     checkReads();
     refuseWholeCommits();
+    claim();
     expireResults();
     var unused =
         system.restoreFromBackup(
@@ -83,7 +85,7 @@ final class CoreScript extends Script {
     accept(put("removed"));
 
     Command late = put("late");
-    accept(KeyFixtures.rotation(Purpose.STORAGE, new DekId(9)));
+    accept(rotation(new DekId(9)));
     refuse(CoreError.KEY_REPLACED, proposal(late));
     refuse(new KeyChange.Retire(KeyFixtures.STORAGE));
 
@@ -129,6 +131,18 @@ final class CoreScript extends Script {
     List<Write> writes = List.of(write("g"), write("h".repeat(MAX_KEY_BYTES)));
     refuse(WRITE_LIMIT_EXCEEDED, proposal(new Commit(List.of(), writes, APPLY_WEIGHT)));
     accept(remove("g"));
+  }
+
+  /** A claim changes no outcome, so a commit without one can still overtake it. */
+  private void claim() {
+    Footprint footprint = Footprint.of(Stream.of(Footprint.rangeOf(note("claimed"))));
+    List<Read> absent = List.of(row("claimed"));
+    accept(new Claim(/* id= */ 1, /* node= */ 2, /* turnMillis= */ 100, footprint, footprint));
+    accept(put("claimed"));
+    refuse(new Commit(absent, List.of(write("claimed")), APPLY_WEIGHT, Optional.of(1L)));
+    accept(
+        new Commit(
+            List.of(row("claimed")), List.of(write("claimed")), APPLY_WEIGHT, Optional.of(1L)));
   }
 
   private Read row(String key) {

@@ -12,8 +12,6 @@ import static io.pawl.secrets.features.TestFeatures.TRANSIT;
 import static io.pawl.secrets.features.kv.ValueFixtures.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.arbitrary.KeyFixtures;
-import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Noop;
@@ -240,7 +238,7 @@ final class FeatureScript extends Script {
   private void abandonRestore() {
     long id = begin();
     accept(stage(id, 0, Optional.empty(), backUp()));
-    accept(KeyFixtures.rotation(Purpose.STORAGE, new DekId(9)));
+    accept(rotation(new DekId(9)));
     refuse(stage(id, 1, Optional.empty(), List.of()));
     accept(new RestoreChange.Step(id, Action.ABANDON));
     refuse(new RestoreChange.Step(id, Action.COMMIT));

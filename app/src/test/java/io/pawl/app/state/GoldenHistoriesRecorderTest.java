@@ -48,6 +48,7 @@ class GoldenHistoriesRecorderTest {
     play(FeatureScript::new);
     play(MergeScript::new);
     play(CoreScript::new);
+    play(KekScript::new);
   }
 
   private static void play(Function<SystemUnderTest, Script> script) {

@@ -3,19 +3,25 @@ package io.pawl.app.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.KekId;
+import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.key.KeyTable;
+import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.state.model.SystemUnderTest;
 import io.pawl.secrets.server.http.InMemoryApi;
 import io.pawl.secrets.server.http.InMemoryApi.Client;
 import java.util.List;
+import java.util.Optional;
 
 /** One of the {@link GoldenHistories} that is written by hand. It starts from an empty state. */
 abstract class Script {
@@ -42,6 +48,20 @@ abstract class Script {
   final Bytes envelope(int length) {
     return UnencryptedEnvelope.of(
         KeyTable.activeStorageKey(state()).orElseThrow(), Bytes.wrap(new byte[length]));
+  }
+
+  /** Rotates the storage key, under the KEK that the key ring names. */
+  final Command rotation(DekId id) {
+    return rotation(id, KeyTable.ring(state()).orElseThrow().currentKek());
+  }
+
+  static Command rotation(DekId id, Optional<KekId> kek) {
+    return new KeyChange.Rotate(
+        KeyFixtures.TIME,
+        Purpose.STORAGE,
+        KeyFixtures.key(id),
+        KeyFixtures.registration(id, 1),
+        kek);
   }
 
   final void accept(Command command) {

@@ -189,8 +189,9 @@ final class GoldenFilesRecorderTest {
     Deadline.await(
         () -> "everything is re-encrypted",
         () -> pawl.keys().leftToReencrypt() == 0 && http.notReadyReason().isEmpty());
-    // Not through the client, which would compact the log.
-    assertThat(http.send("POST", "/v1/keys/retire?key=" + old, "").statusCode()).isEqualTo(200);
+    // An erasure would compact the log.
+    String retire = "/v1/keys/retire?defer_erasure=true&key=" + old;
+    assertThat(http.send("POST", retire, "").statusCode()).isEqualTo(200);
   }
 
   private static String encrypt(TestHttpClient http, PawlClient pawl, GoldenFiles golden)

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /** What the golden files of the core and of the secret store have in common. */
 public final class GoldenStates {
   /** The highest cluster version that has been released. The formats of a later one may change. */
-  private static final ClusterVersion FROZEN = ClusterVersion.V5;
+  private static final ClusterVersion FROZEN = ClusterVersion.V6;
 
   private GoldenStates() {}
 
