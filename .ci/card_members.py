@@ -122,6 +122,20 @@ class Member:
         (database,) = re.findall(r"^Database ID: (\w+)$", pawl("database", *command, *options), re.M)
         return database
 
+    def read_database_id(self):
+        manifest = (self.data / "pawl.internal" / "node").read_text()
+        return re.search(r'"cluster":"([0-9a-f]{16})', manifest)[1]
+
+    def operate(self, *command):
+        """Runs a command of pawl against this member, with the member's own certificate."""
+        options = [
+            f"--addr=https://127.0.0.1:{self.peer_port}",
+            f"--tls-ca={self.root / 'ca.pem'}",
+            f"--tls-cert={self.root / self.name}.pem",
+            f"--tls-key={self.root / self.name}.key",
+        ]
+        return subprocess.run([PAWL, *command, *options], capture_output=True, text=True)
+
     def lose_volume(self):
         """Returns where the data directory is now. The search for card numbers covers it."""
         self.kill()
@@ -153,6 +167,11 @@ class Member:
     def is_leader(self):
         gauge = self.request("GET", "/actuator/metrics/pawl.leader").expect(200)
         return gauge["measurements"][0]["value"] == 1
+
+    def stop(self):
+        self.process.terminate()
+        self.process.wait(TIMEOUT_SECONDS)
+        self.logger.join()
 
     def kill(self):
         if self.process:
