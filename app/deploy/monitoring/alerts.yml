@@ -23,7 +23,7 @@ groups:
         expr: (up{job="pawl"} == 0 unless on (instance) up{job="pawl-ready"} == 1) and on () up{job=~"pawl|pawl-ready"} == 1
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} is down or suspended. Check its log, and restart or replace it before another member fails."}
+        annotations: {summary: "{{ $labels.instance }} is down or suspended. Check its log, and restart it before another member fails. Replace it only if its data is lost."}
       - alert: PawlMemberNotReady
         expr: pawl_ready == 0
         for: 5m

@@ -43,11 +43,13 @@ record BackupTransfer(HttpTransport transport) {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new FileAlreadyExistsException(file.toString());
     }
-    OperatorApi.Backup backup =
-        transport.readWithoutFailover(OperatorApi.Backup.class, Call.of("POST", "/v1/backup"));
-    Path partial = file.resolveSibling(UUID.randomUUID() + ".partial");
+    Path partial = Path.of("%s.%s.partial".formatted(file, UUID.randomUUID()));
+    partial.toFile().deleteOnExit(); // An interrupted process skips the finally block.
+    OperatorApi.Backup backup;
     try {
       try (OutputStream out = OwnerOnly.newOutputStream(partial)) {
+        backup =
+            transport.readWithoutFailover(OperatorApi.Backup.class, Call.of("POST", "/v1/backup"));
         download(backup, out, listener);
       }
       DurableFile.sync(partial);

@@ -145,6 +145,9 @@ final class Membership implements AutoCloseable {
       watchLineage(survey);
       return new Event.NotFound(survey.advice().orElse(""));
     }
+    // A node without data belongs to no cluster, so no peer is foreign to it.
+    foreignPeers = 0;
+    foreignPeerAdvice = Optional.empty();
     return new Event.NotFound(whyEmpty(peers));
   }
 

@@ -76,7 +76,7 @@ function* memberWarnings({ name, state, role, waiting, lag }) {
   if (state === "down") {
     yield warning(
       `${name} is unreachable`,
-      `Restart it, or replace it with a node of the same name. If it is gone for good, run \`pawl members remove ${name}\`.`,
+      `Restart it. If its data is lost, replace it with a node of the same name. If it is gone for good, run \`pawl members remove ${name}\`.`,
     );
     return;
   }

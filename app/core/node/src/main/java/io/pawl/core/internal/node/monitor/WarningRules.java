@@ -58,7 +58,7 @@ record WarningRules(Instant startedAt, Wording wording) {
             node.newDatabase().stream().map(WarningRules::ofNewDatabase),
             // A node that is joining replays old entries, which say nothing about the present.
             cluster.filter(it -> !it.members().isEmpty()).stream()
-                .flatMap(it -> ofCluster(it, node)))
+                .flatMap(it -> ofCluster(it, node.kekIds())))
         .toList();
   }
 
@@ -111,29 +111,25 @@ record WarningRules(Instant startedAt, Wording wording) {
         id);
   }
 
-  private Stream<Warning> ofCluster(ClusterObservation cluster, NodeCondition node) {
+  private Stream<Warning> ofCluster(ClusterObservation cluster, List<String> kekIds) {
     MemberStatus self = cluster.self();
     return Streams.concat(
-        cluster.absentees().map(report -> ofAbsentMember(report, node)),
+        cluster.absentees().map(WarningRules::ofAbsentMember),
         self.rows().flatMap(WarningRules::ofRows).stream(),
         cluster.ring().stream()
             .flatMap(
                 ring ->
-                    Stream.of(
-                        ofVersions(self.versions()), ofKeks(ring, node.kekIds()), ofRingSize(ring)))
+                    Stream.of(ofVersions(self.versions()), ofKeks(ring, kekIds), ofRingSize(ring)))
             .flatMap(Optional::stream));
   }
 
-  /** A member that has been recovered holds the data to keep, so it must not be replaced. */
-  private static Warning ofAbsentMember(Report report, NodeCondition node) {
+  /** An absent member may have been recovered, and may then hold the only copy of later writes. */
+  private static Warning ofAbsentMember(Report report) {
     return MEMBER_UNREACHABLE.warning(
-        "%s is %s at %s. %s",
+        "%s is %s at %s. Check its log, and restart it before another member fails. Replace it only if its data is lost.",
         report.member().node(),
         report.status().isEmpty() ? "unreachable" : "suspended",
-        report.member().clientAddress(),
-        node.foreignPeer().isPresent()
-            ? "Replace no member while a peer belongs to another cluster."
-            : "Check its log, and restart or replace it before another member fails.");
+        report.member().clientAddress());
   }
 
   private static Optional<Warning> ofRows(RowCount rows) {
