@@ -83,7 +83,10 @@ public interface Kek extends AutoCloseable {
    */
   String id();
 
-  /** Returns the underlying KEKs: this one, or the new and the old one during a KEK replacement. */
+  /**
+   * Returns the underlying KEKs: this one, or the new and the old one during a KEK replacement. A
+   * provider must not override this.
+   */
   default List<Kek> all() {
     return List.of(this);
   }

@@ -27,8 +27,8 @@ import java.util.concurrent.CompletableFuture;
  * }</pre>
  *
  * <p>A call is retried during conflicts, elections, repairs and key rotations for up to 30 seconds,
- * and then fails with a {@link Fault}. <b>A call that has failed had no effect, unless the fault is
- * {@code OUTCOME_UNKNOWN}.</b> Canceling its future leaves the outcome unknown too.
+ * and then fails with a {@link Fault}. <b>A transaction that has failed had no effect, unless the
+ * fault is {@code OUTCOME_UNKNOWN}.</b> Canceling its future leaves the outcome unknown too.
  *
  * <p>No method of this class blocks. On a node, functions and callbacks run on threads of their
  * own, and may block. To wait for a call, use {@link #blocking()}.
@@ -98,7 +98,8 @@ public final class Database {
    * Runs a function on one unchanging state, which includes every write that was acknowledged
    * before this call. The function can page through tables of any size. It neither conflicts with
    * writes nor delays them, but fails with {@code READ_EXPIRED} once the rows that they have
-   * replaced exceed {@link View#MAX_HISTORY_BYTES}.
+   * replaced exceed 32 MiB. Each row that is put or removed in any table counts as its key, its old
+   * value and about 400 bytes.
    *
    * <p>The function rarely runs more than once. It does if its member installs a snapshot, is
    * repaired, is short of memory, or meets an encryption key that has just been added or retired.
@@ -147,7 +148,7 @@ public final class Database {
    * or its listener throws, or the node stops. The listener and {@link Watch#failure} report a
    * failure.
    *
-   * @throws Fault if the node has stopped, or has {@link Watch#MAX_WATCHES} open watches
+   * @throws Fault if the node has stopped, or has 10,000 open watches
    * @throws IllegalStateException if called from the function of another call
    */
   public <T> Watch watch(View.Query<T> function, Watch.Listener<? super T> listener) {

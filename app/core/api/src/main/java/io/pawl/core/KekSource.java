@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 
 /**
  * Where a node finds the key encryption key (KEK), which protects all of the cluster's other keys.
- * Every node needs the same one, and <b>the data is lost without it.</b> Nothing is read until a
- * node starts. Immutable.
+ * Every node needs the same one, and <b>the data is lost without it.</b> Nothing is read until the
+ * KEK is used. Immutable.
  */
 public final class KekSource {
   /**

@@ -22,8 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Manages the cluster's data encryption keys. Calls behave like those of the {@link Database}.
- * Thread-safe.
+ * Manages the cluster's data encryption keys. Calls are retried like those of the {@link Database}.
+ * {@link #retire}, {@link #rekey()} and {@link #rewrap} can fail partway, so repeat them until they
+ * succeed. They need cluster version 6. Thread-safe.
  *
  * <pre>{@code
  * long old = keys.active(DataKey.Purpose.STORAGE).join();
@@ -130,12 +131,9 @@ public final class Keys {
    *
    * <p>Fails with {@code MEMBERS_NOT_READY} unless this node has two KEKs, and every node has the
    * new one. Idempotent.
-   *
-   * @return how many keys the last attempt has rewrapped. It is 0 if the new KEK had already
-   *     wrapped all of them, for example in an attempt whose response was lost
    */
-  public CompletableFuture<Integer> rewrap() {
-    return Conversions.map(calls.rewrap(), rewrapped -> rewrapped.keys());
+  public CompletableFuture<Void> rewrap() {
+    return Conversions.withoutValue(calls.rewrap());
   }
 
   private static RekeyProgress describe(Rekey.Progress progress) {

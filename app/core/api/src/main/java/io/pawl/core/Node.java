@@ -135,7 +135,7 @@ public final class Node implements AutoCloseable {
   }
 
   /** Like {@link #close}, but first keeps serving while unready, so that load balancers notice. */
-  public void stop(Duration delay) {
+  public void drainAndClose(Duration delay) {
     node.stop(delay);
   }
 

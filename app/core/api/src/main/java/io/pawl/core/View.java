@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
-import io.pawl.core.internal.replica.transaction.RowHistory;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,13 +15,6 @@ import java.util.Optional;
  * limits.
  */
 public interface View {
-  /**
-   * The most bytes of old rows that a member keeps for running functions. Each row that is put or
-   * removed after a function's first lookup or scan counts, in any table, as its key, its old value
-   * and about 400 bytes. Beyond that, {@link Database#read} fails with {@code READ_EXPIRED}, and a
-   * transaction or a watch runs again.
-   */
-  int MAX_HISTORY_BYTES = RowHistory.MAX_BYTES;
 
   /** A function that only reads. */
   @FunctionalInterface

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.call.RunningWatch;
-import io.pawl.core.internal.replica.call.Watches;
 import io.pawl.domain.fault.Fault;
 import java.util.Optional;
 
@@ -15,8 +14,6 @@ import java.util.Optional;
  * @see Database#watch
  */
 public final class Watch implements AutoCloseable {
-  /** The most watches that a node can have open. */
-  public static final int MAX_WATCHES = Watches.MAX_WATCHES;
 
   private final RunningWatch<?> watch;
 

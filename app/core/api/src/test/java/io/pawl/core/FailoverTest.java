@@ -50,7 +50,8 @@ final class FailoverTest {
 
       CompletableFuture<Void> stopped =
           CompletableFuture.runAsync(
-              () -> node.stop(Duration.ofSeconds(10)), task -> new Thread(task, "stop").start());
+              () -> node.drainAndClose(Duration.ofSeconds(10)),
+              task -> new Thread(task, "stop").start());
 
       Deadline.await(
           () -> "it follows another member",

@@ -160,8 +160,8 @@ final class NodeTest {
           .hasMessageContaining("n1 does not have the new KEK");
 
       nodes.start(1, nodes.builder(1).kek(both)).awaitReady(TIMEOUT);
-      assertThat(join(keys.rewrap())).isEqualTo(2);
-      assertThat(join(keys.rewrap())).isZero();
+      join(keys.rewrap());
+      join(keys.rewrap()); // Repeating it does no harm.
       nodes.startAll(node -> nodes.builder(node).kek(new KekSource(() -> new InMemoryKek(2))));
 
       assertHasEntry(nodes, 0, 1);

@@ -83,7 +83,7 @@ final class ReplacedDirectoryTest {
 
       assertThatThrownBy(() -> join(Ledger.put(node.database(), "order", "canceled")))
           .hasMessageContaining("mounted over");
-      node.stop(Duration.ZERO);
+      node.drainAndClose(Duration.ZERO);
 
       assertThat(log).isEmptyDirectory();
     }
