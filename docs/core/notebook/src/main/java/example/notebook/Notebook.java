@@ -19,7 +19,7 @@ record Notebook(Database database) {
 
   /** Sees every write that any member has acknowledged. */
   CompletableFuture<Optional<String>> read(String title) {
-    return database.transact(tx -> tx.get(NOTES, title));
+    return database.read(view -> view.get(NOTES, title));
   }
 
   /** Fails with {@link NoteChanged} unless the note still has the expected content. */
