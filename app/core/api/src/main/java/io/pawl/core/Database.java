@@ -168,7 +168,7 @@ public final class Database {
   /**
    * Returns the name of every table that has rows, with its row count, as of one {@linkplain
    * #read(View.Query) read}. Its time grows with the number of rows. To remove the rows of a table
-   * that no code uses any more, open that table with {@link Codec#BYTES}.
+   * that your code no longer uses, open that table with {@link Codec#BYTES}.
    */
   public CompletableFuture<SortedMap<String, Long>> tables() {
     return calls.read(Calls.TIMEOUT, Run::countByTable);
