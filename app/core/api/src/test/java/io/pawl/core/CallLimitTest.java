@@ -9,6 +9,7 @@ import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.domain.commit.CommitSlice;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -22,8 +23,8 @@ final class CallLimitTest {
   private final Queue<Runnable> functions = new ArrayDeque<>();
   private final Queue<Runnable> callbacks = new ArrayDeque<>();
   private Executor functionThreads = functions::add;
-  private final Database database =
-      new Database(member.calls(task -> functionThreads.execute(task), callbacks::add));
+  private final Calls node = member.calls(task -> functionThreads.execute(task), callbacks::add);
+  private final Database database = new Database(node);
   private List<CompletableFuture<Void>> calls = List.of();
 
   @BeforeEach
@@ -35,10 +36,14 @@ final class CallLimitTest {
 
   /** During an outage, calls that wait for a quorum can use up their limit. */
   @Test
-  void a_stale_read_has_a_limit_of_its_own() {
+  void stale_reads_and_an_operators_calls_have_a_limit_of_their_own() {
     assertIsFull();
 
     assertThat(database.readStale(view -> true)).isNotDone();
+    assertThat(
+            node.runWithBriefRetries(
+                Optional.empty(), (replica, proposer) -> replica.cluster().memberStatuses()))
+        .isNotDone();
   }
 
   @Test

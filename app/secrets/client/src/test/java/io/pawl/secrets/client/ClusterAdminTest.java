@@ -7,14 +7,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.Iterators;
 import com.google.common.io.ByteStreams;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.domain.fault.RequestError;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ClusterAdminTest {
   private static final Duration LONG_TIMEOUT = Duration.ofMinutes(2);
@@ -84,6 +90,32 @@ class ClusterAdminTest {
           .hasMessageContaining("Never retry on another")
           .hasMessageNotContaining("idempotency");
     }
+  }
+
+  @Test
+  void a_backup_has_no_name_until_it_is_complete_and_a_failed_one_leaves_no_file(
+      @TempDir Path directory) {
+    Path backup = directory.resolve("backup");
+    List<Boolean> existed = new CopyOnWriteArrayList<>();
+    ScriptedMember.Script failsHalfway =
+        request -> {
+          String target = request.getRequestURI().toString();
+          if (target.equals("/v1/backup")) {
+            ScriptedMember.json(request, 200, "{\"id\": \"a\", \"length\": 8}");
+          } else if (target.endsWith("from=0")) {
+            ScriptedMember.json(request, 200, "half");
+          } else {
+            existed.add(Files.exists(backup));
+            ScriptedMember.problem(request, 403, RequestError.NOT_PERMITTED);
+          }
+        };
+    try (ScriptedMember member = ScriptedMember.start(failsHalfway);
+        PawlClient pawl = PawlClient.connect(member.address())) {
+      assertThatThrownBy(() -> pawl.cluster().backup(backup)).hasMessageContaining("NOT_PERMITTED");
+    }
+
+    assertThat(existed).containsExactly(false);
+    assertThat(directory).isEmptyDirectory();
   }
 
   /** Surveys a member that cycles through the given responses. */

@@ -70,6 +70,19 @@ final class PeerListenerTest {
     assertThat(request(connect())).contains("INTERNAL_ERROR").doesNotContain("s3cret");
   }
 
+  @Test
+  void an_oversized_request_is_authenticated_like_any_other() throws IOException {
+    String oversized = "POST / HTTP/1.1\r\nHost: %s\r\nContent-Length: 1000000\r\n\r\n";
+    Socket member = connect();
+    Socket webPage = connect();
+
+    member.getOutputStream().write(oversized.formatted("localhost").getBytes(UTF_8));
+    webPage.getOutputStream().write(oversized.formatted("example.com").getBytes(UTF_8));
+
+    assertThat(responseOn(member)).contains("REQUEST_MALFORMED");
+    assertThat(webPage.getInputStream().read()).isNegative();
+  }
+
   private Socket connect() throws IOException {
     Socket socket = resources.add(new Socket(address.getHost(), address.getPort()));
     socket.setSoTimeout(Deadline.TIMEOUT_MILLIS);
@@ -78,6 +91,10 @@ final class PeerListenerTest {
 
   private static String request(Socket socket) throws IOException {
     socket.getOutputStream().write(REQUEST.getBytes(UTF_8));
+    return responseOn(socket);
+  }
+
+  private static String responseOn(Socket socket) throws IOException {
     return new Scanner(socket.getInputStream(), UTF_8).useDelimiter("}").next();
   }
 }
