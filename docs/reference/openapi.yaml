@@ -714,7 +714,7 @@ paths:
       summary: Raise the cluster version to the highest one that any member supports
       description: >-
         Refused with `UPGRADE_BLOCKED` unless every member is reachable and supports that version. Afterwards, members
-        cannot be rolled back.
+        cannot be rolled back. To leave version 5, every member first compacts its log, which can take minutes.
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:

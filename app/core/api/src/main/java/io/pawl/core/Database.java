@@ -209,7 +209,8 @@ public final class Database {
   /**
    * Raises the cluster version once all members run a newer release of Pawl, and returns that
    * version. Until this call, the members can be rolled back to the previous release. A new release
-   * of the application needs no such step.
+   * of the application needs no such step. Leaving version 5 includes a {@linkplain #compact
+   * compaction}.
    */
   public CompletableFuture<Integer> upgrade() {
     return Conversions.map(cluster.upgrade(), upgraded -> upgraded.version().value());

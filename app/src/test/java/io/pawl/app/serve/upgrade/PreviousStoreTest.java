@@ -95,6 +95,31 @@ final class PreviousStoreTest {
     }
   }
 
+  /** The previous release rewraps the keys in one request, and compacts the logs in another. */
+  @Test
+  void after_an_upgrade_an_interrupted_kek_replacement_needs_only_the_new_kek() {
+    try (TestNode node = new TestNode(directory)) {
+      node.engine = "mvstore"; // After a crash, it is rebuilt from the log.
+      node.jvmOptions = PreviousReleaseTest.JVM_OPTIONS;
+      node.release = Release.previous();
+      PlantedNames names = PlantedNames.plant(node.start().http());
+      node.stop();
+      node.oldKek = node.kek;
+      node.kek = TestNode.newKek(directory.resolve("new-kek"));
+      assertThat(node.start().http().send("POST", "/v1/keys/rewrap", "").statusCode())
+          .isEqualTo(200);
+      node.stop();
+
+      node.oldKek = null;
+      node.release = Release.current();
+      assertThat(node.start().http().send("POST", "/v1/cluster/upgrade", "").statusCode())
+          .isEqualTo(200);
+      node.kill();
+
+      names.assertInEffect(node.start().http());
+    }
+  }
+
   private static void stopAndDamage(TestNode node, Damaged file) throws IOException {
     node.awaitSettled();
     if (file == Damaged.SNAPSHOT) {

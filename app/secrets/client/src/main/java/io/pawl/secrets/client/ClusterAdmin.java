@@ -83,13 +83,16 @@ public final class ClusterAdmin {
 
   /**
    * Raises the cluster version to the highest one that the members support. After that, they cannot
-   * be rolled back to an older release.
+   * be rolled back to an older release. Leaving version 5 includes a {@linkplain #compact
+   * compaction}.
    *
    * @throws Fault {@code UPGRADE_BLOCKED}, which names the members that are unreachable or run an
    *     older release
    */
   public OperatorApi.Upgraded upgrade() {
-    return transport.read(OperatorApi.Upgraded.class, Call.of("POST", "/v1/cluster/upgrade"));
+    findServingMember();
+    return transport.readWithoutFailover(
+        OperatorApi.Upgraded.class, Call.of("POST", "/v1/cluster/upgrade"));
   }
 
   /**

@@ -92,6 +92,7 @@ public record ClusterCalls(Calls calls, Supplier<CompletableFuture<List<Report>>
   }
 
   public CompletableFuture<Upgrades.Upgraded> upgrade() {
-    return calls.run((replica, attempt) -> new Upgrades(replica.cluster()).upgrade(attempt));
+    return calls.runLong(
+        Set.of(), (replica, attempt) -> new Upgrades(replica.cluster()).upgrade(attempt));
   }
 }

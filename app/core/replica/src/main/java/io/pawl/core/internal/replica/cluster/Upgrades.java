@@ -29,7 +29,7 @@ public record Upgrades(ClusterView cluster) {
         .thenCompose(members -> upgrade(request, members));
   }
 
-  private static CompletableFuture<Upgraded> upgrade(Proposer request, List<Report> members) {
+  private CompletableFuture<Upgraded> upgrade(Proposer request, List<Report> members) {
     ClusterVersion current = request.state().clusterVersion();
     ClusterVersion target =
         members.stream()
@@ -46,9 +46,18 @@ public record Upgrades(ClusterView cluster) {
     }
     List<String> ids = members.stream().map(report -> report.member().id()).toList();
     return request
-        .propose(new Upgrade(target, ids))
+        .resume(prepareToLeave(current))
+        .thenCompose(prepared -> request.propose(new Upgrade(target, ids)))
         .thenApply(Result::orThrow)
         .thenApply(done -> new Upgraded(target, true));
+  }
+
+  /**
+   * From version 6, the key ring names every KEK that a member's files need (ADR 0108). If a KEK
+   * replacement was interrupted at version 5, the logs still need a KEK that the ring does not.
+   */
+  private CompletableFuture<?> prepareToLeave(ClusterVersion current) {
+    return current.isAtLeast(ClusterVersion.V6) ? completedFuture(current) : cluster.compactAll();
   }
 
   private static Optional<String> objection(Report report, ClusterVersion target) {

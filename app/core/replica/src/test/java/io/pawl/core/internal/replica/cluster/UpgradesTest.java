@@ -66,6 +66,18 @@ final class UpgradesTest {
     assertThatThrownBy(this::upgrade).hasMessageContaining("DISK_SPACE_LOW");
   }
 
+  @Test
+  void version_5_is_left_only_after_every_member_has_compacted_its_log() {
+    member.peers.n3.onCompaction =
+        () -> {
+          throw StoreError.DISK_SPACE_LOW.fault("");
+        };
+
+    assertThatThrownBy(this::upgrade).hasMessageContainingAll("COMPACTION_INCOMPLETE", "n3");
+    member.log.catchUp();
+    assertThat(member.state().clusterVersion()).isEqualTo(OLD);
+  }
+
   /** A member of the old release would halt on it. */
   @Test
   void a_new_command_reaches_the_log_only_after_the_upgrade() {
