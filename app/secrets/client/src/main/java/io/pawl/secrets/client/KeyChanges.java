@@ -10,6 +10,7 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.Wording;
 import io.pawl.domain.registry.DekId;
 import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.error.AdminError;
@@ -31,6 +32,10 @@ record KeyChanges(HttpTransport transport) {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+
+  /** An error may say that its request had no effect, but that request is only one step. */
+  private static final String UNFINISHED_REKEY =
+      "Earlier steps of the rekey may have taken effect. Run it again to finish it.";
 
   /** The refusals that a restarting member or a paused re-encryption causes. */
   private static final Set<Sentinel> REKEY_OBSTACLES =
@@ -67,7 +72,11 @@ record KeyChanges(HttpTransport transport) {
     listener.accept(progress);
     while (!progress.isDone()) {
       KeyApi.RekeyProgress before = progress;
-      progress = retry(timeout, REKEY_OBSTACLES, () -> stepAfter(before));
+      try {
+        progress = retry(timeout, REKEY_OBSTACLES, () -> stepAfter(before));
+      } catch (Fault fault) {
+        throw Wording.withRemedy(fault, fault.remedy() + " " + UNFINISHED_REKEY);
+      }
       listener.accept(progress);
     }
   }

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.client;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.domain.fault.StoreError;
+import org.junit.jupiter.api.Test;
+
+final class KeyChangesTest {
+  @Test
+  void a_rekey_that_fails_after_it_has_begun_says_that_it_is_unfinished() {
+    ScriptedMember.Script failsAtTheFirstStep =
+        request -> {
+          if (request.getRequestURI().getQuery() == null) {
+            ScriptedMember.json(
+                request, 200, "{\"since\": 1, \"stage\": \"rotating\", \"remaining\": 2}");
+          } else {
+            ScriptedMember.problem(request, 507, StoreError.DISK_SPACE_LOW);
+          }
+        };
+    try (ScriptedMember member = ScriptedMember.start(failsAtTheFirstStep);
+        PawlClient pawl = PawlClient.connect(member.address())) {
+      assertThatThrownBy(() -> pawl.rekey(progress -> {}))
+          .hasMessageStartingWith("DISK_SPACE_LOW")
+          .hasMessageEndingWith("Run it again to finish it.");
+    }
+  }
+}
