@@ -33,7 +33,7 @@ final class RecoverCommand extends ClusterCommand {
       names = "--force",
       description =
           "Accept the loss of the writes that only unreachable or damaged members have. The database"
-              + " gets a new ID. Afterwards, start the other nodes with empty data directories. Implies --yes.")
+              + " gets a new ID. Afterwards, start the other nodes with empty data directories, and keep their old ones. Implies --yes.")
   private boolean force;
 
   /** The members in {@code damaged} have later entries, which may not be readable. */
@@ -97,7 +97,8 @@ final class RecoverCommand extends ClusterCommand {
 
         The recovery was forced, so acknowledged writes may have been lost.
         The database has a new ID. Configure it on every node, including this one before it restarts.
-        The other nodes keep their data, and join only if you start them with empty data directories.\
+        The other nodes join only if you start them with empty data directories.
+        Keep their old directories, which may have the lost writes.\
         """;
 
     @Override

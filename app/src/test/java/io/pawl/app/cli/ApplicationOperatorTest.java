@@ -239,6 +239,10 @@ final class ApplicationOperatorTest {
 
       cluster.start(1);
       awaitWarning(cluster.node(1), "A peer belongs to another cluster");
+      awaitWarning(cluster.node(1), "n0 is unreachable");
+      assertThat(cluster.node(1).health().warnings())
+          .as("Advice about the recovered member")
+          .anyMatch(it -> it.message().contains("only if its data is lost"));
 
       cluster.stop(1);
       cluster.stop(0);

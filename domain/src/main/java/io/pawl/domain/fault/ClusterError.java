@@ -80,8 +80,8 @@ public enum ClusterError implements Sentinel {
   SYMLINK_FOUND(
       Kind.ENVIRONMENT,
       "A symbolic link has replaced one of Pawl's files in the data directory.",
-      "Pawl creates no links, so find out who did. Put the file back, or start the node with an"
-          + " empty data directory."),
+      "Pawl creates no links, so find out who did. Put the file back. If the other members are"
+          + " ready, you can instead start the node with a new, empty data directory."),
   BACKUP_UNKNOWN(
       Kind.NOT_FOUND,
       "This member holds no such backup.",

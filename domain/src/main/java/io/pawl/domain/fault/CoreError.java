@@ -69,9 +69,9 @@ public enum CoreError implements Sentinel {
   CLUSTER_TOO_OLD(
       Kind.CONFLICT,
       "The data is too old for this release of Pawl.",
-      "If the other members already run this release, start this node with an empty"
-          + " data directory. Otherwise, run Pawl 4.0 on every node, raise the cluster version"
-          + " and compact the logs, and then install this release again."),
+      "Keep this data directory. If the other members are ready on this release, move it aside, and"
+          + " start this node with an empty one. Otherwise, run Pawl 4.0 on every node, raise the"
+          + " cluster version and compact the logs, and then install this release again."),
   TABLE_UNKNOWN(
       Kind.CONFLICT,
       "The data contains a table that this node does not support.",

@@ -75,7 +75,7 @@ public enum LogError implements Sentinel {
       Kind.CONFLICT,
       "The data directory belongs to another node or cluster.",
       "Give each node its own data directory. To join another cluster, start the node with"
-          + " an empty one."),
+          + " an empty one, and keep the old one."),
   ADDRESS_UNAVAILABLE(
       Kind.ENVIRONMENT,
       "The node cannot listen on its address.",

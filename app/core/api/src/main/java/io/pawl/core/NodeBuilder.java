@@ -316,7 +316,8 @@ public final class NodeBuilder {
   /**
    * Like {@link #recover()}, but <b>accepts the loss of the writes</b> that only unreachable or
    * damaged members have. Use this after a majority has been lost for good. Every node needs the
-   * new ID, and the other nodes need empty directories.
+   * new ID, and the other nodes need empty directories. Keep their old ones, which may have the
+   * lost writes.
    *
    * @return the database's new ID
    * @throws Fault {@code RECOVERY_REFUSED} while the old cluster can elect a leader

@@ -29,7 +29,7 @@ record StateDescription(NodeState state, Repairs repairs, Wording wording) {
       return ClusterError.MEMBER_SUSPENDED.fault("This node is stopping. Its log says why.");
     } else if (state instanceof Suspended && !repairs.allowsRejoin()) {
       return ClusterError.MEMBER_SUSPENDED.fault(
-          "This member's data keeps being damaged. Replace its disk, and restart the node.");
+          "This member's data keeps being damaged. Replace its disk, and restart the node. Keep the old disk, which may have the only copy of some writes.");
     } else if (state.suspended().isPresent()) {
       String more = state instanceof Suspended suspended ? suspended.obstacle() : joinProgress();
       Suspension member = state.suspended().get();

@@ -72,7 +72,8 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
   Optional<Fault> forcedRecovery(Fence fence) {
     String advice =
         "%s has already recovered this cluster by force. To join it, start this node with an empty"
-            + " data directory. To discard it instead, stop its nodes for good and try again.";
+            + " data directory, and keep the old one. To discard the recovered cluster instead, stop"
+            + " its nodes for good and try again.";
     return foreigners().stream()
         .map(other -> other.member().node())
         .filter(fence.recoverers()::contains)
