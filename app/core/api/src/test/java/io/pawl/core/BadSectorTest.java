@@ -118,7 +118,7 @@ final class BadSectorTest {
   private void assertStartsSuspended() {
     node.start();
     assertThat(node.isSuspended()).as(node::output).isTrue();
-    assertThat(node.notReadyReason()).as(node::output).contains("NodeBuilder.recover");
+    assertThat(node.notReadyReason()).as(node::output).contains("pawl recover");
   }
 
   @Test

@@ -149,7 +149,7 @@ final class DiskDamageProperties {
 
   private static boolean isReadyOrSuspended(TestNode node) {
     String reason = node.notReadyReason();
-    return reason.isEmpty() || (node.isSuspended() && reason.contains("NodeBuilder.recover"));
+    return reason.isEmpty() || (node.isSuspended() && reason.contains("pawl recover"));
   }
 
   private TestCluster cluster(String... engines) throws IOException {
