@@ -2,12 +2,15 @@
 package io.pawl.app.serve.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.harness.PlantedNames;
 import io.pawl.app.harness.Release;
 import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.replica.FileDamage;
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.registry.DekId;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
@@ -117,6 +120,23 @@ final class PreviousStoreTest {
       node.kill();
 
       names.assertInEffect(node.start().http());
+    }
+  }
+
+  /** The previous release leaves the erasure to its client, and this one to its members. */
+  @Test
+  void this_client_does_not_retire_or_rewrap_the_keys_of_the_previous_release() {
+    try (TestNode node = new TestNode(directory);
+        PawlClient pawl = node.http().pawlClient()) {
+      node.jvmOptions = PreviousReleaseTest.JVM_OPTIONS;
+      node.release = Release.previous();
+      node.start();
+      DekId old = new DekId(pawl.keys().active(Purpose.STORAGE).orElseThrow());
+      var unused = pawl.rotateKey(Purpose.STORAGE);
+
+      assertThatThrownBy(() -> pawl.retireKey(old)).hasMessageStartingWith("UPGRADE_REQUIRED");
+      assertThatThrownBy(pawl::rewrapKeys).hasMessageStartingWith("UPGRADE_REQUIRED");
+      assertThat(pawl.keys().keys()).hasSize(3);
     }
   }
 

@@ -11,6 +11,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.Wording;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.registry.DekId;
 import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.error.AdminError;
@@ -46,10 +47,12 @@ record KeyChanges(HttpTransport transport) {
           ClusterError.COMPACTION_INCOMPLETE);
 
   KeyApi.RewrapResponse rewrap() {
+    requireErasingMembers();
     return retry(transport.timeout(), Set.of(), () -> post(KeyApi.RewrapResponse.class, "rewrap"));
   }
 
   void retire(List<DekId> keys) {
+    requireErasingMembers();
     for (int i = 0; i < keys.size(); i++) {
       String target =
           "retire?key=" + keys.get(i) + (i < keys.size() - 1 ? "&defer_erasure=true" : "");
@@ -92,6 +95,20 @@ record KeyChanges(HttpTransport transport) {
               "Re-encryption has stopped with %s ciphertexts left.", after.remaining()));
     }
     return after;
+  }
+
+  /** A member that runs Pawl 4.0 would accept the change, but leave the old keys in its files. */
+  private void requireErasingMembers() {
+    // Have the member catch up first, because it may not have applied a recent upgrade.
+    var unused = transport.revision();
+
+    int version = new ClusterAdmin(transport).status().clusterVersion().orElse(0);
+    if (version < ClusterVersion.V6.value()) {
+      throw OperatorWording.INSTANCE.applyTo(
+          CoreError.UPGRADE_REQUIRED.fault(
+              "Nothing was changed, because erasing old keys needs cluster version %s.",
+              ClusterVersion.V6));
+    }
   }
 
   private <T extends Record> T post(Class<T> type, String target) {
