@@ -41,7 +41,9 @@ public final class KekSource {
 
   /** A file that {@link #generate} has written. Only its owner may have access to it. */
   public static KekSource file(Path file) {
-    return new KekSource(new KekLocation.InFile(requireNonNull(file))::open);
+    requireNonNull(file);
+    // The path is checked only on use, because the file may be generated in the meantime.
+    return new KekSource(() -> KekLocation.ofFile(file).open());
   }
 
   /**

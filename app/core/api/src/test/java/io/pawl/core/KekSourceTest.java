@@ -71,6 +71,16 @@ public final class KekSourceTest {
   }
 
   @Test
+  void a_key_in_place_of_a_path_is_refused_and_not_quoted() {
+    String key = "db35".repeat(16);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> idsOf(KekSource.file(Path.of(key))))
+        .withMessageContaining("never the key itself")
+        .withMessageNotContaining(key);
+  }
+
+  @Test
   void a_provider_opens_the_locators_with_exactly_its_scheme() {
     assertThat(idsOf(KekSource.parse("seeded:7"))).containsExactly(new InMemoryKek(7).id());
     assertThatThrownBy(() -> idsOf(KekSource.parse("seeded7")))

@@ -33,6 +33,15 @@ public sealed interface KekLocation {
   }
 
   /**
+   * Returns the location of a file, whatever its name starts with.
+   *
+   * @throws IllegalArgumentException if the path looks like an encoded key and names no file
+   */
+  static KekLocation ofFile(Path file) {
+    return Locator.ofFile(file, file.toString());
+  }
+
+  /**
    * Opens the KEK. The caller must close it. This succeeds even while a key service is down.
    *
    * @throws Fault if the KEK is missing, unavailable, malformed or insecure

@@ -44,12 +44,15 @@ record Locator(Map<String, String> attributes) {
     if (locator.startsWith("arn:")) {
       return parseArn(locator);
     }
-    return parsePath(locator);
+    return ofFile(Path.of(locator), locator);
   }
 
-  /** Refuses a key that was passed in place of a path, because errors and logs quote paths. */
-  private static KekLocation parsePath(String locator) {
-    Path file = Path.of(locator);
+  /**
+   * Refuses a key that was passed in place of a path, because errors and logs quote paths.
+   *
+   * @param locator the path as it was written, with any doubled slashes
+   */
+  static KekLocation ofFile(Path file, String locator) {
     checkArgument(
         !ENCODED_KEY.matcher(locator.strip()).matches() || Files.exists(file),
         "The KEK's location names no existing file. It is not shown, because it could be a key in Base64 or hex. Pass the"
