@@ -6,7 +6,6 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.KekChange;
 import io.pawl.domain.key.KekChange.Rewrap;
-import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyChange.Bootstrap;
 import io.pawl.domain.key.KeyChange.Rotate;
 import io.pawl.domain.key.KeyRing;
@@ -95,8 +94,10 @@ public record KeyGenerator(
     }
     List<WrappedKey> unchanged =
         ring.keys().stream().map(key -> new WrappedKey(key.id(), key.wrapped())).toList();
-    KekId id = KekChoice.idOf(kek);
-    return Optional.of(new KekChange.Replace(id, id, new Rewrap(now(), unchanged)));
+    // If the ring has left the old KEK, the members' files may still need it until an erasure.
+    return Optional.of(
+        new KekChange.Replace(
+            KekChoice.idOf(keks.oldKek()), KekChoice.idOf(kek), new Rewrap(now(), unchanged)));
   }
 
   private WrappedKey rewrap(RingKey key, Kek kek) {

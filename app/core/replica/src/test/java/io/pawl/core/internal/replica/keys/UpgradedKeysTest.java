@@ -96,6 +96,16 @@ final class UpgradedKeysTest {
         .contains(new KekHistory(KekChoice.idOf(NEW), List.of(KekChoice.idOf(OLD)), 0));
   }
 
+  @Test
+  void a_ring_that_has_left_the_old_kek_without_an_erasure_still_needs_it() {
+    member.commit(member.replica.generator().replaceKek(member.ring()).rewrap());
+
+    upgrade();
+
+    assertThat(member.ring().kek())
+        .contains(new KekHistory(KekChoice.idOf(NEW), List.of(KekChoice.idOf(OLD)), 1));
+  }
+
   private void upgrade() {
     member.commit(new Upgrade(ClusterVersion.V6, List.of()));
     member.runJobs();
