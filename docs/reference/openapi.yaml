@@ -715,8 +715,7 @@ paths:
       description: >-
         Refused with `UPGRADE_BLOCKED` unless every member is reachable and supports that version. Afterwards, members
         cannot be rolled back. To leave version 5, every member first compacts its log, which can take minutes.
-      parameters:
-        - $ref: '#/components/parameters/IdempotencyKey'
+        The request is idempotent.
       responses:
         '200':
           description: The cluster is at this version.

@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
     description = {
       "Raise the cluster version, once every member runs the new release.",
       "This enables the new features. Afterwards, members cannot be rolled back."
+          + " If the command fails, run it again."
     },
     footer = "pawl upgrade")
 final class UpgradeCommand extends ClusterCommand {

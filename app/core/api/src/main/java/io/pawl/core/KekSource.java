@@ -39,7 +39,11 @@ public final class KekSource {
     this.isReplacement = isReplacement;
   }
 
-  /** A file that {@link #generate} has written. Only its owner may have access to it. */
+  /**
+   * A file that {@link #generate} has written. Only its owner may have access to it. If there is no
+   * such file, and the path looks like a key in Base64 or hex, using the source throws an {@link
+   * IllegalArgumentException} that does not quote the path.
+   */
   public static KekSource file(Path file) {
     requireNonNull(file);
     // The path is checked only on use, because the file may be generated in the meantime.

@@ -87,7 +87,7 @@ public final class ClusterAdmin {
    * compaction}.
    *
    * @throws Fault {@code UPGRADE_BLOCKED}, which names the members that are unreachable or run an
-   *     older release
+   *     older release, or {@code COMPACTION_INCOMPLETE}. The call is safe to repeat
    */
   public OperatorApi.Upgraded upgrade() {
     findServingMember();
