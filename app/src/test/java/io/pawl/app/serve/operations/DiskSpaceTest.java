@@ -192,7 +192,7 @@ final class DiskSpaceTest {
       disk.fillLeaving(28);
       String[] snapshot = {"snapshot", "--addr=" + http.url(), Output.UNTIL_DEADLINE};
 
-      assertThat(Output.of(snapshot).err()).contains("DISK_SPACE_LOW", "delete more");
+      assertThat(Output.of(snapshot).err()).contains("DISK_SPACE_LOW", "remove more data");
 
       for (int i = 0; i < values; i++) {
         String purge = "/v1/values/v/" + i + "?history=true";
