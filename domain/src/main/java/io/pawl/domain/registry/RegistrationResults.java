@@ -7,7 +7,7 @@ import io.pawl.domain.registry.RegistrationOutcome.Accepted;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 
-/** Encodes an accepted registration in its command's {@link StoredResult}. */
+/** Encodes an accepted registration in its command's stored result. */
 public final class RegistrationResults {
   private static final int INSERTED = 3;
   private static final int ADVANCED = 4;
