@@ -56,8 +56,8 @@ final class SoakControlsTest {
   private static final Patch UNDELETED_ROWS =
       Patch.of(
           "StoreApplier",
-          "store.commit(machine.pendingWrites())",
-          "store.commit(com.google.common.collect.Maps.filterValues(machine.pendingWrites(), Optional::isPresent))");
+          "store.commit(writes)",
+          "store.commit(com.google.common.collect.Maps.filterValues(writes, Optional::isPresent))");
 
   /** Rotated files are neither compressed nor deleted. */
   private static final Patch UNMAINTAINED_AUDIT_LOG =
