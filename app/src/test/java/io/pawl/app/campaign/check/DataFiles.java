@@ -25,7 +25,7 @@ public final class DataFiles {
       Pattern.compile(
           String.join(
               "|",
-              "pawl\\.internal/(node|version|lock|published|created/" + MEMBER + ")",
+              "pawl\\.internal/(node|version|kind/[a-z-]+|lock|published|created/" + MEMBER + ")",
               MEMBER + "/store-\\w+/[^/]+",
               GROUP + "/discarded/\\d+-log_.*\\.gz",
               GROUP + "/in_use\\.lock",
