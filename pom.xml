@@ -721,6 +721,47 @@
     </profile>
 
     <!--
+      app/pawl builds without test sources, and so without test jars. A dependency on one would break
+      that build, but only on a machine where no earlier build has installed the jar.
+    -->
+    <profile>
+      <id>no-test-jars</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>no-test-jars</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <bannedDependencies>
+                      <excludes>
+                        <exclude>io.pawl:*:*:test-jar</exclude>
+                      </excludes>
+                      <searchTransitive>false</searchTransitive>
+                      <message>Move the dependency on a test jar to a test-dependencies profile, as in app/core/node/pom.xml.</message>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!--
       Adds the slower static checks, which CI runs: formatting, Error Prone and NullAway. Warnings are
       fatal only here, so that a new warning in a later JDK cannot break a user's build.
     -->

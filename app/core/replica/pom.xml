@@ -49,12 +49,6 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-domain</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
       <artifactId>pawl-testkit</artifactId>
       <scope>test</scope>
     </dependency>
@@ -85,6 +79,24 @@
   </build>
 
   <profiles>
+    <!-- A build without test sources has no test jars, so it must not resolve these dependencies. -->
+    <profile>
+      <id>test-dependencies</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.pawl</groupId>
+          <artifactId>pawl-domain</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- Mutates this module, and runs only its own tests. -->
     <profile>
       <id>mutation</id>
