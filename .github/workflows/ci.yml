@@ -30,6 +30,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - run: app/pawl demo
       - run: mvn -B -ntp verify
 
   all:
