@@ -20,8 +20,8 @@ import java.util.Optional;
 public sealed interface KekChange extends Command {
 
   /**
-   * Rewraps every key, and records the KEK that has done so. A cluster that has been upgraded
-   * records its first KEK by replacing it with itself.
+   * Rewraps every key, and records the KEK that has done so. A cluster that has been upgraded also
+   * makes its first record with this command, which then leaves the keys as they are.
    *
    * @param from the id of the old KEK, as the members are configured with it. That can differ from
    *     the recorded id, because a key service's id changes with its URL
