@@ -29,6 +29,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class CampaignControlsTest {
   private static final String ONE_CRASH = "1,steady-state,kill";
 
+  /** Makes the first fault strike at the start of its transition. {@code .ci/run} uses it too. */
+  private static final int EARLY_FAULT_SEED = 10;
+
   @TempDir Path directory;
 
   /** A follower encrypts no log entries, so only the values that it stores give it away. */
@@ -126,12 +129,7 @@ final class CampaignControlsTest {
                 "MoreFiles.deleteRecursively(leftover, RecursiveDeleteOption.ALLOW_INSECURE);",
                 "Files.move(leftover, root().resolve(\"old-\" + System.nanoTime()));"),
             "3,snapshot-transfer,kill,follower",
-            "these files are deleted"),
-        argumentSet(
-            "candidates give up on voters with slow disks",
-            Patch.of("VoteTimeout", "nextExtensionMillis.set(extension);", ""),
-            "3,election,busy-disk,all",
-            "Recovery.awaitElection"));
+            "these files are deleted"));
   }
 
   /** These mostly wait for the deadline, so they run at the same time. */
@@ -143,12 +141,29 @@ final class CampaignControlsTest {
     assertFails(bug, scenario, message, directory);
   }
 
+  /** With most seeds, the election can be over before the disks slow down. */
+  @Test
+  @Tag("controls")
+  @Execution(ExecutionMode.CONCURRENT)
+  void the_campaign_gives_up_if_candidates_do_not_wait_for_slow_voters() throws IOException {
+    Patch bug = Patch.of("VoteTimeout", "nextExtensionMillis.set(extension);", "");
+
+    assertFails(
+        bug, EARLY_FAULT_SEED, "3,election,busy-disk,all", "Recovery.awaitElection", directory);
+  }
+
   /** Asserts that one round of a scenario fails with a message. */
   static void assertFails(Patch bug, String scenario, String message, Path directory)
       throws IOException {
+    assertFails(bug, 1, scenario, message, directory);
+  }
+
+  private static void assertFails(
+      Patch bug, int seed, String scenario, String message, Path directory) throws IOException {
     // The startup cache is shared, and must not be rebuilt with a bug.
     List<String> options =
-        List.of("seed=1", "cluster=1", "rounds=1", "scenario=" + scenario, "startup.cache=false");
+        List.of(
+            "seed=" + seed, "cluster=1", "rounds=1", "scenario=" + scenario, "startup.cache=false");
     List<Path> overlay = List.of(bug.compile(directory));
     ByteArrayOutputStream output = new ByteArrayOutputStream();
 
