@@ -99,7 +99,12 @@ final class BankControlsTest {
             "INTEGRITY"),
         argumentSet(
             "the keys of rows are not encrypted",
-            Patch.of("CommitSlice", ".withSecretKeys()", ""),
+            Patch.of("RowCipher", "encrypt(keys, key, SECRET)", "key")
+                .and(
+                    Patch.of(
+                        "RowCipher",
+                        "decrypt(keys, storedKey.suffix(SECRET.length()), SECRET)",
+                        "storedKey.suffix(SECRET.length())")),
             NO_OUTAGE,
             "Files with plaintext"),
         argumentSet(
