@@ -25,6 +25,9 @@ final class BankControlsTest {
   private static final String NO_OUTAGE = "bank,1,steady-state,clock-ahead";
   private static final String RETIREMENT = "bank,1,retirement,pause";
 
+  /** Includes members on RocksDB. Under load, MVStore may overwrite the old keys by chance. */
+  private static final String REKEY = "bank,3,rekey,pause";
+
   /** Not a bug on its own. One round of faults rarely loses just the response to a commit. */
   private static final Patch LOST_RESPONSES =
       Patch.of(
@@ -90,7 +93,7 @@ final class BankControlsTest {
         argumentSet(
             "a rekey leaves the stores as they are",
             Patch.of("Erasure", "store.erase();", ""),
-            "bank,1,rekey,pause",
+            REKEY,
             "The data keys in the files"),
         argumentSet(
             "re-encryption damages a row",
