@@ -10,9 +10,11 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Wording;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.registry.DekId;
 import io.pawl.secrets.api.ClusterApi;
+import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.api.error.AdminError;
 import java.io.IOException;
@@ -188,7 +190,19 @@ public final class ClusterAdmin {
    */
   public void restore(Path backup, Path undo, Set<RestoreOption> options, RestoreListener listener)
       throws IOException {
+    requireRecentRelease();
     new LiveRestore(transport, options, listener).run(backup, undo);
+  }
+
+  /**
+   * Pawl 2.0 would accept a restore, but destroy the transit key versions that the backup lacks.
+   */
+  private void requireRecentRelease() {
+    if (status().supportedVersion().orElse(0) < ClusterVersion.MINIMUM.value()) {
+      throw OperatorWording.INSTANCE.applyTo(
+          CoreError.UPGRADE_REQUIRED.fault(
+              "Nothing was restored, because this member runs a release before Pawl 4.0."));
+    }
   }
 
   /**

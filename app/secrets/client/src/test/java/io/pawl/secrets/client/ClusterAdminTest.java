@@ -8,6 +8,7 @@ import com.google.common.collect.Iterators;
 import com.google.common.io.ByteStreams;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.RequestError;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLContext;
@@ -116,6 +118,24 @@ class ClusterAdminTest {
 
     assertThat(existed).containsExactly(false);
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void a_restore_does_not_begin_on_a_release_that_may_destroy_transit_keys(@TempDir Path directory)
+      throws IOException {
+    Path backup = Files.createFile(directory.resolve("backup"));
+    Path undo = directory.resolve("undo");
+    try (ScriptedMember member =
+            ScriptedMember.start(
+                request -> ScriptedMember.problem(request, 403, RequestError.NOT_PERMITTED));
+        PawlClient pawl = PawlClient.connect(member.address())) {
+      member.status = up("n1", "leader", "n1");
+
+      assertThatThrownBy(
+              () -> pawl.cluster().restore(backup, undo, Set.of(), (step, bytes, total) -> {}))
+          .hasMessageStartingWith("UPGRADE_REQUIRED");
+      assertThat(member.requests()).isEmpty();
+    }
   }
 
   /** Surveys a member that cycles through the given responses. */

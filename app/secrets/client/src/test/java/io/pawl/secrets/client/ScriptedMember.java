@@ -40,6 +40,9 @@ public final class ScriptedMember implements AutoCloseable {
   /** The revision that this member reports, unless it is asked for the latest one. */
   volatile long applied = REVISION;
 
+  /** The response to {@code /v1/status}. */
+  volatile String status = "{}";
+
   /** Handles every request except {@code /v1/status} and {@code /v1/revision}. */
   public interface Script {
     void respond(HttpExchange request) throws IOException;
@@ -100,7 +103,7 @@ public final class ScriptedMember implements AutoCloseable {
         .getResponseHeaders()
         .set("Pawl-Revision", Long.toString(catchesUp ? REVISION : applied));
     if (catchesUp || path.equals("/v1/status")) {
-      json(request, 200, "{}");
+      json(request, 200, catchesUp ? "{}" : status);
       return;
     }
     byte[] body = request.getRequestBody().readAllBytes();
