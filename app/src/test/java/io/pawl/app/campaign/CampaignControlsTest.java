@@ -141,7 +141,7 @@ final class CampaignControlsTest {
     assertFails(bug, scenario, message, directory);
   }
 
-  /** With most seeds, the election can be over before the disks slow down. */
+  /** The disks must slow down early, or the election may be over before they do. */
   @Test
   @Tag("controls")
   @Execution(ExecutionMode.CONCURRENT)
