@@ -14,7 +14,6 @@ import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.registry.DekId;
 import io.pawl.secrets.api.ClusterApi;
-import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.api.error.AdminError;
 import java.io.IOException;
@@ -190,18 +189,26 @@ public final class ClusterAdmin {
    */
   public void restore(Path backup, Path undo, Set<RestoreOption> options, RestoreListener listener)
       throws IOException {
-    requireRecentRelease();
+    requireSafeRestore();
     new LiveRestore(transport, options, listener).run(backup, undo);
   }
 
   /**
-   * Pawl 2.0 would accept a restore, but destroy the transit key versions that the backup lacks.
+   * The check with which {@link #restore} begins. It changes nothing.
+   *
+   * @throws Fault {@code UPGRADE_REQUIRED} if the member runs a release before Pawl 4.0
    */
-  private void requireRecentRelease() {
-    if (status().supportedVersion().orElse(0) < ClusterVersion.MINIMUM.value()) {
-      throw OperatorWording.INSTANCE.applyTo(
+  public void requireSafeRestore() {
+    // This client cannot parse the whole status of an old release.
+    record Release(Optional<Integer> supportedVersion) {}
+
+    Release release = transport.read(Release.class, Call.get("/v1/status"));
+    if (release.supportedVersion().orElse(0) < ClusterVersion.V5.value()) {
+      throw Wording.withRemedy(
           CoreError.UPGRADE_REQUIRED.fault(
-              "Nothing was restored, because this member runs a release before Pawl 4.0."));
+              "Nothing was restored, because this member runs a release before Pawl 4.0."),
+          "Upgrade the cluster to Pawl 4.0 first. Before 3.0, a live restore destroys the transit"
+              + " key versions that the backup lacks.");
     }
   }
 

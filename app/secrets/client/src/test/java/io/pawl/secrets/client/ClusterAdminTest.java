@@ -2,6 +2,7 @@
 package io.pawl.secrets.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Iterators;
@@ -23,6 +24,8 @@ import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterAdminTest {
   private static final Duration LONG_TIMEOUT = Duration.ofMinutes(2);
@@ -120,22 +123,37 @@ class ClusterAdminTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  @Test
-  void a_restore_does_not_begin_on_a_release_that_may_destroy_transit_keys(@TempDir Path directory)
+  /** These statuses lack fields that later releases require, as that of Pawl 2.0 does. */
+  @ParameterizedTest
+  @ValueSource(strings = {"{}", "{\"supported_version\": 3}", "{\"supported_version\": 4}"})
+  void a_restore_does_not_begin_on_a_release_before_4_0(String status, @TempDir Path directory)
       throws IOException {
     Path backup = Files.createFile(directory.resolve("backup"));
     Path undo = directory.resolve("undo");
-    try (ScriptedMember member =
-            ScriptedMember.start(
-                request -> ScriptedMember.problem(request, 403, RequestError.NOT_PERMITTED));
+    try (ScriptedMember member = memberWithStatus(status);
         PawlClient pawl = PawlClient.connect(member.address())) {
-      member.status = up("n1", "leader", "n1");
-
       assertThatThrownBy(
               () -> pawl.cluster().restore(backup, undo, Set.of(), (step, bytes, total) -> {}))
-          .hasMessageStartingWith("UPGRADE_REQUIRED");
+          .hasMessageStartingWith("UPGRADE_REQUIRED")
+          .hasMessageContaining("Upgrade the cluster to Pawl 4.0 first");
       assertThat(member.requests()).isEmpty();
     }
+  }
+
+  @Test
+  void a_restore_is_safe_on_4_0() {
+    try (ScriptedMember member = memberWithStatus("{\"supported_version\": 5}");
+        PawlClient pawl = PawlClient.connect(member.address())) {
+      assertThatCode(pawl.cluster()::requireSafeRestore).doesNotThrowAnyException();
+    }
+  }
+
+  private static ScriptedMember memberWithStatus(String status) {
+    ScriptedMember member =
+        ScriptedMember.start(
+            request -> ScriptedMember.problem(request, 403, RequestError.NOT_PERMITTED));
+    member.status = status;
+    return member;
   }
 
   /** Surveys a member that cycles through the given responses. */
