@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import com.google.common.base.Throwables;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
@@ -8,9 +11,12 @@ import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -59,10 +65,30 @@ public final class TestDirectories {
     return filesContaining(text.getBytes(StandardCharsets.UTF_8), directory);
   }
 
+  /**
+   * A running node may rename a file during the search, which then starts over. Skipping that file
+   * would miss its content.
+   */
   public static List<Path> filesContaining(byte[] needle, Path directory) throws IOException {
+    while (true) {
+      try {
+        return search(needle, directory);
+      } catch (IOException | UncheckedIOException e) {
+        boolean hasFileVanished = Throwables.getRootCause(e) instanceof NoSuchFileException;
+        if (!hasFileVanished || !Files.exists(directory)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private static List<Path> search(byte[] needle, Path directory) throws IOException {
     List<Path> found = new ArrayList<>();
     for (Path file : listRecursively(directory)) {
-      if (Files.isRegularFile(file) && Bytes.indexOf(Files.readAllBytes(file), needle) >= 0) {
+      // Files.isRegularFile would not notice that the file has vanished.
+      boolean isRegular =
+          Files.readAttributes(file, BasicFileAttributes.class, NOFOLLOW_LINKS).isRegularFile();
+      if (isRegular && Bytes.indexOf(Files.readAllBytes(file), needle) >= 0) {
         found.add(file);
       }
     }
