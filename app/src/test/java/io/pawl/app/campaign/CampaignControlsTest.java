@@ -90,7 +90,9 @@ final class CampaignControlsTest {
         argumentSet(
             "an incomplete backup is published",
             Patch.of("BackupSeries", "in.transferTo(out);", "out.write(in.readNBytes(500));")
-                .and(Patch.of("BackupSeries", "verifier.accept(partial);", "")),
+                .and(Patch.of("BackupSeries", "verifier.accept(partial);", ""))
+                // The member must still recognize such a backup, or it would never prune it.
+                .and(Patch.of("BackupSeries", "BYTES = 64 << 10", "BYTES = 500")),
             "1,backup,kill",
             "SNAPSHOT_MALFORMED"),
         argumentSet(
