@@ -53,8 +53,13 @@ public final class Snapshotter implements AutoCloseable {
   private final StoredLog storedLog;
   private final Path tempFile;
   private final long maxEntries;
+
+  /**
+   * A scheduled executor runs every task that it has accepted. A plain one never runs its queue if
+   * it is shut down while another caller starts its thread.
+   */
   private final ExecutorService executor =
-      Executors.newSingleThreadExecutor(
+      Executors.newSingleThreadScheduledExecutor(
           new ThreadFactoryBuilder().setNameFormat("pawl-snapshot").setDaemon(true).build());
 
   /** Held while a snapshot is written or read. */

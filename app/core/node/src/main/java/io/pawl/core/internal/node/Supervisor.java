@@ -330,9 +330,12 @@ final class Supervisor implements Standby, AutoCloseable {
   public void close() {
     isClosed = true;
     haltNotice.cancel(false);
-    Future<Boolean> stopped = thread.submit(platform::stop, true);
-    thread.shutdown();
-    await(stopped);
+    try {
+      await(thread.submit(platform::stop, true));
+    } finally {
+      // An executor that is shut down while another caller starts its thread never runs its queue.
+      thread.shutdown();
+    }
   }
 
   private record SuspendedMember(NodeResources node, Suspension member) implements StoredMember {
