@@ -16,7 +16,7 @@
     <dependency>
       <groupId>io.pawl</groupId>
       <artifactId>pawl-client</artifactId>
-      <version>5.0.0</version>
+      <version>5.1.0-SNAPSHOT</version>
     </dependency>
   </dependencies>
 
