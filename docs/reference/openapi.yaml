@@ -553,6 +553,11 @@ paths:
       operationId: joinCluster
       summary: Add the calling node, or confirm that it is still a member
       security: [{}]
+      parameters:
+        - name: predecessor
+          in: query
+          description: The ID of an earlier member in the node's data directory, which the node may replace. Repeatable.
+          schema: {type: string}
       requestBody:
         required: true
         content:

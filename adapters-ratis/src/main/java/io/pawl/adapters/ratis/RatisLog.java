@@ -22,11 +22,11 @@ import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.adapters.ratis.transport.NetworkThreads;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.registry.DekId;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.LogEngine;
@@ -222,8 +222,8 @@ final class RatisLog implements RunningLog {
   }
 
   @Override
-  public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
-    return route().join(node, supported, wasMember);
+  public CompletableFuture<Long> join(Applicant applicant) {
+    return route().join(applicant);
   }
 
   @Override

@@ -11,6 +11,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.MemberRole;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +47,8 @@ final class ElectionsTest {
           };
       await(
           () -> {
-            var unused = first.join(cluster.member("n2"), ClusterVersion.INITIAL, false);
+            var unused =
+                first.join(new Applicant(cluster.member("n2"), ClusterVersion.INITIAL, false));
             return first.members().size() == 2;
           });
       await(() -> hasFinalConfiguration(first) && first.status().role() != MemberRole.LEADER);

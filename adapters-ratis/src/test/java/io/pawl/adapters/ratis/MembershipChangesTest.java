@@ -15,6 +15,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Upgrade;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,13 +52,19 @@ final class MembershipChangesTest {
   }
 
   @Test
-  void a_wiped_node_replaces_its_old_member_and_catches_up() throws IOException {
+  void a_wiped_node_joins_only_after_its_old_member_is_removed() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
       cluster.append(1);
       Member old = cluster.member("n3");
       cluster.stop("n3");
       cluster.wipe("n3");
       cluster.start("n3");
+      await(
+          () ->
+              refusal(cluster.log("n1"), cluster.member("n3"), false).sentinel()
+                  == LogError.NAME_TAKEN);
+      assertThat(cluster.log(cluster.awaitLeader()).members()).contains(old);
+      remove(cluster, old);
       cluster.join("n3");
       cluster.append(2);
       cluster.awaitSameState();
@@ -88,15 +95,20 @@ final class MembershipChangesTest {
   }
 
   @Test
-  void a_node_cannot_take_the_name_of_a_running_member() {
+  void a_node_replaces_its_predecessor_only_once_that_has_stopped() {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
-      Member member = cluster.member("n2");
-      String leader = cluster.awaitLeader();
-      Member other = new Member("n2-0", "127.0.0.1:1", "http");
+      List<String> followers = cluster.awaitFollowers();
+      RatisLog relay = cluster.log(followers.get(0));
+      Member predecessor = cluster.member(followers.get(1));
+      Member successor = new Member(predecessor.node() + "-0", "127.0.0.1:1", "http");
+      Applicant applicant =
+          new Applicant(successor, ClusterVersion.INITIAL, false, List.of(predecessor.id()));
 
-      await(() -> refusal(cluster.log(leader), other, false).sentinel() == LogError.NAME_IN_USE);
+      await(() -> refusal(relay, applicant).sentinel() == LogError.NAME_IN_USE);
+      assertThat(relay.members()).contains(predecessor);
 
-      assertThat(cluster.log(leader).members()).contains(member);
+      cluster.stop(predecessor.node());
+      await(() -> !succeeds(relay.join(applicant)) && !relay.members().contains(predecessor));
     }
   }
 
@@ -113,7 +125,8 @@ final class MembershipChangesTest {
       for (String removed : List.of(leader, others.get(1))) {
         awaitRefusal(() -> cluster.log(leader).remove(cluster.member(removed).id()));
       }
-      awaitRefusal(() -> cluster.log(leader).join(fourth, ClusterVersion.INITIAL, false));
+      awaitRefusal(
+          () -> cluster.log(leader).join(new Applicant(fourth, ClusterVersion.INITIAL, false)));
 
       assertThat(cluster.log(leader).members()).hasSize(3);
     }
@@ -160,7 +173,7 @@ final class MembershipChangesTest {
       cluster.start("n4");
       Member added = cluster.member("n4");
 
-      await(() -> succeeds(follower.join(added, ClusterVersion.INITIAL, false)));
+      await(() -> succeeds(follower.join(new Applicant(added, ClusterVersion.INITIAL, false))));
       assertThat(names(cluster)).contains("n4");
       await(() -> succeeds(follower.remove(added.id())));
       assertThat(names(cluster)).doesNotContain("n4");
@@ -202,9 +215,13 @@ final class MembershipChangesTest {
   }
 
   private static Fault refusal(RatisLog member, Member node, boolean wasMember) {
+    return refusal(member, new Applicant(node, ClusterVersion.INITIAL, wasMember));
+  }
+
+  private static Fault refusal(RatisLog member, Applicant applicant) {
     try {
-      outcome(member.join(node, ClusterVersion.INITIAL, wasMember));
-      throw new AssertionError("%s should have been refused.".formatted(node));
+      outcome(member.join(applicant));
+      throw new AssertionError("%s should have been refused.".formatted(applicant));
     } catch (Fault refusal) {
       return refusal;
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.testkit.Deadline;
@@ -80,7 +81,9 @@ final class SlowDiskTest {
               long acknowledged =
                   Deadline.join(
                       leader
-                          .join(followers.get(0), ClusterVersion.INITIAL, /* wasMember= */ true)
+                          .join(
+                              new Applicant(
+                                  followers.get(0), ClusterVersion.INITIAL, /* wasMember= */ true))
                           .exceptionally(refused -> 0L));
               assertThat(acknowledged).isLessThanOrEqualTo(highestCommit(cluster));
               return leader.problem().isPresent() || leader.status().role() != MemberRole.LEADER;

@@ -19,6 +19,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.registry.NodeName;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.LogFiles;
 import io.pawl.ports.log.Member;
@@ -136,7 +137,7 @@ public final class TestCluster implements AutoCloseable {
    */
   boolean hasFailedToJoin(String name) {
     try {
-      outcome(log(awaitLeader()).join(member(name), ClusterVersion.INITIAL, true));
+      outcome(log(awaitLeader()).join(new Applicant(member(name), ClusterVersion.INITIAL, true)));
       return false;
     } catch (Fault refusal) {
       return refusal.sentinel() == LogError.MEMBER_REMOVED;
@@ -146,7 +147,11 @@ public final class TestCluster implements AutoCloseable {
   private boolean isMember(String name) {
     try {
       return leader()
-          .map(leader -> outcome(log(leader).join(member(name), ClusterVersion.SUPPORTED, false)))
+          .map(
+              leader ->
+                  outcome(
+                      log(leader)
+                          .join(new Applicant(member(name), ClusterVersion.SUPPORTED, false))))
           .isPresent();
     } catch (Fault notYet) {
       return false;

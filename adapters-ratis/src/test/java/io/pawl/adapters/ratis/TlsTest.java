@@ -10,6 +10,7 @@ import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Result;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.Deadline;
@@ -55,7 +56,7 @@ final class TlsTest {
               () ->
                   cluster
                       .log("n1")
-                      .join(cluster.member("n2"), ClusterVersion.INITIAL, false)
+                      .join(new Applicant(cluster.member("n2"), ClusterVersion.INITIAL, false))
                       .join())
           .hasMessageContaining("MEMBERS_CHANGING");
       await(() -> cluster.hasFailedToJoin("n2"));

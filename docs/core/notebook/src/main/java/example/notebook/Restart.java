@@ -2,13 +2,18 @@
 package example.notebook;
 
 import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.Database;
 import io.pawl.core.Keys;
+import io.pawl.core.Member;
 import io.pawl.core.Node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Restarts the cluster after {@link Main} has crashed, and retires its storage key. */
+/**
+ * Restarts the cluster after {@link Main} has crashed and n3 has lost its disk, and retires its
+ * storage key.
+ */
 public final class Restart {
   private Restart() {}
 
@@ -19,7 +24,11 @@ public final class Restart {
     try (Node n1 = Main.start(1, "rocksdb", directory, id);
         Node n2 = Main.start(2, "mvstore", directory, id);
         Node n3 = Main.start(3, "mvstore", directory, id)) {
-      List.of(n1, n2, n3).forEach(node -> node.awaitReady(Duration.ofMinutes(2)));
+      List.of(n1, n2).forEach(node -> node.awaitReady(Duration.ofMinutes(2)));
+      // Only an operator can know that a disk is lost, so a real application never does this by
+      // itself.
+      removeMember("n3", n1.database());
+      n3.awaitReady(Duration.ofMinutes(2));
       System.out.println("n3 read the note: " + spareKey(n3));
 
       new Notebook(n2.database()).write("bicycle lock", "1729").join();
@@ -33,6 +42,15 @@ public final class Restart {
       System.out.println("retired it; notes under the second key: " + notesUnder(active, keys));
       System.out.println("n1 read the note: " + spareKey(n1));
     }
+  }
+
+  private static void removeMember(String name, Database database) {
+    Member lost =
+        database.members().join().stream()
+            .filter(member -> member.name().equals(name))
+            .findFirst()
+            .orElseThrow();
+    database.removeMember(lost.id()).join();
   }
 
   private static String spareKey(Node member) {

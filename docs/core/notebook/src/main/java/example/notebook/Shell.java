@@ -47,7 +47,10 @@ public final class Shell {
           notebook.write(input.next(), input.nextLine().strip()).thenApply(done -> "stored").join();
       case "get" -> notebook.read(input.next()).join().orElse("no such note");
       case "replace" -> replace(notebook.database().keys(), Purpose.valueOf(input.next()));
-      default -> "Commands: put TITLE TEXT, get TITLE, replace STORAGE, replace RAFT, quit";
+      case "remove" ->
+          notebook.database().removeMember(input.next()).thenApply(done -> "removed").join();
+      default ->
+          "Commands: put TITLE TEXT, get TITLE, replace STORAGE|RAFT, remove MEMBER_ID, quit";
     };
   }
 

@@ -45,7 +45,7 @@ public enum LogError implements Sentinel {
       Kind.CONFLICT,
       "Too few members are reachable for a membership change, which could cost the cluster its"
           + " quorum.",
-      "Start the unreachable members. A joining node then continues automatically."),
+      "Start the unreachable members, or remove any that is lost for good. A joining node then continues automatically."),
   MEMBER_REMOVED(
       Kind.CONFLICT,
       "This node has been removed from the cluster or replaced.",
@@ -55,7 +55,12 @@ public enum LogError implements Sentinel {
   NAME_IN_USE(
       Kind.CONFLICT,
       "A running member already has this name.",
-      "Choose another name. To replace that member, stop it first."),
+      "Choose another name. To replace that member, remove it from the cluster first."),
+  NAME_TAKEN(
+      Kind.CONFLICT,
+      "A member already has this node's name, and its data is not in this node's data directory.",
+      "First check the path and the volume of the data directory, and restart the node on the right one."
+          + " Only if that data is lost for good, remove the member. This node then joins without a restart."),
   SNAPSHOT_MALFORMED(
       Kind.CORRUPT,
       "The snapshot or backup is incomplete, corrupt or has been tampered with.",

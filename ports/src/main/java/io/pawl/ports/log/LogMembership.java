@@ -2,7 +2,6 @@
 package io.pawl.ports.log;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.machine.ClusterVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,20 +23,16 @@ public interface LogMembership {
 
   /**
    * Advances the process of adding a node to the cluster by one step. The leader makes one
-   * membership change at a time: it first removes any unreachable member with the same name, and
-   * then adds the node.
+   * membership change at a time: if one of the node's predecessors is still a member, and is
+   * unreachable, the leader removes it before it adds the node. It removes no other member.
    *
    * <p>Until the node is a member, the future fails with a {@link Fault}. Retry after {@code
-   * MEMBERS_CHANGING}, {@code MEMBERS_MISSING} or {@code NO_LEADER}.
+   * MEMBERS_CHANGING}, {@code MEMBERS_MISSING}, {@code NAME_TAKEN} or {@code NO_LEADER}.
    *
-   * @param supported the highest cluster version that the node supports. A new node is refused with
-   *     {@code RELEASE_TOO_OLD} if the cluster is beyond it, or is being upgraded beyond it
-   * @param wasMember whether the node has been a member before. If so, and it has since been
-   *     removed, it is refused with {@code MEMBER_REMOVED} instead of being added again
    * @return the index of the last committed entry that the node has acknowledged. A committed entry
    *     is never truncated, so the node's log must still reach this index
    */
-  CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember);
+  CompletableFuture<Long> join(Applicant applicant);
 
   /**
    * Advances the removal of a member by one step. Completes normally once the member has been

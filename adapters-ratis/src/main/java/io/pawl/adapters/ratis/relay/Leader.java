@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.relay;
 
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.Applicant;
 import java.util.concurrent.CompletableFuture;
 
 /** The operations that only the leader can perform, whether it is this member or a remote one. */
@@ -19,7 +18,7 @@ public interface Leader {
    */
   CompletableFuture<Long> readIndex();
 
-  CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember);
+  CompletableFuture<Long> join(Applicant applicant);
 
   CompletableFuture<Void> remove(String id);
 }

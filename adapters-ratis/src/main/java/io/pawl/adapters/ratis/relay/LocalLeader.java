@@ -6,13 +6,12 @@ import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Upgrade;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
-import io.pawl.ports.log.Member;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -351,9 +350,8 @@ public final class LocalLeader implements Leader {
   }
 
   @Override
-  public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
-    return CompletableFuture.supplyAsync(
-        () -> changes.join(node, supported, wasMember), Runnable::run);
+  public CompletableFuture<Long> join(Applicant applicant) {
+    return CompletableFuture.supplyAsync(() -> changes.join(applicant), Runnable::run);
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.registry.NodeId;
 import io.pawl.domain.registry.NodeName;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.support.Timers;
 import java.io.IOException;
@@ -102,7 +103,8 @@ final class MembershipChanges {
    * @return the last committed index that the node has acknowledged, once it is a member
    * @throws Fault if the change is still in progress or was refused
    */
-  synchronized long join(Member node, ClusterVersion supported, boolean wasMember) {
+  synchronized long join(Applicant applicant) {
+    Member node = applicant.member();
     List<RaftPeer> current = stableMembers();
     RaftPeer joining =
         RaftPeer.newBuilder(RaftPeers.peer(node)).setPriority(current.get(0).getPriority()).build();
@@ -115,18 +117,20 @@ final class MembershipChanges {
         return Math.min(committed, confirmation.matchIndex(existing.getId()));
       }
     }
-    if (wasMember) {
+    if (applicant.wasMember()) {
       throw LogError.MEMBER_REMOVED.fault(
           "Member %s has been removed from the cluster or replaced.", node.id());
     }
-    if (requiredVersion().isAfter(supported)) {
+    if (requiredVersion().isAfter(applicant.supported())) {
       throw CoreError.RELEASE_TOO_OLD.fault(
           "The cluster requires version %s, but %s supports only %s.",
-          requiredVersion(), node.node(), supported);
+          requiredVersion(), node.node(), applicant.supported());
     }
     for (RaftPeer existing : current) {
       NodeName name = RaftPeers.member(existing).name();
       if (name.equals(node.name())) {
+        Fault.throwIfPresent(
+            Applicant.refusalToReplace(existing.getId().toString(), applicant.predecessors()));
         if (confirmation.millisAsLeader() < UNREACHABLE_AFTER_MILLIS) {
           // A new leader cannot tell yet which members are unreachable.
           throw changeInProgress(current);

@@ -17,6 +17,7 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.domain.wire.Sentinels;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -42,6 +43,7 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
  * ReadIndex   the sender's term u64                          commit index u64
  * Join        id, address, client strings                    acknowledged index u64
  *               | supported_version u16 | wasMember flag
+ *               | any number of predecessor strings
  * Remove      id string                                      none
  *
  * result      01 | length u16 | stored result, or 02 | sentinel string | detail string, or 03
@@ -86,20 +88,21 @@ final class RelayProtocol {
     }
   }
 
-  record Join(Member node, ClusterVersion supported, boolean wasMember) {
+  static Bytes encode(Applicant applicant) {
+    Member node = applicant.member();
+    ByteWriter writer =
+        new ByteWriter().string(node.id()).string(node.address()).string(node.clientAddress());
+    applicant.supported().writeTo(writer).flag(applicant.wasMember());
+    applicant.predecessors().forEach(writer::string);
+    return writer.toBytes();
+  }
 
-    Bytes encode() {
-      ByteWriter writer =
-          new ByteWriter().string(node.id()).string(node.address()).string(node.clientAddress());
-      return supported.writeTo(writer).flag(wasMember).toBytes();
-    }
-
-    static Join read(ByteReader reader) {
-      return new Join(
-          new Member(reader.string("id"), reader.string("address"), reader.string("client")),
-          ClusterVersion.read(reader),
-          reader.flag("wasMember"));
-    }
+  static Applicant readApplicant(ByteReader reader) {
+    return new Applicant(
+        new Member(reader.string("id"), reader.string("address"), reader.string("client")),
+        ClusterVersion.read(reader),
+        reader.flag("wasMember"),
+        reader.listToEnd(rest -> rest.string("predecessor")));
   }
 
   static Bytes response(Bytes value) {

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import com.google.common.base.Throwables;
-import io.pawl.adapters.ratis.relay.RelayProtocol.Join;
 import io.pawl.adapters.ratis.relay.RelayProtocol.RelayRequest;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -16,6 +15,7 @@ import io.pawl.domain.machine.Result;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.support.WarningLimit;
 import java.util.List;
@@ -90,12 +90,9 @@ public record RelayService(
   }
 
   private CompletableFuture<Bytes> join(RelayRequest request) {
-    Join join = parse(request.arguments(), Join::read);
-    requireMayChange(request.sender(), join.node().id());
-    return leader
-        .get()
-        .join(join.node(), join.supported(), join.wasMember())
-        .thenApply(RelayProtocol::encode);
+    Applicant applicant = parse(request.arguments(), RelayProtocol::readApplicant);
+    requireMayChange(request.sender(), applicant.member().id());
+    return leader.get().join(applicant).thenApply(RelayProtocol::encode);
   }
 
   private CompletableFuture<Bytes> remove(RelayRequest request) {

@@ -3,7 +3,6 @@ package io.pawl.adapters.ratis.relay;
 
 import com.google.common.base.Throwables;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.pawl.adapters.ratis.relay.RelayProtocol.Join;
 import io.pawl.adapters.ratis.relay.RelayProtocol.RelayRequest;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.adapters.ratis.transport.MemberTls;
@@ -11,12 +10,12 @@ import io.pawl.adapters.ratis.transport.NetworkThreads;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
 import java.net.ConnectException;
@@ -96,8 +95,8 @@ public final class RemoteLeader implements Leader, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
-    Bytes arguments = new Join(node, supported, wasMember).encode();
+  public CompletableFuture<Long> join(Applicant applicant) {
+    Bytes arguments = RelayProtocol.encode(applicant);
     return call(RelayProtocol.JOIN, arguments, reader -> reader.u64("index"))
         .exceptionallyCompose(RemoteLeader::asFault);
   }

@@ -25,6 +25,8 @@ enum JavaWording implements Wording {
           "On 4.0, call `Database.upgrade`, and then `Database.compact`. If the application still runs on"
               + " Pawl 3.0, call `Node.backUp` on that release instead, and pass the backup to"
               + " `NodeBuilder.restore` on this one, with an empty data directory.";
+      case REMOVE_MEMBER ->
+          "To remove a member, pass its ID to `pawl members remove` or `Database.removeMember`.";
       case LIST_MEMBERS ->
           "`pawl members list` and `Database.members` show the state of each member.";
       case RECOVER -> "Run `pawl recover`, or call `NodeBuilder.recover`.";

@@ -88,6 +88,7 @@ final class LateMountTest {
       nodes.stop(1);
       Map<Path, HashCode> files = TestDirectories.hashes(volume);
       unmount(data);
+      nodes.remove(1, /* through= */ 0);
 
       nodes.start(1, nodes.builder(1).onHalt(halted::complete)).awaitReady(TIMEOUT);
       mountVolumeOn(data);

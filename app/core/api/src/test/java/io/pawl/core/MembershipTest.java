@@ -158,6 +158,12 @@ final class MembershipTest {
     cluster.node(i).kill();
   }
 
+  private void killAndRemove(int i) {
+    String id = cluster.node(i).memberId();
+    kill(i);
+    memberOtherThan(i).run(it -> join(it.database().removeMember(id)));
+  }
+
   private void remove(int i, TestNode caller) {
     String id = cluster.node(i).memberId();
     caller.run(it -> join(it.database().removeMember(id)));
@@ -194,7 +200,7 @@ final class MembershipTest {
     int leader = cluster.leader();
     int follower = (leader + 1) % 3;
     for (int wiped : new int[] {follower, leader}) {
-      kill(wiped);
+      killAndRemove(wiped);
       TestDirectories.delete(cluster.node(wiped).data());
       cluster.start(wiped);
       awaitMembers(0, 1, 2);
@@ -208,7 +214,7 @@ final class MembershipTest {
 
     Integer[] machines = {0, 1, 2};
     for (int i = 0; i < 3; i++) {
-      kill(i);
+      killAndRemove(i);
       machines[i] = cluster.add("rocksdb", cluster.node(i).config.name);
       cluster.node(machines[i]).runsInChildProcess = false;
       cluster.start(machines[i]);

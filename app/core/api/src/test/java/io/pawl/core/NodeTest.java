@@ -68,7 +68,10 @@ final class NodeTest {
 
       assertThatThrownBy(() -> nodes.start(0).awaitReady(Duration.ZERO))
           .hasMessageStartingWith("NODE_NOT_READY");
-      nodes.startAll();
+      nodes.start(1);
+      nodes.start(2).awaitReady(TIMEOUT);
+      nodes.remove(0, /* through= */ 2);
+      nodes.get(0).awaitReady(TIMEOUT);
 
       assertHasEntry(nodes, 0, 1, 2);
     }

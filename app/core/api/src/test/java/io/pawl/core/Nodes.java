@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static java.util.Objects.requireNonNull;
 
 import io.pawl.core.internal.protocol.tls.TestCa;
@@ -113,6 +114,15 @@ final class Nodes implements AutoCloseable {
   void wipe(int node) throws IOException {
     stop(node);
     TestDirectories.delete(data(node));
+  }
+
+  /** Removes a node's member through another node, as an operator does after the loss of a disk. */
+  void remove(int node, int through) {
+    Member member =
+        Deadline.join(database(through).members()).stream()
+            .filter(it -> it.name().equals("n" + node))
+            .collect(onlyElement());
+    Deadline.join(database(through).removeMember(member.id()));
   }
 
   Node get(int node) {

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
+import com.google.common.io.MoreFiles;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.TestDirectories;
@@ -78,7 +79,9 @@ final class NotebookProcessesTest {
     assertThat(home.resolve("n2.log")).content().contains("STORE_CORRUPTED");
 
     kill(0);
+    Path lost = MoreFiles.listFiles(home.resolve("n0/pawl.internal/created")).get(0);
     TestDirectories.delete(home.resolve("n0"));
+    assertThat(send(1, "remove " + lost.getFileName())).isEqualTo("removed");
     startAndCheck(0);
 
     assertThat(send(1, "replace STORAGE")).startsWith("retired");

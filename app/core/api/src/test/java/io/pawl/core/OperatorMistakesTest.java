@@ -206,6 +206,7 @@ final class OperatorMistakesTest {
           .hasMessageContainingAll("DATABASE_MISMATCH", "move the directory away");
 
       Files.move(nodes.data(0), home.resolve("created by mistake"));
+      nodes.remove(0, /* through= */ 1);
       nodes.start(0).awaitReady(TIMEOUT);
       assertHasEntry(nodes.get(0));
     }

@@ -64,7 +64,9 @@ final class PeerAccessTest {
       String cluster = TestStates.CLUSTER.toString();
       assertThatThrownBy(
               member.join(
-                      address, new MemberApi.JoinRequest(cluster, "n1-1", "a:1", "a:2", false, 4))
+                      address,
+                      new MemberApi.JoinRequest(cluster, "n1-1", "a:1", "a:2", false, 4),
+                      List.of())
                   ::join)
           .hasMessageContaining("member certificate of n1");
       assertThatThrownBy(

@@ -3,7 +3,6 @@ package io.pawl.adapters.ratis.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.relay.RelayProtocol.Join;
 import io.pawl.adapters.ratis.relay.RelayProtocol.RelayRequest;
 import io.pawl.app.Features;
 import io.pawl.app.fuzz.Errors;
@@ -17,6 +16,7 @@ import io.pawl.domain.machine.Result;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.List;
@@ -30,7 +30,8 @@ public final class RelayTarget implements FuzzTarget {
   @Override
   public List<Bytes> seeds() {
     Bytes join =
-        new Join(new Member("n2-2", "n2:7001", "n2:8001"), ClusterVersion.INITIAL, true).encode();
+        RelayProtocol.encode(
+            new Applicant(new Member("n2-2", "n2:7001", "n2:8001"), ClusterVersion.INITIAL, true));
     Bytes results = RelayProtocol.encode(Samples.apply(new InMemoryStore(), Samples.LOG));
     return List.of(
         new RelayRequest(Samples.CLUSTER, "n1-1", "n2-2", join).encode(),
@@ -41,7 +42,9 @@ public final class RelayTarget implements FuzzTarget {
   @Override
   public void test(Bytes input) {
     decode(input, RelayRequest::read, RelayRequest::encode)
-        .ifPresent(request -> decode(request.arguments(), Join::read, Join::encode));
+        .ifPresent(
+            request ->
+                decode(request.arguments(), RelayProtocol::readApplicant, RelayProtocol::encode));
     try {
       List<Result> results = protocol.valueOf(input, in -> in.listToEnd(protocol::readResult));
       assertThat(RelayProtocol.response(RelayProtocol.encode(results))).isEqualTo(input);

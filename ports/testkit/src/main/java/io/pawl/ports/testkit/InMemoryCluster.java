@@ -9,6 +9,7 @@ import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Upgrade;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.Member;
@@ -156,13 +157,19 @@ public final class InMemoryCluster {
     return Optional.empty();
   }
 
-  Result join(Member node, ClusterVersion supported, boolean wasMember) {
+  Result join(Applicant applicant) {
+    Member node = applicant.member();
     if (!members.contains(node)) {
-      if (wasMember) {
+      if (applicant.wasMember()) {
         return new Result.Refused(LogError.MEMBER_REMOVED, node.id());
       }
-      if (version.isAfter(supported)) {
+      if (version.isAfter(applicant.supported())) {
         return new Result.Refused(CoreError.RELEASE_TOO_OLD, node.id());
+      }
+      if (members.stream()
+          .filter(member -> member.node().equals(node.node()))
+          .anyMatch(namesake -> !applicant.predecessors().contains(namesake.id()))) {
+        return new Result.Refused(LogError.NAME_TAKEN, node.id());
       }
       if (connected().anyMatch(log -> log.self().node().equals(node.node()))) {
         return new Result.Refused(LogError.NAME_IN_USE, node.id());

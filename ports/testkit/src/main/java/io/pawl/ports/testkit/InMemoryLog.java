@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Proposal;
@@ -14,6 +13,7 @@ import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.Member;
@@ -175,9 +175,8 @@ public final class InMemoryLog implements RunningLog {
   }
 
   @Override
-  public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
-    return changeMembers(() -> cluster.join(node, supported, wasMember))
-        .thenApply(Result.Done::revision);
+  public CompletableFuture<Long> join(Applicant applicant) {
+    return changeMembers(() -> cluster.join(applicant)).thenApply(Result.Done::revision);
   }
 
   @Override

@@ -25,6 +25,7 @@ import io.pawl.domain.registry.NodeId;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.registry.Registration;
 import io.pawl.domain.wire.ByteWriter;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.RunningLog;
 import java.util.ArrayList;
@@ -171,7 +172,9 @@ public abstract class ReplicatedLogContract {
     RunningLog relay = cluster.log(followers.get(0));
     assertThat(relay.members()).map(Member::node).isEqualTo(NAMES);
     Member removed = relay.members().get(NAMES.indexOf(followers.get(1)));
-    cluster.await(() -> refusalOf(relay.join(removed, ClusterVersion.INITIAL, true)).isEmpty());
+    cluster.await(
+        () ->
+            refusalOf(relay.join(new Applicant(removed, ClusterVersion.INITIAL, true))).isEmpty());
 
     cluster.await(() -> refusalOf(relay.remove(removed.id())).isEmpty());
 
@@ -180,7 +183,7 @@ public abstract class ReplicatedLogContract {
     assertThat(await(cluster.log(removed.node()).readBarrier())).isFalse();
     cluster.await(
         () ->
-            refusalOf(relay.join(removed, ClusterVersion.INITIAL, true))
+            refusalOf(relay.join(new Applicant(removed, ClusterVersion.INITIAL, true)))
                 .equals(Optional.of(LogError.MEMBER_REMOVED)));
   }
 
@@ -192,7 +195,7 @@ public abstract class ReplicatedLogContract {
     Member older = new Member("n4-0", "127.0.0.1:1", "http");
     BooleanSupplier refusesOlder =
         () ->
-            refusalOf(relay.join(older, ClusterVersion.INITIAL, false))
+            refusalOf(relay.join(new Applicant(older, ClusterVersion.INITIAL, false)))
                 .equals(Optional.of(CoreError.RELEASE_TOO_OLD));
 
     cluster.await(

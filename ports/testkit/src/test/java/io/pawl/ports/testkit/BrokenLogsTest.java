@@ -8,8 +8,8 @@ import com.google.common.reflect.Reflection;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.LogCipher;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.log.RunningLog;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -87,8 +87,11 @@ final class BrokenLogsTest {
       case "an_upgrade_must_name_every_member_and_keeps_older_nodes_out_under_any_leader" ->
           new Defect(
               "join",
-              (log, arguments) ->
-                  log.join((Member) arguments[0], new ClusterVersion(2), (boolean) arguments[2]));
+              (log, arguments) -> {
+                Applicant node = (Applicant) arguments[0];
+                return log.join(
+                    new Applicant(node.member(), new ClusterVersion(2), node.wasMember()));
+              });
       case "the_leader_hands_over_to_a_candidate_without_losing_an_entry" ->
           new Defect("transferLeadership", (log, arguments) -> completedFuture(null));
       case "nothing_is_stored_in_plaintext_and_without_a_sealer_only_prerequisites_are_stored" ->

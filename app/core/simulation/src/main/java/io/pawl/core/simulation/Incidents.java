@@ -12,6 +12,7 @@ import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.core.simulation.Incident.Kind;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.InMemoryStore;
 import io.pawl.ports.testkit.LossyStore;
@@ -179,18 +180,21 @@ final class Incidents {
     isReplacing = true;
     node.kill();
     Member successor = nodes.newMember(node.self().node());
+    Applicant applicant =
+        new Applicant(
+            successor, ClusterVersion.SUPPORTED, /* wasMember= */ false, List.of(node.self().id()));
     return end.thenRun(() -> nodes.start(successor, Nodes.emptyStore()))
-        .thenCompose(started -> join(successor))
+        .thenCompose(started -> join(applicant))
         .thenRun(() -> isReplacing = false);
   }
 
   /** Asks any member to add a node, until that node has caught up. */
-  private CompletableFuture<Void> join(Member successor) {
+  private CompletableFuture<Void> join(Applicant successor) {
     SimulatedNode contact = nodes.all().get(world.random().nextInt(nodes.all().size()));
     return contact
         .log()
-        .join(successor, ClusterVersion.SUPPORTED, /* wasMember= */ false)
-        .thenCompose(index -> nodes.named(successor.node()).replica().catchUp())
+        .join(successor)
+        .thenCompose(index -> nodes.named(successor.member().node()).replica().catchUp())
         .exceptionallyCompose(
             notYet -> world.time().after(JOIN_INTERVAL).thenCompose(elapsed -> join(successor)));
   }

@@ -21,6 +21,7 @@ public enum OperatorWording implements Wording {
       case REWRAP -> "Run `pawl kek replace`.";
       case UPGRADE -> "Run `pawl upgrade`.";
       case UPGRADE_AND_COMPACT -> "On 4.0, run `pawl upgrade`, and then `pawl compact`.";
+      case REMOVE_MEMBER -> "To remove a member, pass its ID to `pawl members remove`.";
       case LIST_MEMBERS -> "See `pawl members list`.";
       case RECOVER -> "Run `pawl recover`, which names the node with the newest log.";
       case SALVAGE -> "To salvage it, run `pawl recover --force`.";

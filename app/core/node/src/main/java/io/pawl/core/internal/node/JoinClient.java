@@ -8,6 +8,7 @@ import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
@@ -15,9 +16,11 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +32,14 @@ record JoinClient(NodeResources node) {
 
   /** Errors that are reported even if a node that is asked later fails for another reason. */
   private static final Set<Sentinel> MOST_TELLING =
-      Set.of(LogError.STATE_MISMATCH, ClusterError.REMOVAL_UNCONFIRMED);
+      Set.of(LogError.STATE_MISMATCH, LogError.NAME_TAKEN, ClusterError.REMOVAL_UNCONFIRMED);
+
+  /**
+   * Errors that are final only for the node that was asked. The last two occur during an upgrade,
+   * because Pawl 5.0 neither relays an applicant's predecessors, nor accepts them from a relay.
+   */
+  private static final Set<Sentinel> SPECIFIC_TO_NODE =
+      Set.of(LogError.STATE_MISMATCH, LogError.NAME_TAKEN, CoreError.INPUT_MALFORMED);
 
   /**
    * Returns the status of the given members and of the configured peers, omitting those that do not
@@ -52,6 +62,33 @@ record JoinClient(NodeResources node) {
         .keyRing(peer.member().clientAddress())
         .handle((ring, failure) -> failure == null)
         .join();
+  }
+
+  /**
+   * Returns why this node must not ask to join a peer's cluster under its name. The leader applies
+   * the same rule, unless it runs Pawl 5.0. Checking first also keeps an empty directory empty.
+   */
+  Optional<String> nameConflict(MemberStatus peer) {
+    try {
+      return node.peers().members(peer.member().clientAddress()).join().members().stream()
+          .filter(member -> member.name().equals(node.settings().name().value()))
+          .findFirst()
+          .flatMap(this::conflictWith);
+    } catch (CompletionException unreachable) {
+      return Optional.of("Waiting for %s to list the members.".formatted(peer.member().node()));
+    }
+  }
+
+  /** Does not advise the removal of a member that is up. */
+  private Optional<String> conflictWith(MemberApi.MemberReport namesake) {
+    return Applicant.refusalToReplace(namesake.id(), node.directory().memberIds())
+        .map(
+            refusal ->
+                namesake.cluster().isPresent()
+                    ? LogError.NAME_IN_USE.fault(
+                        "%s is running at %s.", namesake.id(), namesake.listen())
+                    : refusal)
+        .map(node.wording()::messageOf);
   }
 
   /**
@@ -106,16 +143,12 @@ record JoinClient(NodeResources node) {
             self.address(),
             identity.accepted(),
             ClusterVersion.SUPPORTED.value());
-    List<Member> members = new ArrayList<>();
-    // Try the leader first. If that is this node, use its current address, which may have changed.
-    local.log().leader().ifPresent(it -> members.add(it.id().equals(self.id()) ? self : it));
-    members.addAll(local.log().members());
-    members.addAll(formerPeers);
-    Set<String> addresses = node.addressesOf(members);
+    List<String> predecessors = predecessorsOf(identity);
+    Set<String> addresses = contacts(local, formerPeers);
     Fault last = LogError.NO_LEADER.fault("No leader is reachable through %s.", addresses);
-    for (String address : addresses) {
+    for (String address : reachableFirst(addresses)) {
       try {
-        return node.peers().join(address, request).join().acknowledged();
+        return node.peers().join(address, request, predecessors).join().acknowledged();
       } catch (CompletionException e) {
         if (Throwables.getRootCause(e) instanceof Fault refusal) {
           if (refusal.sentinel() == LogError.MEMBER_REMOVED && !isRemoved(local, request)) {
@@ -137,6 +170,30 @@ record JoinClient(NodeResources node) {
     throw last;
   }
 
+  private List<String> predecessorsOf(MemberIdentity self) {
+    return self.isJoining()
+        ? node.directory().memberIds().stream().filter(id -> !id.equals(self.id())).toList()
+        : List.of();
+  }
+
+  private Set<String> contacts(RunningMember local, List<Member> formerPeers) {
+    Member self = local.self();
+    List<Member> members = new ArrayList<>();
+    // Try the leader first. If that is this node, use its current address, which may have changed.
+    local.log().leader().ifPresent(it -> members.add(it.id().equals(self.id()) ? self : it));
+    members.addAll(local.log().members());
+    members.addAll(formerPeers);
+    return node.addressesOf(members);
+  }
+
+  /** Keeps a dead node's timeout from delaying every step of a join. */
+  private Set<String> reachableFirst(Set<String> addresses) {
+    Set<String> ordered = new LinkedHashSet<>(addresses);
+    ordered.removeIf(address -> node.peers().lastFailure(address).isPresent());
+    ordered.addAll(addresses);
+    return ordered;
+  }
+
   /**
    * Whether an error describes the responding node: that node is suspended, or the error is
    * specific to its frontend. The detail of such an error is dropped, because it would seem to
@@ -152,7 +209,7 @@ record JoinClient(NodeResources node) {
     return switch (refusal.kind().retry()) {
       case ELSEWHERE, ONCE_RESOLVED -> true;
       case SHORTLY -> refusal != LogError.MEMBERS_CHANGING;
-      case NEVER -> refusal == LogError.STATE_MISMATCH;
+      case NEVER -> SPECIFIC_TO_NODE.contains(refusal);
       case IMMEDIATELY, WITH_BACKOFF -> false;
     };
   }
@@ -183,7 +240,9 @@ record JoinClient(NodeResources node) {
         .thenCompose(
             status ->
                 status.member().id().equals(peer.id())
-                    ? node.peers().join(peer.clientAddress(), request).thenApply(accepted -> false)
+                    ? node.peers()
+                        .join(peer.clientAddress(), request, List.of())
+                        .thenApply(accepted -> false)
                     : CompletableFuture.completedFuture(false))
         .exceptionally(
             failure ->

@@ -126,13 +126,17 @@ final class Membership implements AutoCloseable {
     List<MemberStatus> peers = client.findPeers(formerPeers);
     awaitsInitialization = peers.isEmpty() && node.settings().database().isEmpty();
     try {
-      Optional<MemberStatus> peer =
-          peers.stream().filter(lifecycle::mayJoin).filter(client::verify).findFirst();
-      if (peer.isPresent()) {
-        return compaction
-            .obstacleToJoining(peer.get())
-            .<Event>map(Event.NotFound::new)
-            .orElseGet(() -> new Event.Found(peer.get()));
+      for (MemberStatus peer : peers.stream().filter(lifecycle::mayJoin).toList()) {
+        Optional<String> conflict = client.nameConflict(peer);
+        if (conflict.isPresent()) {
+          return new Event.NotFound(conflict.get());
+        }
+        if (client.verify(peer)) {
+          return compaction
+              .obstacleToJoining(peer)
+              .<Event>map(Event.NotFound::new)
+              .orElseGet(() -> new Event.Found(peer));
+        }
       }
     } catch (Fault fault) {
       if (fault.sentinel() != KekError.KEK_UNAVAILABLE) {
@@ -186,6 +190,8 @@ final class Membership implements AutoCloseable {
         advice = "Check the configured ID, which a restore or a forced recovery changes.";
       } else if (peer.leader().isEmpty()) {
         failures.put(address, new PeerFailure("no leader"));
+        advice =
+            "The cluster needs a quorum to add this node. If this node has had data, check its path and volume. Start the other members.";
       }
     }
     return advice

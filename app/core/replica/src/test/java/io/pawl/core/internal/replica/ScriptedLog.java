@@ -7,7 +7,6 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Proposal;
@@ -15,6 +14,7 @@ import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Result.Refused;
 import io.pawl.domain.registry.DekId;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
@@ -138,7 +138,7 @@ public class ScriptedLog implements RunningLog {
   }
 
   @Override
-  public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
+  public CompletableFuture<Long> join(Applicant applicant) {
     throw new UnsupportedOperationException();
   }
 

@@ -17,7 +17,6 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.Catalog;
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Proposal;
@@ -25,6 +24,7 @@ import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.DekId;
 import io.pawl.ports.kek.Kek;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -203,8 +203,8 @@ public final class ScriptedReplica {
     }
 
     @Override
-    public CompletableFuture<Long> join(Member node, ClusterVersion supported, boolean wasMember) {
-      requests.add("join " + node.id());
+    public CompletableFuture<Long> join(Applicant applicant) {
+      requests.add("join " + applicant.member().id());
       return completedFuture(leader.applied().index());
     }
 

@@ -237,6 +237,15 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /** Returns the ids of all members that this directory holds, even damaged or copied ones. */
+  public List<String> memberIds() {
+    try {
+      return List.copyOf(Sets.union(idsOf(identity), Set.copyOf(members.ids())));
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(root, e);
+    }
+  }
+
   /** Returns the ids of a member and of its predecessors. */
   private static Set<String> idsOf(Optional<MemberIdentity> member) {
     return member

@@ -47,7 +47,10 @@ record StateDescription(NodeState state, Repairs repairs, Wording wording) {
 
   String joinProgress() {
     return state instanceof Running running
-        ? running.refusal().map(this::progressOf).orElse(progressOf(running.self()))
+        ? running
+            .refusal()
+            .map(refusal -> progressOf(running.self(), refusal))
+            .orElse(progressOf(running.self()))
         : "";
   }
 
@@ -55,10 +58,11 @@ record StateDescription(NodeState state, Repairs repairs, Wording wording) {
     return self.isJoining() ? "Joining cluster %s.".formatted(self.cluster()) : "";
   }
 
-  private String progressOf(Fault refusal) {
+  private String progressOf(MemberIdentity self, Fault refusal) {
 
     return refusal.sentinel() == LogError.MEMBERS_CHANGING
-        ? "Waiting for the leader to add this node."
+        ? "Waiting for the leader to add this node. If it receives no data, check that the members can reach its Raft address, %s."
+            .formatted(self.listen())
         : wording.messageOf(refusal);
   }
 }

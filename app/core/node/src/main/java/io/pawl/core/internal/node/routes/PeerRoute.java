@@ -21,6 +21,7 @@ import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.NodeName;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
 import java.util.List;
@@ -75,7 +76,12 @@ public enum PeerRoute {
       checkArgument(
           LINE_BREAKS.matchesNoneOf(body.id() + body.listen() + body.address()),
           "A member's id and addresses must not contain control characters.");
-      ClusterVersion supported = new ClusterVersion(body.supportedVersion());
+      Applicant applicant =
+          new Applicant(
+              joiner,
+              new ClusterVersion(body.supportedVersion()),
+              body.member(),
+              request.parameters("predecessor"));
       PeerCall.Work step =
           threads -> {
             ClusterView cluster = node.replica().cluster();
@@ -85,9 +91,7 @@ public enum PeerRoute {
             if (!body.member() && isOwnCluster) {
               requireAddressRecorded(joiner, node);
             }
-            return cluster
-                .join(joiner, body.cluster(), supported, body.member())
-                .thenApply(MemberApi.JoinResponse::new);
+            return cluster.join(applicant, body.cluster()).thenApply(MemberApi.JoinResponse::new);
           };
       PeerCall call = PeerCall.of("member.join", step).onlyFrom(joiner.name(), joiner.id());
       return body.member() ? call.with(ROUTINE) : call;

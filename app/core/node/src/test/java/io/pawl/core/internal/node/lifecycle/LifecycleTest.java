@@ -63,7 +63,7 @@ final class LifecycleTest {
     assertThat(node.lifecycle().joinProgress()).startsWith("Joining cluster");
     refuse(LogError.MEMBERS_CHANGING);
     assertThat(node.lifecycle().joinProgress())
-        .isEqualTo("Waiting for the leader to add this node.");
+        .contains("Waiting for the leader to add this node.", "its Raft address, n1.");
     refuse(LogError.NO_LEADER);
     assertThat(node.lifecycle().joinProgress()).startsWith("NO_LEADER");
 

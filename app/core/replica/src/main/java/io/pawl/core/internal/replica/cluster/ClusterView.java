@@ -11,7 +11,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.LogMaintenance;
 import io.pawl.ports.log.LogMembership;
 import io.pawl.ports.log.Member;
@@ -143,14 +143,13 @@ public record ClusterView(
    *
    * @param claimed the cluster that the node believes it belongs to
    */
-  public CompletableFuture<Long> join(
-      Member node, String claimed, ClusterVersion supported, boolean wasMember) {
+  public CompletableFuture<Long> join(Applicant applicant, String claimed) {
     ClusterId cluster = self.get().cluster();
     if (!claimed.equals(cluster.toString())) {
       throw LogError.STATE_MISMATCH.fault(
-          "%s belongs to cluster %s, not %s.", node.id(), claimed, cluster);
+          "%s belongs to cluster %s, not %s.", applicant.member().id(), claimed, cluster);
     }
-    return membership.join(node, supported, wasMember);
+    return membership.join(applicant);
   }
 
   /** Takes one step of a {@linkplain LogMembership#remove removal}. */

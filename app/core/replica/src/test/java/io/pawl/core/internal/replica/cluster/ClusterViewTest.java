@@ -14,6 +14,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import java.io.IOException;
@@ -88,7 +89,10 @@ final class ClusterViewTest {
   void a_node_of_another_cluster_cannot_join() {
     Member node = new Member("n4-1", "n4:1", "n4:2");
     Function<ClusterId, Long> join =
-        claimed -> cluster.join(node, claimed.toString(), ClusterVersion.SUPPORTED, false).join();
+        claimed ->
+            cluster
+                .join(new Applicant(node, ClusterVersion.SUPPORTED, false), claimed.toString())
+                .join();
 
     assertThatThrownBy(() -> join.apply(new ClusterId(3, 4)))
         .hasMessageStartingWith("STATE_MISMATCH");
