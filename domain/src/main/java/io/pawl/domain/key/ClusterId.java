@@ -43,6 +43,15 @@ public record ClusterId(long high, long low) {
     return new ClusterId(high, (long) random << Integer.SIZE | hash >>> Integer.SIZE);
   }
 
+  /**
+   * Returns the id of a cluster that a node restores or recovers from this one, with a possible
+   * loss of writes. Its database is a {@linkplain DatabaseId#successor successor} of this one's.
+   */
+  public ClusterId succeededBy(String node, long random) {
+    DatabaseId successor = database().successor((int) (random >>> Integer.SIZE));
+    return new ClusterId(successor.value(), low).recoveredBy(node, (int) random);
+  }
+
   /** Returns whether a node has initialized or recovered this cluster. */
   public boolean isInitializedBy(String node) {
     return equals(initializedBy(node, high))

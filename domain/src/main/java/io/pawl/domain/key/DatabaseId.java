@@ -3,6 +3,7 @@ package io.pawl.domain.key;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.hash.Hashing;
 import java.util.HexFormat;
 
 /**
@@ -22,6 +23,21 @@ public record DatabaseId(long value) {
         hex.matches("\\p{XDigit}{16}"),
         "A database ID has 16 hexadecimal digits, and is generated when the database is created.");
     return new DatabaseId(HexFormat.fromHexDigitsToLong(hex));
+  }
+
+  /**
+   * Returns an ID for a database that is restored, or recovered by force, from this one. It
+   * consists of {@code random}, and of a hash that includes this ID. This database's members can
+   * therefore recognize their successor by its ID alone.
+   */
+  public DatabaseId successor(int random) {
+    long hash = Hashing.sha256().newHasher().putLong(value).putInt(random).hash().asLong();
+    return new DatabaseId((long) random << Integer.SIZE | hash >>> Integer.SIZE);
+  }
+
+  /** Returns whether this is a direct {@link #successor} of another database. */
+  public boolean succeeds(DatabaseId other) {
+    return equals(other.successor((int) (value >>> Integer.SIZE)));
   }
 
   @Override

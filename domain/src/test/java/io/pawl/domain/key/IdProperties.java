@@ -34,4 +34,23 @@ class IdProperties {
     assertThat(recovered.isInitializedBy("n2")).isTrue();
     assertThat(recovered.isInitializedBy("n1")).isFalse();
   }
+
+  @Property
+  void a_successor_is_recognized_only_by_the_database_that_it_came_from(
+      @ForAll long database, @ForAll long random) {
+    ClusterId old = ClusterId.initializedBy("n1", database);
+
+    ClusterId successor = old.succeededBy("n2", random);
+
+    assertThat(successor.isInitializedBy("n2")).isTrue();
+    assertThat(successor.database().succeeds(old.database())).isTrue();
+    assertThat(successor.database().succeeds(new DatabaseId(database + 1))).isFalse();
+    assertThat(old.database().succeeds(successor.database())).isFalse();
+  }
+
+  /** Members of different releases must recognize each other's successors. */
+  @Example
+  void the_derivation_of_a_successor_is_frozen() {
+    assertThat(new DatabaseId(1).successor(2)).hasToString("00000002a66bb374");
+  }
 }

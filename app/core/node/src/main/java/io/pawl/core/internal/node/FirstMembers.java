@@ -68,7 +68,12 @@ record FirstMembers(NodeStorage storage) {
 
   /** Creates the first member of a new database that has the state of a backup. */
   MemberIdentity fromBackup(Path backup, Platform.Backup options) {
-    return fromBackup(newClusterId(), backup, options);
+    try {
+      ClusterId cluster = SnapshotFile.claimedCluster(backup).succeededBy(name(), random());
+      return fromBackup(cluster, backup, options);
+    } finally {
+      storage.directory().deleteSource();
+    }
   }
 
   private MemberIdentity fromBackup(ClusterId cluster, Path backup, Platform.Backup options) {
@@ -79,8 +84,6 @@ record FirstMembers(NodeStorage storage) {
     } catch (RuntimeException e) {
       storage.directory().discard(first);
       throw e;
-    } finally {
-      storage.directory().deleteSource();
     }
     return first;
   }
@@ -90,9 +93,13 @@ record FirstMembers(NodeStorage storage) {
       MemberIdentity stopped, RecoveryMode mode, Consumer<State> authorization) {
     Extent extent = writeBackup(stopped, mode == RecoveryMode.FORCED, authorization);
     ClusterId cluster = mode.successorOf(stopped.clusterId(), name(), random());
-    MemberIdentity first =
-        fromBackup(cluster, storage.directory().source(), Platform.Backup.UNCHANGED);
-    return new Platform.Rebuilt(first, extent.applied(), extent.isComplete());
+    try {
+      MemberIdentity first =
+          fromBackup(cluster, storage.directory().source(), Platform.Backup.UNCHANGED);
+      return new Platform.Rebuilt(first, extent.applied(), extent.isComplete());
+    } finally {
+      storage.directory().deleteSource();
+    }
   }
 
   private ClusterId newClusterId() {

@@ -7,8 +7,10 @@ import io.pawl.core.internal.node.lifecycle.Event;
 import io.pawl.core.internal.node.lifecycle.ExpectedDatabase;
 import io.pawl.core.internal.node.lifecycle.Lifecycle;
 import io.pawl.core.internal.node.lifecycle.NodeState;
+import io.pawl.core.internal.node.lifecycle.Succession;
 import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.node.lifecycle.Suspension;
+import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.peers.PeerFailure;
 import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.ClusterError;
@@ -29,14 +31,18 @@ import java.util.stream.Stream;
 /**
  * Polls the peers, and reports to the {@link Lifecycle} what it finds. While no member is running,
  * it looks for a cluster to join. After that, it checks every few seconds that the member still
- * belongs to the cluster, has lost no entries, and has not diverged from the others.
+ * belongs to the cluster, has lost no entries, has not diverged from the others, and has not been
+ * superseded.
  */
 final class Membership implements AutoCloseable {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration SETTLED_POLL_INTERVAL = Duration.ofSeconds(2);
   private static final Duration KEK_RETRY_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(2);
+
+  /** Allows for the first TLS handshakes of a JVM that has just started. */
+  private static final Duration FIRST_SURVEY_TIMEOUT = Duration.ofSeconds(3);
 
   private final NodeResources node;
   private final Supervisor supervisor;
@@ -102,7 +108,12 @@ final class Membership implements AutoCloseable {
         supervisor.runningMember().filter(any -> state instanceof NodeState.Running);
     try {
       if (state instanceof NodeState.Running running && local.isPresent()) {
-        return confirmMembership(lifecycle, running, local.get());
+        Optional<Event> superseded = surveyIfDue(running, local.get());
+        if (superseded.isEmpty()) {
+          local.get().admitWrites();
+          return confirmMembership(lifecycle, running, local.get());
+        }
+        supervisor.report(lifecycle, superseded.get());
       } else if (state instanceof NodeState.AwaitingKek) {
         supervisor.report(lifecycle, new Event.Retry());
         return KEK_RETRY_INTERVAL;
@@ -126,7 +137,7 @@ final class Membership implements AutoCloseable {
     List<MemberStatus> peers = client.findPeers(formerPeers);
     awaitsInitialization = peers.isEmpty() && node.settings().database().isEmpty();
     try {
-      for (MemberStatus peer : peers.stream().filter(lifecycle::mayJoin).toList()) {
+      for (MemberStatus peer : lifecycle.joinable(peers)) {
         Optional<String> conflict = client.nameConflict(peer);
         if (conflict.isPresent()) {
           return new Event.NotFound(conflict.get());
@@ -212,7 +223,6 @@ final class Membership implements AutoCloseable {
               && survey(running, local).foreigners().stream().anyMatch(client::isServing)
               && local.log().status().role() == MemberRole.JOINING;
       supervisor.report(lifecycle, new Event.Refused(refusal, isOrphan));
-      surveyIfDue(running, local);
       // During a membership change, the leader is waiting to hear from the others. Poll again soon.
       return running.self().accepted() && refusal.sentinel() != LogError.MEMBERS_CHANGING
           ? SETTLED_POLL_INTERVAL
@@ -225,20 +235,21 @@ final class Membership implements AutoCloseable {
 
     supervisor.report(lifecycle, new Event.Confirmed(node.scheduler().nanos()));
     local.checkDivergence().ifPresent(local.failure()::complete);
-    surveyIfDue(running, local);
     return SETTLED_POLL_INTERVAL;
   }
 
-  private void surveyIfDue(NodeState.Running running, RunningMember local) {
-    if (node.scheduler().nanos() - nextSurveyNanos >= 0) {
-      var unused = survey(running, local);
-    }
+  /** Returns the event that stops the member, if it finds that the cluster has been superseded. */
+  private Optional<Event> surveyIfDue(NodeState.Running running, RunningMember local) {
+    boolean isDue = local.awaitsSurvey() || node.scheduler().nanos() - nextSurveyNanos >= 0;
+    return isDue ? Succession.detect(running, survey(running, local)) : Optional.empty();
   }
 
   private Survey survey(NodeState.Running running, RunningMember local) {
     List<Member> known =
         Stream.concat(local.log().members().stream(), formerPeers(running).stream()).toList();
-    Survey survey = client.survey(local.status(), known).join();
+    Duration timeout = local.awaitsSurvey() ? FIRST_SURVEY_TIMEOUT : PeerClient.STATUS_TIMEOUT;
+    List<MemberStatus> responses = node.peers().statuses(node.addressesOf(known), timeout).join();
+    Survey survey = Survey.of(local.status(), known, responses);
     nextSurveyNanos = node.scheduler().nanos() + SURVEY_INTERVAL.toNanos();
     watchLineage(survey);
     return survey;

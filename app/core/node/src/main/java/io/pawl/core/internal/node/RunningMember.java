@@ -29,6 +29,8 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.Extension;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
@@ -72,6 +74,7 @@ final class RunningMember implements AutoCloseable {
   private final RunningLog log;
   private final MemberMonitor monitor;
   private final AtomicBoolean hasRecordedKind = new AtomicBoolean();
+  private volatile boolean awaitsSurvey;
 
   /**
    * Starts the member stored in the data directory. If that fails, everything opened so far is
@@ -118,6 +121,7 @@ final class RunningMember implements AutoCloseable {
         new LayeredStore(store, monitored, node.settings().limits().maxCacheBytes());
     replica = closeables.add(Replica.open(settings, layered, this::startLog));
     log = replica.log();
+    awaitsSurvey = identity.accepted() && log.members().size() > 1;
     node.directory().filesOf(identity).deleteOtherStores();
 
     Readiness readiness =
@@ -237,11 +241,29 @@ final class RunningMember implements AutoCloseable {
             node.settings().limits().snapshotEvery(),
             () -> node.shutdownNotice().get().or(context.notReadyReason()),
             node.memberCredentials() == null ? null : node.memberCredentials().members().context(),
-            proposal -> capacity.admit(proposal, context.stored()),
+            proposal -> admit(proposal, context.stored()),
             node.clock()::instant);
     return node.build()
         .log()
         .start(settings, context.applier(), context.cipher(), failure::complete);
+  }
+
+  private Optional<Result> admit(Proposal proposal, State state) {
+    return awaitsSurvey
+        ? Optional.of(new Result.Refused(LogError.NO_LEADER, "The leader is still starting."))
+        : capacity.admit(proposal, state);
+  }
+
+  /**
+   * Whether this member has yet to ask the others if its cluster was superseded while it was down.
+   * Until then, it admits no write as the leader.
+   */
+  boolean awaitsSurvey() {
+    return awaitsSurvey;
+  }
+
+  void admitWrites() {
+    awaitsSurvey = false;
   }
 
   MemberStatus status() {

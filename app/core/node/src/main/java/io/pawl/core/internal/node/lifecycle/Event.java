@@ -73,6 +73,9 @@ public sealed interface Event {
    */
   record Refused(Fault refusal, boolean isOrphan) implements Event {}
 
+  /** A node of the running member's cluster now runs that cluster's successor. */
+  record Superseded(MemberStatus successor) implements Event {}
+
   /** The running member has failed, or an effect has. */
   record Failed(Fault fault) implements Event {}
 

@@ -35,9 +35,11 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Promise;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.event.Level;
 
@@ -151,6 +153,9 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
   }
 
   private Transition stepRunning(Running running, Event event) {
+    if (event instanceof Event.Superseded superseded) {
+      return Succession.stop(running, superseded.successor());
+    }
     return event instanceof Event.Confirmed
         ? onConfirmed(running)
         : onRefused(running, expect(Event.Refused.class, event));
@@ -222,12 +227,21 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
         : state.suspended().map(member -> member.identity().clusterId());
   }
 
+  /** Returns the peers whose cluster this node may join now. It never rejoins a superseded one. */
+  public List<MemberStatus> joinable(List<MemberStatus> peers) {
+    List<Member> members = state.suspended().map(it -> it.log().members()).orElse(List.of());
+    return peers.stream()
+        .filter(this::mayJoin)
+        .filter(peer -> Succession.find(peer.cluster(), members, peers).isEmpty())
+        .toList();
+  }
+
   /**
    * Whether this node may join a peer's cluster now. A cluster without a leader may be lost for
    * good, and never qualifies. A suspended member must keep its acknowledged writes, so it joins
    * only its own cluster, or one that was recovered from a log at least as recent as its own.
    */
-  public boolean mayJoin(MemberStatus peer) {
+  boolean mayJoin(MemberStatus peer) {
     if (peer.leader().isEmpty() || !settings.database().accepts(peer.cluster())) {
       return false;
     }
@@ -235,7 +249,7 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
       Suspension member = suspended.member();
       return repairs.allowsRejoin()
           && (peer.cluster().equals(member.identity().clusterId())
-              || Survey.supersedes(peer, member.end()));
+              || Survey.continues(peer, member.end()));
     }
     return state instanceof Empty;
   }

@@ -44,6 +44,9 @@ public record MemberIdentity(
      * itself.
      */
     static final Fence LOST_DATA = new Fence(List.of(), /* completeLog= */ false);
+
+    /** The fence of a member that has found its cluster's {@linkplain Succession successor}. */
+    static final Fence SUPERSEDED = new Fence(List.of(), /* completeLog= */ true);
   }
 
   /** Validates the id, which names a directory, to prevent path traversal. */

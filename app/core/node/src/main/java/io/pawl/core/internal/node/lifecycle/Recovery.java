@@ -62,7 +62,7 @@ final class Recovery {
     Optional<Fault> refusal =
         survey
             .earlierRecovery()
-            .or(() -> member.get().fence().flatMap(survey::forcedRecovery))
+            .or(survey::runningSuccessor)
             .or(() -> predictRefusal(state, request).map(Recovery::unsafe));
     return refusal.isPresent()
         ? Transition.to(state).refusing(refusal.get())

@@ -20,8 +20,10 @@ public enum RecoveryMode {
 
   /** Returns the id of the cluster that a node recovers from another. */
   public ClusterId successorOf(ClusterId old, String node, long random) {
-    return this == LOSSLESS
-        ? old.recoveredBy(node, (int) random)
-        : ClusterId.initializedBy(node, random);
+    return switch (this) {
+      case LOSSLESS -> old.recoveredBy(node, (int) random);
+      case FORK -> ClusterId.initializedBy(node, random);
+      case FORCED -> old.succeededBy(node, random);
+    };
   }
 }

@@ -4,9 +4,9 @@ package io.pawl.core.internal.node.lifecycle;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 
-import io.pawl.core.internal.node.lifecycle.MemberIdentity.Fence;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
@@ -43,7 +43,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
   }
 
   /** Whether a node's cluster was recovered from a log at least as new as the given one. */
-  static boolean supersedes(MemberStatus other, Origin log) {
+  static boolean continues(MemberStatus other, Origin log) {
     return recoveredUpTo(other, log.cluster())
         .filter(last -> LogPosition.BY_RECENCY.compare(log.last(), last) <= 0)
         .isPresent();
@@ -65,20 +65,17 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         .map(ClusterError.ALREADY_RECOVERED::fault);
   }
 
-  /**
-   * Detects an earlier forced recovery, which records no origin. The evidence is that a node which
-   * received this member's promise now runs in another cluster.
-   */
-  Optional<Fault> forcedRecovery(Fence fence) {
+  /** Refuses to recover a database while a peer runs its successor, which has another ID. */
+  Optional<Fault> runningSuccessor() {
     String advice =
-        "%s has already recovered this cluster by force. To join it, start this node with an empty"
-            + " data directory, and keep the old one. To discard the recovered cluster instead, stop"
+        "%s has already recovered or restored this database, as %s. To join it, start this node with that ID and an empty"
+            + " data directory, and keep the old one. To discard that database instead, stop"
             + " its nodes for good and try again.";
     return foreigners().stream()
-        .map(other -> other.member().node())
-        .filter(fence.recoverers()::contains)
+        .filter(other -> other.cluster().database().succeeds(self.cluster().database()))
         .findFirst()
-        .map(node -> ClusterError.ALREADY_RECOVERED.fault(advice.formatted(node)));
+        .map(other -> advice.formatted(other.member().node(), other.cluster().database()))
+        .map(ClusterError.ALREADY_RECOVERED::fault);
   }
 
   /**
@@ -109,7 +106,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
 
   private boolean follows(MemberStatus other) {
     return self.isSuspended()
-        && supersedes(other, new Origin(self.cluster().toString(), self.log().last()));
+        && continues(other, new Origin(self.cluster().toString(), self.log().last()));
   }
 
   /** The nodes that run in another cluster, which this node will not join by itself. */
@@ -130,6 +127,11 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
 
   private String describeForeigner(MemberStatus other) {
     String name = other.member().node();
+    DatabaseId database = other.cluster().database();
+    if (self.isSuspended() && database.succeeds(self.cluster().database())) {
+      return "%s runs the successor, database %s. Joining it takes that ID and an empty data directory."
+          .formatted(name, database);
+    }
     if (other.leader().isEmpty() && recoveredUpTo(self, other.cluster().toString()).isPresent()) {
       return ("%s missed the recovery of its cluster. Start it with an empty data directory, and keep"
               + " its old one. That has acknowledged writes if the recovery used an outdated copy.")

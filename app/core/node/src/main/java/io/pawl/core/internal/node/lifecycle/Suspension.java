@@ -26,6 +26,12 @@ public record Suspension(
   private static final String REJOINS =
       " It rejoins as a new member once its cluster has a leader.";
 
+  private static final String SUPERSEDED =
+      "This member has stopped, because a recovery or a restore has superseded its cluster. Nothing"
+          + " was deleted. To keep the successor, start this node with the successor's database ID and an"
+          + " empty data directory, and keep the old directory. To keep this cluster instead, stop the"
+          + " successor's nodes for good, and then recover this one.";
+
   /** Suspends a member that was not running when its node opened the data directory. */
   static Suspension of(MemberIdentity self, LogSummary log, boolean hasJoinAddresses) {
     MemberIdentity member = self.original();
@@ -80,10 +86,15 @@ public record Suspension(
   /** Suspends a member that has promised to leave its cluster. */
   static Suspension fenced(MemberIdentity member, LogSummary log) {
     Fence fence = member.fence().orElseThrow();
+    MemberRole role =
+        fence.completeLog() && log.isIntact() ? MemberRole.FENCED : MemberRole.DAMAGED;
+    if (fence.equals(Fence.SUPERSEDED)) {
+      return new Suspension(member, log, role, SUPERSEDED, Advice.RECOVER);
+    }
     return new Suspension(
         member,
         log,
-        fence.completeLog() && log.isIntact() ? MemberRole.FENCED : MemberRole.DAMAGED,
+        role,
         ("This member has left its cluster, for a recovery on %s. It joins the recovered cluster"
                 + " unless that was forced.")
             .formatted(String.join(" or ", fence.recoverers())),

@@ -31,7 +31,9 @@ import org.slf4j.LoggerFactory;
 /** Reaches other nodes over HTTP, authenticated by this node's certificate. */
 public final class HttpPeerTransport implements Transport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HttpPeerTransport.class);
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+
+  /** Includes the TLS handshake, which takes seconds in a JVM that is short of CPU time. */
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
   private final String scheme;
   private final CloseableHttpClient http;
@@ -83,7 +85,7 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
       // Fail only the request: a peer's invalid address must not halt this member.
       return CompletableFuture.failedFuture(invalidAddress);
     }
-    Duration backstop = timeout.plus(CONNECT_TIMEOUT);
+    Duration backstop = timeout.plusSeconds(1);
     return Timers.orTimeout(
             http.send(built, BodyHandlers.ofByteArray()), backstop.toNanos(), TimeUnit.NANOSECONDS)
         .whenComplete((response, failure) -> logRefusal(built.uri().getAuthority(), failure))

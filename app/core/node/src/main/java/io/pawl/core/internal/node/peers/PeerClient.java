@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls the {@linkplain PeerRoute routes} of other nodes. */
 public final class PeerClient implements Peers {
-  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
+  /** For routine surveys, in which a missed response does no harm. */
+  public static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
 
   /** For requests that make the other node contact further members. */
   private static final Duration CLUSTER_TIMEOUT = Duration.ofSeconds(5);
@@ -46,7 +47,7 @@ public final class PeerClient implements Peers {
 
   @Override
   public CompletableFuture<MemberStatus> status(Member member) {
-    return status(member.clientAddress());
+    return status(member.clientAddress(), STATUS_TIMEOUT);
   }
 
   /**
@@ -56,9 +57,16 @@ public final class PeerClient implements Peers {
    * @param addresses as {@code HOST:PORT}
    */
   public CompletableFuture<List<MemberStatus>> statuses(Collection<String> addresses) {
+    return statuses(addresses, STATUS_TIMEOUT);
+  }
+
+  public CompletableFuture<List<MemberStatus>> statuses(
+      Collection<String> addresses, Duration timeout) {
     List<CompletableFuture<Stream<MemberStatus>>> responses =
         addresses.stream()
-            .map(address -> status(address).handle((status, failure) -> Stream.ofNullable(status)))
+            .map(
+                address ->
+                    status(address, timeout).handle((status, failure) -> Stream.ofNullable(status)))
             .toList();
     return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
         .thenApply(all -> responses.stream().flatMap(CompletableFuture::join).toList());
@@ -85,9 +93,9 @@ public final class PeerClient implements Peers {
         : Optional.of(address + ": " + refusal.detail());
   }
 
-  private CompletableFuture<MemberStatus> status(String address) {
+  public CompletableFuture<MemberStatus> status(String address, Duration timeout) {
     return transport
-        .send(address, STATUS_EVEN_IF_SUSPENDED, STATUS_TIMEOUT, MemberApi.MemberReport.class)
+        .send(address, STATUS_EVEN_IF_SUSPENDED, timeout, MemberApi.MemberReport.class)
         .thenApply(MemberApi.MemberReport::toStatus)
         .whenComplete((status, failure) -> recordOutcome(address, failure));
   }

@@ -82,7 +82,7 @@ final class LifecycleControlsTest {
             Patch.of("Lifecycle", " || !settings.database().accepts(peer.cluster())", "")),
         argumentSet(
             "a forced recovery keeps the ID",
-            Patch.of("RecoveryMode", "this == LOSSLESS", "true")));
+            Patch.of("RecoveryMode", "switch (this)", "switch (LOSSLESS)")));
   }
 
   @ParameterizedTest

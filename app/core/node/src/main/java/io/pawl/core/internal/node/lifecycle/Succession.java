@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.lifecycle;
+
+import io.pawl.domain.key.ClusterId;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.MemberStatus;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.event.Level;
+
+/**
+ * Stops a member whose cluster has been superseded (ADR 0115).
+ *
+ * <p>A cluster's <em>successor</em> is one that was recovered from its data, or restored from one
+ * of its backups. A successor elsewhere may be a drill, and changes nothing. One that runs in place
+ * of a member <em>supersedes</em> the cluster, because clients would now reach both.
+ */
+public final class Succession {
+  private Succession() {}
+
+  /** Returns the event that stops a running member, if a survey shows that it is superseded. */
+  public static Optional<Event> detect(NodeState.Running running, Survey survey) {
+    // A node that is still joining has no data to keep, and abandons its join instead.
+    return running.self().isJoining()
+        ? Optional.empty()
+        : find(survey.self().cluster(), survey.members(), survey.others())
+            .map(Event.Superseded::new);
+  }
+
+  /** Returns a peer that runs a cluster's successor, with the name and the address of a member. */
+  static Optional<MemberStatus> find(
+      ClusterId cluster, List<Member> members, List<MemberStatus> peers) {
+    return peers.stream()
+        .filter(peer -> runsSuccessor(peer, cluster))
+        .filter(peer -> members.stream().anyMatch(member -> isSameNode(member, peer.member())))
+        .findFirst();
+  }
+
+  private static boolean runsSuccessor(MemberStatus peer, ClusterId cluster) {
+    return !peer.isSuspended()
+        && (peer.cluster().database().succeeds(cluster.database())
+            || peer.origin()
+                .filter(origin -> origin.cluster().equals(cluster.toString()))
+                .isPresent());
+  }
+
+  private static boolean isSameNode(Member one, Member other) {
+    return one.node().equals(other.node()) && one.clientAddress().equals(other.clientAddress());
+  }
+
+  /** Fences the member, so that it does not resume after a restart while the successor is down. */
+  static Transition stop(NodeState.Running running, MemberStatus successor) {
+    MemberIdentity member = running.self().fencedBy(MemberIdentity.Fence.SUPERSEDED);
+    String message =
+        "Leaving cluster %s, because %s now runs its successor, cluster %s."
+            .formatted(member.cluster(), successor.member().node(), successor.cluster());
+    return Transition.to(
+        new NodeState.Inspecting(member, /* isCopy= */ false),
+        new Effect.Log(Level.ERROR, message),
+        new Effect.Stop(),
+        new Effect.WriteManifest(member),
+        new Effect.Inspect(member));
+  }
+}
