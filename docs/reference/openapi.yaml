@@ -685,6 +685,10 @@ paths:
           in: query
           description: With `from=data`, accept the loss of writes and revocations that only unreachable or damaged members have.
           schema: {type: boolean}
+        - name: peer
+          in: query
+          description: With `from=data`, a further `HOST:PORT` at which a member may run. Repeatable.
+          schema: {type: string}
       responses:
         '200':
           description: The cluster has been initialized.

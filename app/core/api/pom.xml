@@ -80,6 +80,7 @@
                 <include>**/Ledger.class</include>
                 <include>**/Thief.class</include>
                 <include>**/Wordings.class</include>
+                <include>**/QuickRecovery.class</include>
                 <include>**/EngineFiles*.class</include>
               </includes>
             </configuration>

@@ -9,6 +9,7 @@ import io.pawl.app.harness.TestNode;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
+import io.pawl.core.QuickRecovery;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.PortRange;
@@ -73,7 +74,7 @@ final class ApplicationCluster implements AutoCloseable {
 
   /** Returns a builder that has everything but TLS. */
   NodeBuilder unprotected(int node) {
-    return Node.builder()
+    return QuickRecovery.builder()
         .store("mvstore")
         .name("n" + node)
         .data(data(node))

@@ -45,9 +45,8 @@ public enum ClusterError implements Sentinel {
   RECOVERY_UNSAFE(
       Kind.CONFLICT,
       "Recovering from this node could lose acknowledged writes.",
-      "Start every node that still has its data, and recover on the one with the newest"
-          + " log. Forcing the recovery there accepts the loss of any writes that exist only"
-          + " on unreachable or damaged members."),
+      "Start every node that still has its data, and check its volume. If addresses have changed,"
+          + " include the new ones. Then recover on the node with the newest log."),
   MEMBER_SUSPENDED(
       Kind.NOT_SERVING,
       "This member has stopped serving, because it is damaged, runs on a copied data directory, or"

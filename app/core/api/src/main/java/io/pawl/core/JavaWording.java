@@ -29,9 +29,10 @@ enum JavaWording implements Wording {
           "To remove a member, pass its ID to `pawl members remove` or `Database.removeMember`.";
       case LIST_MEMBERS ->
           "`pawl members list` and `Database.members` show the state of each member.";
-      case RECOVER -> "Run `pawl recover`, or call `NodeBuilder.recover`.";
+      case RECOVER ->
+          "To see the options, run `pawl recover` with every node's address, or see `NodeBuilder.recover`.";
       case SALVAGE ->
-          "To salvage it, run `pawl recover --force`, or call `NodeBuilder.forceRecovery`.";
+          "To salvage the only member, run `pawl recover --force`, or call `NodeBuilder.forceRecovery`.";
       case CREATE_DATABASE ->
           "To do that, run `pawl database create` or call `NodeBuilder.create`, on one node.";
       case START_EMPTY -> "Pass that directory to `NodeBuilder.data`.";
@@ -64,7 +65,7 @@ enum JavaWording implements Wording {
           "No peer can add this node. Check that `NodeBuilder.peers`"
               + " lists the addresses at which members serve requests, not those for Raft.";
       case CONSIDER_RECOVERY ->
-          "If the quorum is lost for good, see `pawl recover` or `NodeBuilder.forceRecovery`.";
+          "If the quorum is lost for good, see `pawl recover` or `NodeBuilder.recover`.";
       case RESUME_ALONE ->
           "To resume, run `pawl recover --yes`, or stop the node and call `NodeBuilder.recover`.";
       case RECOVER_AGAIN ->

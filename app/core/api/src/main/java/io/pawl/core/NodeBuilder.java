@@ -42,6 +42,8 @@ import org.slf4j.LoggerFactory;
  * thread-safe.
  */
 public final class NodeBuilder {
+  static final Limits DEFAULT_LIMITS = Limits.DEFAULT.withMaxCache(Long.MAX_VALUE);
+
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
   private static final NodeName STANDALONE_NAME = new NodeName("n1");
 
@@ -53,7 +55,7 @@ public final class NodeBuilder {
   private @Nullable BackupSchedule backups;
   private Supplier<Engine> engine = NodeBuilder::onlyEngine;
   private LogEngine log = new RatisEngine();
-  private Limits limits = Limits.DEFAULT.withMaxCache(Long.MAX_VALUE);
+  private Limits limits = DEFAULT_LIMITS;
   private String release = "unversioned";
   private boolean servesOperators = true;
   private Consumer<Fault> onHalt = reason -> LOG.error("This node cannot continue.", reason);
@@ -304,6 +306,10 @@ public final class NodeBuilder {
    *
    * <p>No acknowledged write is lost. The database keeps its ID, and the other nodes join by
    * themselves. Do not recover a copy whose original may still run.
+   *
+   * <p>The node first asks the members and its {@link #peers}, which must include any new
+   * addresses. It waits half a minute for those that do not respond, and logs its progress. If a
+   * majority has lost its data for good, only {@link #forceRecovery} is left.
    *
    * @return the database's ID
    * @throws Fault {@code RECOVERY_REFUSED} while the old cluster can elect a leader, or {@code

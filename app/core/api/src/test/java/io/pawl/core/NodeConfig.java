@@ -82,7 +82,8 @@ final class NodeConfig implements Serializable {
             probation,
             scrubInterval,
             Limits.DEFAULT.maxRows(),
-            Limits.DEFAULT.maxCacheBytes()),
+            Limits.DEFAULT.maxCacheBytes(),
+            QuickRecovery.WAIT),
         /* backups= */ null);
   }
 }

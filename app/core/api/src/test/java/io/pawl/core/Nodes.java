@@ -77,7 +77,7 @@ final class Nodes implements AutoCloseable {
 
   /** Returns a builder that has no ID, and neither uses TLS nor opts out of it. */
   NodeBuilder unprotected(int node) {
-    return Node.builder()
+    return QuickRecovery.builder()
         .store(node % 2 == 0 ? "mvstore" : "rocksdb")
         .name("n" + node)
         .data(data(node))

@@ -23,8 +23,8 @@ public enum OperatorWording implements Wording {
       case UPGRADE_AND_COMPACT -> "On 4.0, run `pawl upgrade`, and then `pawl compact`.";
       case REMOVE_MEMBER -> "To remove a member, pass its ID to `pawl members remove`.";
       case LIST_MEMBERS -> "See `pawl members list`.";
-      case RECOVER -> "Run `pawl recover`, which names the node with the newest log.";
-      case SALVAGE -> "To salvage it, run `pawl recover --force`.";
+      case RECOVER -> "To see the options, run `pawl recover` with every node's address.";
+      case SALVAGE -> "To salvage the only member, run `pawl recover --force`.";
       case CREATE_DATABASE -> "To do that, run `pawl init` on one node, without --database.";
       case START_EMPTY -> "Start that node without --database or --join.";
       case SELECT_ENGINE -> "--store selects the engine.";

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.core.internal.node.directory.StoredIdentity;
 import io.pawl.core.internal.node.frontend.Initializer;
 import io.pawl.core.internal.node.lifecycle.Event;
-import io.pawl.core.internal.node.lifecycle.Lifecycle;
 import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.lifecycle.Platform;
 import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.node.lifecycle.Survey;
-import io.pawl.core.internal.node.peers.PeerFailure;
-import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
@@ -25,12 +24,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Turns the requests that start a new cluster into events. It consults the peers on the caller's
  * thread, so that a slow peer does not hold up the lifecycle.
  */
 record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initializer {
+  private static final int MAX_MORE_PEERS = 64;
+
+  /** Excludes a path or a query, which would let the caller send any request as this member. */
+  private static final Pattern ADDRESS = Pattern.compile("[\\w.:\\[\\]-]+:\\d+");
 
   @Override
   public ClusterId initialize() {
@@ -101,41 +105,19 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
   }
 
   @Override
-  public ClusterId recover(boolean force, Consumer<State> authorization) {
-    return recover(RecoveryMode.of(force), authorization);
+  public ClusterId recover(boolean force, List<String> morePeers, Consumer<State> authorization) {
+    checkArgument(
+        morePeers.size() <= MAX_MORE_PEERS
+            && morePeers.stream().allMatch(ADDRESS.asMatchPredicate()),
+        "A recovery takes at most %s peers, each as HOST:PORT.",
+        MAX_MORE_PEERS);
+    return recover(RecoveryMode.of(force), morePeers, authorization);
   }
 
-  ClusterId recover(RecoveryMode mode, Consumer<State> authorization) {
-    Survey survey = surveyLostCluster();
-    if (mode == RecoveryMode.LOSSLESS && survey.members().size() == 1) {
-      requireNoLaterMember(survey);
-    }
+  ClusterId recover(RecoveryMode mode, List<String> morePeers, Consumer<State> authorization) {
+    Survey survey = new RecoverySurvey(node, supervisor, morePeers).take(mode);
     Event request = new Event.Recover(survey, mode, authorization);
     return supervisor.request(request).cluster().orElseThrow();
-  }
-
-  /**
-   * Requires every configured peer to show that it has no later state of this database. A log with
-   * one member needs no other member's promise, but it may be an old copy, from before those peers
-   * joined.
-   */
-  private void requireNoLaterMember(Survey survey) {
-    List<String> doubtful =
-        node.settings().otherNodes().stream()
-            .filter(peer -> !isAccountedFor(peer, survey))
-            .toList();
-    if (!doubtful.isEmpty()) {
-      throw ClusterError.RECOVERY_UNSAFE.fault(
-          "This directory may be an old copy. These peers do not respond, or have a later cluster of this database: %s. Start them, or leave out any that was never a member.",
-          String.join(", ", doubtful));
-    }
-  }
-
-  private boolean isAccountedFor(String peer, Survey survey) {
-    List<MemberStatus> response = node.peers().statuses(List.of(peer)).join();
-    return response.isEmpty()
-        ? node.peers().lastFailure(peer).equals(Optional.of(PeerFailure.NO_CLUSTER))
-        : survey.accountsFor(response.get(0));
   }
 
   @Override
@@ -146,49 +128,8 @@ record ClusterSetup(NodeResources node, Supervisor supervisor) implements Initia
     if (state instanceof NodeState.Replaying || state instanceof NodeState.Fencing) {
       throw ClusterError.RECOVERY_REFUSED.fault("This node is recovering the cluster itself.");
     }
-    return supervisor.request(new Event.Leave(cluster, recoverer.value(), hasQuorum())).promise();
-  }
-
-  /**
-   * Checks for a quorum with a read barrier. Knowing a leader is not enough, because members
-   * briefly remember a leader that has died.
-   */
-  private boolean hasQuorum() {
-    return supervisor.runningMember().filter(it -> it.log().readBarrier().join()).isPresent();
-  }
-
-  /** Surveys this member's cluster. Refuses to recover one that can still elect a leader. */
-  private Survey surveyLostCluster() {
-    if (hasQuorum()) {
-      throw ClusterError.RECOVERY_REFUSED.fault("A quorum has just confirmed the leader.");
-    }
-    Lifecycle lifecycle = supervisor.lifecycle();
-    JoinClient client = new JoinClient(node);
-    Survey survey =
-        lifecycle
-            .state()
-            .suspended()
-            .map(it -> client.survey(node.status(it), it.log().members()))
-            .or(
-                () ->
-                    supervisor
-                        .runningMember()
-                        .map(it -> client.survey(it.status(), it.log().members())))
-            .orElseThrow(lifecycle::refusal)
-            .join()
-            .requireNotRecovered();
-    // Each running member judges by its own configuration, which may be newer than this node's.
-    for (MemberStatus running : survey.reachable().filter(it -> !it.isSuspended()).toList()) {
-      List<MemberApi.MemberReport> members =
-          node.peers()
-              .members(running.member().clientAddress())
-              .thenApply(MemberApi.MemberList::members)
-              .exceptionally(unreachable -> List.of())
-              .join();
-      Fault.throwIfPresent(
-          Survey.runningMajority(
-              members.stream().map(it -> it.cluster().map(up -> it.toStatus())).toList()));
-    }
-    return survey;
+    return supervisor
+        .request(new Event.Leave(cluster, recoverer.value(), supervisor.hasQuorum()))
+        .promise();
   }
 }

@@ -8,6 +8,7 @@ import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Platform;
 import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
@@ -147,8 +148,12 @@ final class LocalPlatform implements Platform {
       return Optional.of(node.peers().requestPromise(peer, request).join())
           .filter(promise -> promise.id().equals(peer.id()));
     } catch (CompletionException e) {
-      String cause = Throwables.getRootCause(e).toString();
-      LOG.warn("{} has not promised to leave the old cluster. {}", peer.node(), cause);
+      Throwable cause = Throwables.getRootCause(e);
+      if (cause instanceof Fault refusal && refusal.sentinel() == ClusterError.RECOVERY_REFUSED) {
+        throw ClusterError.RECOVERY_REFUSED.fault(
+            e, "%s reports: %s", peer.node(), refusal.detail());
+      }
+      LOG.warn("{} has not promised to leave the old cluster. {}", peer.node(), cause.toString());
       return Optional.empty();
     }
   }

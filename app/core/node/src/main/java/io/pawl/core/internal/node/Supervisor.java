@@ -139,6 +139,14 @@ final class Supervisor implements Standby, AutoCloseable {
     return platform.runningMember();
   }
 
+  /**
+   * Checks for a quorum with a read barrier. Knowing a leader is not enough, because members
+   * briefly remember a leader that has died.
+   */
+  boolean hasQuorum() {
+    return runningMember().filter(it -> it.log().readBarrier().join()).isPresent();
+  }
+
   @Override
   public boolean isServing() {
     return serving().isPresent();

@@ -7,6 +7,7 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.Promise;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Makes this node the first member of a new cluster. Its methods block. */
@@ -31,9 +32,10 @@ public interface Initializer {
    * Starts a cluster from this node's own data, unless its cluster can still elect a leader.
    *
    * @param force whether to proceed even if unreachable or damaged members may have later writes
+   * @param morePeers further addresses at which members may run, as {@code HOST:PORT}
    * @param authorization must accept the state that would be recovered
    */
-  ClusterId recover(boolean force, Consumer<State> authorization);
+  ClusterId recover(boolean force, List<String> morePeers, Consumer<State> authorization);
 
   /** Stops this node's member for good, unless its cluster has a quorum. */
   Promise leave(ClusterId cluster, NodeName recoverer);

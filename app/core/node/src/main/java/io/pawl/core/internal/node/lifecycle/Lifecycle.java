@@ -302,6 +302,9 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
       return Transition.to(new Empty("")).refusing(fault);
     } else if (state instanceof Replaying replaying) {
       return Recovery.onReplayFailed(replaying, fault);
+    } else if (state instanceof Fencing fencing
+        && fault.sentinel() == ClusterError.RECOVERY_REFUSED) {
+      return Recovery.abandon(fencing, fault);
     } else if (state instanceof Repairing || !(state instanceof Active active)) {
       return Transition.to(new Halted(fault));
     } else if (fault.sentinel() == KekError.KEK_UNAVAILABLE) {

@@ -76,7 +76,10 @@ public interface Platform {
   /** Moves a member's store aside, so that the next start rebuilds it. */
   void quarantineStore(MemberIdentity stopped);
 
-  /** Asks a peer to leave a cluster. Returns empty if it refuses or does not respond in time. */
+  /**
+   * Asks a peer to leave a cluster. Returns empty if it cannot, or does not respond in time. Throws
+   * {@code RECOVERY_REFUSED} if the peer has a quorum, or is recovering the cluster itself.
+   */
   Optional<Promise> requestPromise(Member peer, ClusterId cluster);
 
   void log(Level level, String message);

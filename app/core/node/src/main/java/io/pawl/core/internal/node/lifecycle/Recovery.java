@@ -48,6 +48,9 @@ final class Recovery {
   /** Limits the size of the manifest. */
   private static final int MAX_RECOVERERS = 32;
 
+  /** The way out of a risk that only the promises reveal, so that a dry run cannot advise on it. */
+  private static final String IF_LOST = " Only if that data is lost for good, force the recovery.";
+
   private Recovery() {}
 
   /** Starts a recovery, unless the survey shows that it would fail. Nobody is fenced yet. */
@@ -150,11 +153,7 @@ final class Recovery {
       refusal = findRisk(fenced.log().members(), fenced.log().oldMembers(), state.promises());
     }
     if (refusal.isPresent()) {
-      return Transition.to(
-              new Suspended(fenced, ""),
-              new Log(Level.WARN, "The recovery was abandoned. " + refusal.get()),
-              new Discard(rebuilt))
-          .refusing(unsafe(refusal.get()));
+      return abandon(state, unsafe(refusal.get()));
     }
     // Only a cluster of the same database records an origin. Without one, the old members keep
     // their data instead of joining the new cluster.
@@ -175,6 +174,15 @@ final class Recovery {
     // An earlier or a later member in this directory may have the only copy of the lost writes.
     return (force ? start.after(new DisownAllExcept(List.of(fenced.identity(), first))) : start)
         .after(new Log(Level.WARN, message));
+  }
+
+  /** Gives up. This node's member stays fenced, and rejoins its cluster if that has a leader. */
+  static Transition abandon(Fencing state, Fault refusal) {
+    return Transition.to(
+            new Suspended(state.fenced(), ""),
+            new Log(Level.WARN, "The recovery was abandoned. " + refusal.detail()),
+            new Discard(state.replayed().rebuilt().first()))
+        .refusing(refusal);
   }
 
   /** Fences this node's member for another node's recovery. */
@@ -294,8 +302,8 @@ final class Recovery {
       List<String> leftOut = membersWithout(voters, promises, Promise::completeLog);
       if (2 * leftOut.size() > voters.size()) {
         return Optional.of(
-            "A majority of the members is unreachable or damaged, and may have had later writes: %s."
-                .formatted(String.join(", ", leftOut)));
+            "A majority of the members is unreachable or damaged, and may have had later writes: %s.%s"
+                .formatted(String.join(", ", leftOut), voters.equals(members) ? "" : IF_LOST));
       }
     }
     List<String> unfenced = membersWithout(members, promises, any -> true);
@@ -308,7 +316,7 @@ final class Recovery {
         .flatMap(promise -> promise.recoverers().stream())
         .filter(recoverer -> !hasPromised(recoverer, members, promises))
         .findFirst()
-        .map("%s has started a recovery too, and may have completed it."::formatted);
+        .map(("%s has started a recovery too, and may have completed it." + IF_LOST)::formatted);
   }
 
   /**

@@ -58,7 +58,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
    * Refuses to recover a cluster twice. The earlier recovery lost no acknowledged write, so
    * whatever this log has beyond it was never committed.
    */
-  Optional<Fault> earlierRecovery() {
+  public Optional<Fault> earlierRecovery() {
     return others.stream()
         .flatMap(other -> describeRecovery(other).stream())
         .findFirst()
@@ -66,7 +66,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
   }
 
   /** Refuses to recover a database while a peer runs its successor, which has another ID. */
-  Optional<Fault> runningSuccessor() {
+  public Optional<Fault> runningSuccessor() {
     String advice =
         "%s has already recovered or restored this database, as %s. To join it, start this node with that ID and an empty"
             + " data directory, and keep the old one. To discard that database instead, stop"
@@ -184,10 +184,23 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
     return Stream.concat(
             reachable().map(status -> new Report(status.member(), Optional.of(status))),
             members.stream()
-                .filter(member -> reachable().noneMatch(it -> it.member().id().equals(member.id())))
+                .filter(member -> statusOf(member).isEmpty())
                 .map(member -> new Report(member, Optional.empty())))
         .sorted(Comparator.comparing(report -> report.member().id()))
         .toList();
+  }
+
+  /**
+   * Applies {@link #runningMajority(List)} to the configuration of this member, if it is running.
+   */
+  public Optional<Fault> runningMajority() {
+    return self.isSuspended()
+        ? Optional.empty()
+        : runningMajority(members.stream().map(this::statusOf).toList());
+  }
+
+  private Optional<MemberStatus> statusOf(Member member) {
+    return reachable().filter(it -> it.member().id().equals(member.id())).findFirst();
   }
 
   /**

@@ -93,10 +93,13 @@ record OperatorRequests(Calls calls, Initializer initializer, Supplier<BackupSpo
 
   private Record recover(PeerListener.Request request) {
     boolean force = request.isTrue("force");
+    List<String> peers = request.parameters("peer");
     return logged(
         force ? "cluster.recover with force" : "cluster.recover",
         request,
-        () -> new OperatorApi.InitResponse(initializer.recover(force, state -> {}).toString()));
+        () ->
+            new OperatorApi.InitResponse(
+                initializer.recover(force, peers, state -> {}).toString()));
   }
 
   private Record afterBarrier(Function<Replica, Record> query) {

@@ -2,8 +2,10 @@
 package io.pawl.core.internal.node.peers;
 
 import com.google.common.base.Throwables;
+import io.pawl.core.internal.protocol.tls.Handshakes;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
 import javax.net.ssl.SSLException;
@@ -18,7 +20,16 @@ public record PeerFailure(String reason) {
   /** The node is running, and is waiting for a cluster too. */
   public static final PeerFailure NO_CLUSTER = new PeerFailure("no cluster yet");
 
-  static PeerFailure of(Throwable failure) {
+  /**
+   * Whether a running node has refused the request or the handshake. A proxy's error is neither.
+   */
+  public static boolean isRefusal(Throwable failure) {
+    return Throwables.getRootCause(failure) instanceof Fault fault
+        ? fault.sentinel() != RequestError.REQUEST_MALFORMED
+        : Handshakes.refusal(failure).isPresent();
+  }
+
+  public static PeerFailure of(Throwable failure) {
     for (Throwable cause : Throwables.getCausalChain(failure)) {
       if (cause instanceof Fault refusal) {
         if (refusal.sentinel() == ClusterError.NODE_NOT_READY) {

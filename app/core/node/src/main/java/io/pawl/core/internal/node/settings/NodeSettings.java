@@ -54,6 +54,7 @@ public record NodeSettings(
    * @param scrubInterval the pause between two background checks of the member's files
    * @param maxRows lowers the row limit that follows from the size of the heap
    * @param maxCacheBytes the most heap for cached rows
+   * @param recoveryWait how long a recovery keeps asking the nodes that do not respond
    */
   public record Limits(
       long snapshotEvery,
@@ -61,7 +62,8 @@ public record NodeSettings(
       Duration probation,
       Duration scrubInterval,
       long maxRows,
-      long maxCacheBytes) {
+      long maxCacheBytes,
+      Duration recoveryWait) {
     public static final long DEFAULT_SNAPSHOT_EVERY = 200_000;
     public static final Limits DEFAULT = new Limits(DEFAULT_SNAPSHOT_EVERY, -1);
 
@@ -77,27 +79,38 @@ public record NodeSettings(
           Duration.ofDays(1),
           Duration.ofMinutes(15),
           Long.MAX_VALUE,
-          CachedStore.BASE_BYTES);
+          CachedStore.BASE_BYTES,
+          Duration.ofSeconds(30));
     }
 
     public Limits scrubbingEvery(Duration interval) {
-      return new Limits(snapshotEvery, reserve, probation, interval, maxRows, maxCacheBytes);
+      return new Limits(
+          snapshotEvery, reserve, probation, interval, maxRows, maxCacheBytes, recoveryWait);
     }
 
     public Limits snapshottingEvery(long entries) {
-      return new Limits(entries, reserve, probation, scrubInterval, maxRows, maxCacheBytes);
+      return new Limits(
+          entries, reserve, probation, scrubInterval, maxRows, maxCacheBytes, recoveryWait);
     }
 
     public Limits withReserve(long bytes) {
-      return new Limits(snapshotEvery, bytes, probation, scrubInterval, maxRows, maxCacheBytes);
+      return new Limits(
+          snapshotEvery, bytes, probation, scrubInterval, maxRows, maxCacheBytes, recoveryWait);
     }
 
     public Limits withMaxCache(long bytes) {
-      return new Limits(snapshotEvery, reserve, probation, scrubInterval, maxRows, bytes);
+      return new Limits(
+          snapshotEvery, reserve, probation, scrubInterval, maxRows, bytes, recoveryWait);
+    }
+
+    public Limits withRecoveryWait(Duration wait) {
+      return new Limits(
+          snapshotEvery, reserve, probation, scrubInterval, maxRows, maxCacheBytes, wait);
     }
 
     public Limits withMaxRows(long rows) {
-      return new Limits(snapshotEvery, reserve, probation, scrubInterval, rows, maxCacheBytes);
+      return new Limits(
+          snapshotEvery, reserve, probation, scrubInterval, rows, maxCacheBytes, recoveryWait);
     }
   }
 

@@ -21,7 +21,8 @@ public record InitRoutes(InitService init) {
                 .map(InitRoutes::started));
     routes.post(
         "/v1/cluster?from=data",
-        call -> init.recover(call.isTrue("force")).map(InitRoutes::started));
+        call ->
+            init.recover(call.isTrue("force"), call.parameters("peer")).map(InitRoutes::started));
     routes.put(
         "/v1/cluster/backup",
         call ->

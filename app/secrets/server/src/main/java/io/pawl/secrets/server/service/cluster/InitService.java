@@ -99,8 +99,9 @@ public final class InitService {
     }
   }
 
-  public Operation<ClusterId> recover(boolean force) {
-    return operation("cluster.recover", context -> node.recover(force, context::authorize));
+  public Operation<ClusterId> recover(boolean force, List<String> morePeers) {
+    return operation(
+        "cluster.recover", context -> node.recover(force, morePeers, context::authorize));
   }
 
   private static <T> Operation<T> operation(String name, Function<Context.Local, T> work) {
