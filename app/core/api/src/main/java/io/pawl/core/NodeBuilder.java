@@ -139,8 +139,8 @@ public final class NodeBuilder {
 
   /**
    * The advertised HTTP addresses through which this node finds its cluster whenever it has no
-   * data. One running member is enough, and the list may include this node. Required with {@link
-   * #listen}.
+   * data. One running member is enough, and the list may include this node. The node warns while
+   * the cluster has fewer members than the list names. Required with {@link #listen}.
    */
   public NodeBuilder peers(String... addresses) {
     network.peers(addresses);

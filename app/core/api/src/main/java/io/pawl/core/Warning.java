@@ -38,7 +38,12 @@ public record Warning(Kind kind, String message) {
     /** The rows take more than 90% of what this node's heap allows. */
     ROW_LIMIT_NEAR,
     /** The data disk has less than twice its {@linkplain NodeBuilder#diskReserve reserve} free. */
-    DISK_SPACE_LOW
+    DISK_SPACE_LOW,
+
+    /**
+     * The cluster has fewer members than this node and its {@linkplain NodeBuilder#peers peers}.
+     */
+    TOO_FEW_MEMBERS
   }
 
   static Warning of(MemberStatus.Warning warning) {
@@ -59,6 +64,7 @@ public record Warning(Kind kind, String message) {
       case KEY_RING_FILLING_UP -> Kind.KEY_RING_FILLING_UP;
       case ROW_LIMIT_NEAR -> Kind.ROW_LIMIT_NEAR;
       case DISK_SPACE_LOW -> Kind.DISK_SPACE_LOW;
+      case TOO_FEW_MEMBERS -> Kind.TOO_FEW_MEMBERS;
     };
   }
 }

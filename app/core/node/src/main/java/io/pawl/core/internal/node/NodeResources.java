@@ -27,6 +27,7 @@ import io.pawl.ports.peers.RowCount;
 import io.pawl.ports.support.SystemScheduler;
 import io.pawl.ports.system.Entropy;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -143,7 +144,15 @@ record NodeResources(
         settings.diskSpace(),
         kekIds(),
         newDatabase(),
-        foreignPeer);
+        foreignPeer,
+        configuredNodes());
+  }
+
+  /** Counts a node once, even if it responds at several addresses, such as an alias of its own. */
+  private int configuredNodes() {
+    Set<String> nodes = new HashSet<>(Set.of(settings.name().value()));
+    settings.otherNodes().forEach(address -> nodes.add(peers.lastName(address).orElse(address)));
+    return nodes.size();
   }
 
   private Optional<DatabaseId> newDatabase() {

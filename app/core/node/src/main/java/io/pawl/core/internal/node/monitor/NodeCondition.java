@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param kekIds starts with the new KEK during a replacement
  * @param newDatabase the database's ID, if the node was started with another
  * @param foreignPeer what to do about a peer that runs in another cluster, if there is one
+ * @param configuredNodes the number of configured peers, including this node
  */
 public record NodeCondition(
     Instant now,
@@ -24,4 +25,5 @@ public record NodeCondition(
     DiskSpace disk,
     List<String> kekIds,
     Optional<DatabaseId> newDatabase,
-    Optional<String> foreignPeer) {}
+    Optional<String> foreignPeer,
+    int configuredNodes) {}

@@ -18,7 +18,8 @@ public enum WarningKind {
   KEK_REPLACEMENT_UNFINISHED,
   KEY_RING_FILLING_UP,
   ROW_LIMIT_NEAR,
-  DISK_SPACE_LOW;
+  DISK_SPACE_LOW,
+  TOO_FEW_MEMBERS;
 
   public static WarningKind of(MemberStatus.Warning warning) {
     return valueOf(Ascii.toUpperCase(warning.kind()));

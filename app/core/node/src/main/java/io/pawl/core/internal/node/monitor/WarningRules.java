@@ -12,6 +12,7 @@ import static io.pawl.core.internal.node.monitor.WarningKind.KEK_REPLACEMENT_UNF
 import static io.pawl.core.internal.node.monitor.WarningKind.KEY_RING_FILLING_UP;
 import static io.pawl.core.internal.node.monitor.WarningKind.MEMBER_UNREACHABLE;
 import static io.pawl.core.internal.node.monitor.WarningKind.ROW_LIMIT_NEAR;
+import static io.pawl.core.internal.node.monitor.WarningKind.TOO_FEW_MEMBERS;
 import static io.pawl.core.internal.node.monitor.WarningKind.UPGRADE_UNFINISHED;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
@@ -58,7 +59,7 @@ record WarningRules(Instant startedAt, Wording wording) {
             node.newDatabase().stream().map(WarningRules::ofNewDatabase),
             // A node that is joining replays old entries, which say nothing about the present.
             cluster.filter(it -> !it.members().isEmpty()).stream()
-                .flatMap(it -> ofCluster(it, node.kekIds())))
+                .flatMap(it -> ofCluster(it, node)))
         .toList();
   }
 
@@ -111,25 +112,36 @@ record WarningRules(Instant startedAt, Wording wording) {
         id);
   }
 
-  private Stream<Warning> ofCluster(ClusterObservation cluster, List<String> kekIds) {
+  private Stream<Warning> ofCluster(ClusterObservation cluster, NodeCondition node) {
     MemberStatus self = cluster.self();
     return Streams.concat(
         cluster.absentees().map(WarningRules::ofAbsentMember),
+        ofSize(cluster.members().size(), node.configuredNodes()).stream(),
         self.rows().flatMap(WarningRules::ofRows).stream(),
         cluster.ring().stream()
             .flatMap(
                 ring ->
-                    Stream.of(ofVersions(self.versions()), ofKeks(ring, kekIds), ofRingSize(ring)))
+                    Stream.of(
+                        ofVersions(self.versions()), ofKeks(ring, node.kekIds()), ofRingSize(ring)))
             .flatMap(Optional::stream));
   }
 
   /** An absent member may have been recovered, and may then hold the only copy of later writes. */
   private static Warning ofAbsentMember(Report report) {
     return MEMBER_UNREACHABLE.warning(
-        "%s is %s at %s. Check its log, and restart it before another member fails. Replace it only if its data is lost.",
+        "%s is %s at %s. Check its log, and restart it before another member fails. Remove it only if its data is lost.",
         report.member().node(),
         report.status().isEmpty() ? "unreachable" : "suspended",
         report.member().clientAddress());
+  }
+
+  private static Optional<Warning> ofSize(int members, int configured) {
+    return members >= configured
+        ? Optional.empty()
+        : Optional.of(
+            TOO_FEW_MEMBERS.warning(
+                "Only %s of the %s configured nodes %s in the cluster. Start the others, whose logs say why they cannot join. If a node was removed for good, take it off the list of peers.",
+                members, configured, members == 1 ? "is" : "are"));
   }
 
   private static Optional<Warning> ofRows(RowCount rows) {

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Calls the {@linkplain PeerRoute routes} of other nodes. */
 public final class PeerClient implements Peers {
@@ -36,10 +35,11 @@ public final class PeerClient implements Peers {
       PeerRequest.to(PeerRoute.STATUS).with("suspended", true);
 
   /** Far more than a cluster has members. */
-  private static final int MAX_FAILURES = 256;
+  private static final int MAX_ADDRESSES = 256;
 
   private final Transport transport;
   private final Map<String, PeerFailure> failures = new ConcurrentHashMap<>();
+  private final Map<String, String> names = new ConcurrentHashMap<>();
 
   public PeerClient(Transport transport) {
     this.transport = transport;
@@ -97,18 +97,27 @@ public final class PeerClient implements Peers {
     return transport
         .send(address, STATUS_EVEN_IF_SUSPENDED, timeout, MemberApi.MemberReport.class)
         .thenApply(MemberApi.MemberReport::toStatus)
-        .whenComplete((status, failure) -> recordOutcome(address, failure));
+        .whenComplete(
+            (status, failure) -> {
+              if (failure == null) {
+                failures.remove(address);
+                remember(names, address, status.member().node());
+              } else {
+                remember(failures, address, PeerFailure.of(failure));
+              }
+            });
   }
 
-  private void recordOutcome(String address, @Nullable Throwable failure) {
-    if (failure == null) {
-      failures.remove(address);
-      return;
+  private static <T> void remember(Map<String, T> byAddress, String address, T value) {
+    if (byAddress.size() >= MAX_ADDRESSES) {
+      byAddress.clear(); // Forgets removed members. The next survey records the others again.
     }
-    if (failures.size() >= MAX_FAILURES) {
-      failures.clear(); // Forgets removed members. The next survey records the others again.
-    }
-    failures.put(address, PeerFailure.of(failure));
+    byAddress.put(address, value);
+  }
+
+  /** The name of the node that last reported its status at an address. */
+  public Optional<String> lastName(String address) {
+    return Optional.ofNullable(names.get(address));
   }
 
   /** Why the latest request for a node's status has failed, if it has. */
