@@ -108,6 +108,17 @@ final class ForcedRecoveryProperties {
     assertThat(remains.force(1, alone)).isEmpty();
   }
 
+  @Example
+  void a_member_that_regains_its_quorum_after_the_survey_refuses_even_a_forced_recovery() {
+    Survivor intact = new Survivor(Condition.INTACT, 2);
+    Remains remains = new Remains(List.of(intact, intact));
+    remains.hasQuorum = true;
+
+    assertThat(remains.force(0)).get().asString().contains("RECOVERY_REFUSED");
+    assertThat(remains.nodes.get(0).lifecycle().cluster()).contains(CLUSTER);
+    assertThat(remains.nodes.get(1).lifecycle().isServing()).isTrue();
+  }
+
   @Provide
   Arbitrary<List<Survivor>> survivors() {
     return Combinators.combine(Arbitraries.of(Condition.class), Arbitraries.of(2, 3, 4, 5))
@@ -123,6 +134,7 @@ final class ForcedRecoveryProperties {
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<Member> members = new ArrayList<>();
     private final AtomicInteger allocations = new AtomicInteger();
+    private boolean hasQuorum;
 
     Remains(List<Survivor> survivors) {
       this.survivors = survivors;
@@ -156,8 +168,9 @@ final class ForcedRecoveryProperties {
         return Optional.empty();
       }
       SimulatedNode peer = nodes.get(index);
-      peer.process().accept(new Event.Leave(CLUSTER, recoverer, /* hasQuorum= */ false));
+      peer.process().accept(new Event.Leave(CLUSTER, recoverer, hasQuorum));
       peer.advance(TO_COMPLETION);
+      peer.process().throwIfRefused();
       return Optional.of(peer.lifecycle().promise());
     }
 

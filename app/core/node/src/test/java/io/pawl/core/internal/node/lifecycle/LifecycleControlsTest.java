@@ -91,6 +91,37 @@ final class LifecycleControlsTest {
     guess.assertCaught(Mistakes.class, SimulatedRaft.SPLIT, directory);
   }
 
+  static Stream<Arguments> guessesAboutMembers() {
+    return Stream.of(
+        argumentSet(
+            "an empty node evicts its namesake, as in Pawl 5.0",
+            Patch.of("Applicant", "predecessors.contains(namesake)", "true"),
+            Deployments.LOST_IN_ROLLOUT),
+        argumentSet(
+            "a damaged member needs an operator",
+            Patch.of("Applicant", "predecessors.contains(namesake)", "false"),
+            SimulatedOperator.NEEDLESS_REMOVAL),
+        argumentSet(
+            "a recovery polls once, as in Pawl 5.0",
+            Patch.of("RollCall", "network.waitFor(unknown)", "false"),
+            Simulation.RECOVERED_DESPITE_QUORUM),
+        argumentSet(
+            "a superseded cluster resumes, as in Pawl 5.0",
+            Patch.of("Succession", "running.self().isJoining()", "true"),
+            Deployments.SUPERSEDED_SERVES),
+        argumentSet(
+            "a restart forgets the successor",
+            Patch.of("Succession", "new Effect.WriteManifest(member),", ""),
+            Deployments.SUPERSEDED_SERVES));
+  }
+
+  @ParameterizedTest
+  @MethodSource("guessesAboutMembers")
+  void a_mistake_then_does_harm(Patch guess, String harm, @TempDir Path directory)
+      throws Exception {
+    guess.assertCaught(Mistakes.class, harm, directory);
+  }
+
   private static final class Schedules implements Supplier<Stream<Runnable>> {
     @Override
     public Stream<Runnable> get() {
@@ -107,9 +138,9 @@ final class LifecycleControlsTest {
   }
 
   private static Stream<Runnable> trials(
-      Function<LifecycleProperties, Arbitrary<List<Simulation.Action>>> generator,
+      Function<LifecycleProperties, Arbitrary<List<Action>>> generator,
       Supplier<Simulation> cluster) {
-    List<List<Simulation.Action>> schedules = new ArrayList<>();
+    List<List<Action>> schedules = new ArrayList<>();
     JqwikSession.run(
         /* randomSeed= */ "1",
         () ->
@@ -121,7 +152,7 @@ final class LifecycleControlsTest {
     return schedules.stream().map(schedule -> () -> check(cluster.get(), schedule));
   }
 
-  private static void check(Simulation simulation, List<Simulation.Action> schedule) {
+  private static void check(Simulation simulation, List<Action> schedule) {
     schedule.forEach(simulation::perform);
     simulation.settle();
   }

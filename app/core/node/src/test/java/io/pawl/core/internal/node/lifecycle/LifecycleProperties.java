@@ -4,8 +4,7 @@ package io.pawl.core.internal.node.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.pawl.core.internal.node.lifecycle.Simulation.Action;
-import io.pawl.core.internal.node.lifecycle.Simulation.Kind;
+import io.pawl.core.internal.node.lifecycle.Action.Kind;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,7 +22,7 @@ import net.jqwik.api.statistics.Statistics;
 
 /**
  * Runs the production lifecycle on one to five simulated nodes, with crashes after any effect,
- * partitions, lost and damaged disks, and an operator who makes mistakes.
+ * partitions, slow responses, lost and damaged disks, and an operator who makes mistakes.
  */
 final class LifecycleProperties {
 
@@ -97,6 +96,7 @@ final class LifecycleProperties {
 
     simulation.perform(new Action(Kind.ELECT, 1));
     simulation.perform(new Action(Kind.WRONG_PATH, 0));
+    simulation.perform(new Action(Kind.REMOVE, 0));
     simulation.perform(new Action(Kind.POLL, 0));
     simulation.perform(new Action(Kind.POLL, 0));
     simulation.perform(new Action(Kind.POLL, 1));
@@ -180,7 +180,10 @@ final class LifecycleProperties {
             Tuple.of(2, Kind.WRONG_PEERS),
             Tuple.of(1, Kind.CREATE_IF_EMPTY),
             Tuple.of(2, Kind.CREATE_AND_ADOPT),
-            Tuple.of(4, Kind.FOLLOW_ADVICE));
+            Tuple.of(6, Kind.FOLLOW_ADVICE),
+            Tuple.of(1, Kind.FORCE_WHILE_SLOW),
+            Tuple.of(1, Kind.ROLL_OUT_WITHOUT_VOLUMES),
+            Tuple.of(1, Kind.RETURN_AFTER_RECOVERY));
     Arbitrary<Kind> progress = Arbitraries.of(Kind.POLL, Kind.POLL, Kind.ELECT, Kind.WRITE);
     return schedulesOf(
         Arbitraries.frequencyOf(

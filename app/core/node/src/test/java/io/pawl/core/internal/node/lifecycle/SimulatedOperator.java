@@ -20,6 +20,9 @@ import java.util.regex.Pattern;
 
 /** The operator of a {@link Simulation}, who makes mistakes and acts on what the nodes say. */
 final class SimulatedOperator {
+  static final String NEEDLESS_REMOVAL =
+      "the nodes that ask for the removal of a member whose data they hold";
+
   /** The advice that this operator can act on, in the words that it looks for. */
   static final Wording WORDING =
       advice ->
@@ -28,6 +31,7 @@ final class SimulatedOperator {
             case RESTORE_LOST_DATABASE -> "`NodeBuilder.restore`";
             case RESTORE_OR_SALVAGE ->
                 "`NodeBuilder.restore` in an empty data directory, or force `NodeBuilder.recover`";
+            case REMOVE_MEMBER -> "`Database.removeMember`";
             case SALVAGE -> "force `NodeBuilder.recover`";
             case RECOVER, CONSIDER_RECOVERY, RESUME_ALONE, RECOVER_AGAIN -> "`NodeBuilder.recover`";
             default -> "";
@@ -60,6 +64,13 @@ final class SimulatedOperator {
     intended = new ExpectedDatabase(Optional.of(id));
     nodes.forEach(node -> node.expected = intended);
     nodes.forEach(SimulatedNode::restart);
+  }
+
+  /** Adopts the ID of a node's database, but leaves the other nodes with the old one for now. */
+  void configureOnly(SimulatedNode node) {
+    intended = new ExpectedDatabase(node.lifecycle().cluster().map(ClusterId::database));
+    node.expected = intended;
+    node.restart();
   }
 
   /** Does nothing in a deployment that uses no ID. */
@@ -99,11 +110,18 @@ final class SimulatedOperator {
     String messages = messagesOf(node);
     List<Runnable> steps =
         ImmutableMap.<String, Runnable>of(
-                "`NodeBuilder.create`", () -> createIfEmpty(node),
-                "`NodeBuilder.restore`", () -> restore(node),
-                "`NodeBuilder.recover`", () -> simulation.recover(node, /* force= */ false),
-                "(?i)forc(e|ing)", () -> forceRecovery(node),
-                "empty (data director|one)|move the directory away", () -> moveDataAway(node))
+                "`NodeBuilder.create`",
+                () -> createIfEmpty(node),
+                "`NodeBuilder.restore`",
+                () -> restore(node),
+                "`NodeBuilder.recover`",
+                () -> simulation.recover(node, /* force= */ false),
+                "`Database.removeMember`",
+                () -> simulation.remove(node),
+                "(?i)forc(e|ing)",
+                () -> forceRecovery(node),
+                "empty (data director|one)|move the directory away",
+                () -> moveDataAway(node))
             .entrySet()
             .stream()
             .filter(step -> Pattern.compile(step.getKey()).matcher(messages).find())
@@ -122,6 +140,7 @@ final class SimulatedOperator {
         " ",
         node.process().refusal().map(WORDING::messageOf).orElse(""),
         node.lifecycle().isServing() ? "" : WORDING.messageOf(node.lifecycle().refusal()),
+        node.lifecycle().joinProgress(),
         simulation.adviceFor(node));
   }
 
@@ -137,7 +156,7 @@ final class SimulatedOperator {
   }
 
   /** Leaves a node alone that runs another database than the deployment's. */
-  private void forceRecovery(SimulatedNode node) {
+  void forceRecovery(SimulatedNode node) {
     if (!node.isIdle() || !node.expected.equals(intended)) {
       return;
     }
@@ -173,6 +192,7 @@ final class SimulatedOperator {
       assertThat(refused).allMatch(it -> messagesOf(it).contains("move the directory away"));
       refused.forEach(SimulatedNode::moveDataAway);
     } else if (nodes.stream().anyMatch(simulation::hasQuorum)) {
+      removeLostMembers();
       nodes.stream().filter(this::advisesEmptyDirectory).toList().forEach(SimulatedNode::loseDisk);
     } else {
       nodes.stream()
@@ -180,6 +200,15 @@ final class SimulatedOperator {
           .max(Comparator.comparing(it -> it.status().orElseThrow(), BEST_TO_RECOVER))
           .ifPresentOrElse(this::recover, this::startAfresh);
     }
+  }
+
+  private void removeLostMembers() {
+    List<SimulatedNode> waiting =
+        nodes.stream().filter(it -> messagesOf(it).contains("`Database.removeMember`")).toList();
+    assertThat(waiting)
+        .as(NEEDLESS_REMOVAL)
+        .noneMatch(it -> it.membersOnDisk().stream().anyMatch(messagesOf(it)::contains));
+    waiting.forEach(simulation::remove);
   }
 
   private void startAfresh() {

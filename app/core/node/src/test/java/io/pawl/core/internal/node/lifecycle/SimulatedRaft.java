@@ -2,9 +2,11 @@
 package io.pawl.core.internal.node.lifecycle;
 
 import io.pawl.core.internal.node.lifecycle.SimulatedLog.Entry;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.LogPosition;
+import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -97,10 +99,12 @@ final class SimulatedRaft {
   }
 
   /**
-   * Adds a member in place of any other with its name. Returns the refusal until it is a member.
+   * Adds a member in place of its predecessor, if it has one. Returns the refusal until it is a
+   * member.
    */
   Optional<Sentinel> join(
-      SimulatedNode leader, List<SimulatedNode> reachable, Member member, boolean wasMember) {
+      SimulatedNode leader, List<SimulatedNode> reachable, SimulatedNode node, boolean wasMember) {
+    Member member = node.member();
     if (!commitConfiguration(leader, reachable)) {
       return Optional.of(LogError.NO_LEADER);
     }
@@ -111,9 +115,22 @@ final class SimulatedRaft {
     if (wasMember) {
       return Optional.of(LogError.MEMBER_REMOVED);
     }
+    Optional<Fault> conflict = nameConflict(leader, node);
+    if (conflict.isPresent()) {
+      return conflict.map(Fault::sentinel);
+    }
     Stream<Member> others = members.stream().filter(it -> !it.node().equals(member.node()));
     reconfigure(leader, Stream.concat(others, Stream.of(member)).toList());
     return Optional.of(LogError.MEMBERS_CHANGING);
+  }
+
+  static Optional<Fault> nameConflict(SimulatedNode leader, SimulatedNode node) {
+    return leader.log().last().members().stream()
+        .filter(member -> member.node().equals(node.name))
+        .findFirst()
+        .flatMap(
+            namesake ->
+                Applicant.refusalToReplace(namesake.id(), List.copyOf(node.membersOnDisk())));
   }
 
   void remove(SimulatedNode leader, List<SimulatedNode> reachable, String name) {

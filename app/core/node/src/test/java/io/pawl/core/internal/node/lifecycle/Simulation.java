@@ -4,6 +4,8 @@ package io.pawl.core.internal.node.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.fault.Advice;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
@@ -28,63 +30,17 @@ final class Simulation {
   static final int EVERYONE = -1;
 
   static final String DELETED = "deleted acknowledged writes";
-
-  enum Kind {
-    POLL,
-    ELECT,
-    WRITE,
-    /** Launches a node that is down, or lets a paused one continue. */
-    RESUME,
-    CRASH,
-    /** Restarts every node, which leaves no leader. */
-    RESTART_ALL,
-    PARTITION,
-    HEAL,
-    LOSE_DISK,
-    MOVE_DISK,
-    CORRUPT_STORE,
-    CORRUPT_LOG,
-    LOSE_VOTE,
-    TOGGLE_KEK,
-    INITIALIZE,
-    REMOVE,
-    RECOVER,
-    /** Recovers on one side of a new partition. */
-    RECOVER_APART,
-
-    // The mistakes of an operator whose nodes are configured with the database's ID.
-
-    /** Restarts a node on an empty directory, as after a typo or without its volume. */
-    WRONG_PATH,
-    LATE_MOUNT,
-    /** Destroys the disks of any subset of the nodes. */
-    LOSE_VOLUMES,
-    /** Restarts a node with any subset of the nodes as its peers. With none, it is standalone. */
-    WRONG_PEERS,
-    CREATE_IF_EMPTY,
-    /** Creates a database on a wrong path, and configures that one node with the new ID. */
-    CREATE_AND_ADOPT,
-    FOLLOW_ADVICE
-  }
-
-  /**
-   * One thing that happens to a node.
-   *
-   * @param peers a bit for each node: one side of a partition, or the nodes whose responses arrive
-   * @param effects how many effects the node performs before it pauses, and so may crash
-   */
-  record Action(Kind kind, int node, int peers, int effects) {
-    Action(Kind kind, int node) {
-      this(kind, node, EVERYONE, TO_COMPLETION);
-    }
-  }
+  static final String RECOVERED_DESPITE_QUORUM =
+      "the members with a quorum that a recovery has overlooked";
 
   private final List<SimulatedNode> nodes = new ArrayList<>();
   private final SimulatedRaft raft = new SimulatedRaft();
   private final boolean hasFencing;
   private int partition;
   private int responding = EVERYONE;
+  private int slow;
   private final SimulatedOperator operator = new SimulatedOperator(this, nodes, raft);
+  private final Deployments deployments = new Deployments(this, nodes, raft);
   private int promiseRequests;
 
   /**
@@ -127,7 +83,7 @@ final class Simulation {
     }
   }
 
-  private BigInteger storedWrites() {
+  BigInteger storedWrites() {
     return SimulatedDisk.writesOn(nodes.stream().flatMap(SimulatedNode::disks));
   }
 
@@ -154,7 +110,7 @@ final class Simulation {
       case LOSE_VOTE -> damage(node, LogError.VOTE_LOST);
       case TOGGLE_KEK -> node.hasKek = !node.hasKek;
       case INITIALIZE -> initializeByMistake(node);
-      case REMOVE -> nodes.forEach(it -> raft.remove(it, responders(it), node.name));
+      case REMOVE -> remove(node);
       case RECOVER -> recover(node, /* force= */ false);
       case RECOVER_APART -> {
         partition = action.peers();
@@ -173,8 +129,22 @@ final class Simulation {
       case CREATE_IF_EMPTY -> operator.createIfEmpty(node);
       case CREATE_AND_ADOPT -> operator.createAndAdopt(node);
       case FOLLOW_ADVICE -> operator.followAnyAdvice(node, action.peers());
+      case FORCE_WHILE_SLOW -> forceWhileSlow(node, action.peers());
+      case ROLL_OUT_WITHOUT_VOLUMES -> deployments.rollOutWithoutVolumes();
+      case RETURN_AFTER_RECOVERY -> deployments.returnAfterRecovery(node, operator);
     }
     node.advance(action.effects());
+  }
+
+  void remove(SimulatedNode node) {
+    nodes.forEach(it -> raft.remove(it, responders(it), node.name));
+  }
+
+  private void forceWhileSlow(SimulatedNode node, int slowNodes) {
+    slow = slowNodes;
+    node.restart();
+    operator.forceRecovery(node);
+    slow = 0;
   }
 
   private static void launch(SimulatedNode node) {
@@ -216,12 +186,15 @@ final class Simulation {
     return (bits >> nodes.indexOf(node) & 1) == 1;
   }
 
-  /** Asks the configured peers, and the members that the node's log names. */
   private List<MemberStatus> statuses(SimulatedNode from) {
+    return contacts(from).stream().flatMap(it -> it.status().stream()).toList();
+  }
+
+  /** Those of the configured peers, and of the members in its log, that a node can reach. */
+  private List<SimulatedNode> contacts(SimulatedNode from) {
     List<String> members = membersKnownTo(from).stream().map(Member::node).toList();
     return reachable(from).stream()
         .filter(it -> isSet(from.peers, it) || members.contains(it.name))
-        .flatMap(it -> it.status().stream())
         .toList();
   }
 
@@ -239,19 +212,28 @@ final class Simulation {
     }
     NodeState state = node.lifecycle().state();
     if (state instanceof NodeState.Running running) {
-      node.process().accept(confirm(node, running.self()));
+      node.process()
+          .accept(
+              survey(node)
+                  .flatMap(it -> Succession.detect(running, it))
+                  .orElseGet(() -> confirm(node, running.self())));
     } else if (state instanceof NodeState.AwaitingKek) {
       node.process().accept(new Event.Retry());
     } else if (!(state instanceof NodeState.Halted)) {
-      node.process()
-          .accept(
-              statuses(node).stream()
-                  .filter(node.lifecycle()::mayJoin)
-                  .filter(peer -> leaderOf(peer.cluster()::equals, node).isPresent())
-                  .<Event>map(Event.Found::new)
-                  .findFirst()
-                  .orElseGet(() -> new Event.NotFound(adviceFor(node))));
+      node.process().accept(findCluster(node));
     }
+  }
+
+  private Event findCluster(SimulatedNode node) {
+    for (MemberStatus peer : node.lifecycle().joinable(statuses(node))) {
+      Optional<SimulatedNode> leader = leaderOf(peer.cluster()::equals, node);
+      if (leader.isPresent()) {
+        return SimulatedRaft.nameConflict(leader.get(), node)
+            .<Event>map(refusal -> new Event.NotFound(SimulatedOperator.WORDING.messageOf(refusal)))
+            .orElseGet(() -> new Event.Found(peer));
+      }
+    }
+    return new Event.NotFound(adviceFor(node));
   }
 
   private Event confirm(SimulatedNode node, MemberIdentity self) {
@@ -262,7 +244,7 @@ final class Simulation {
               && leaderOf(any -> true, node).isPresent();
       return new Event.Refused(LogError.NO_LEADER.fault("No leader."), isOrphan);
     }
-    return raft.join(leader.get(), responders(leader.get()), node.member(), self.accepted())
+    return raft.join(leader.get(), responders(leader.get()), node, self.accepted())
         .<Event>map(refusal -> new Event.Refused(refusal.fault("Refused."), false))
         .orElse(new Event.Confirmed(0));
   }
@@ -302,12 +284,23 @@ final class Simulation {
 
   /** Unlike a real node, this one does not wait for an election. Safety must not depend on that. */
   void recover(SimulatedNode node, boolean force) {
-    if (node.isIdle() && !hasQuorum(node)) {
-      survey(node)
-          .ifPresent(
-              it ->
-                  node.process().accept(new Event.Recover(it, RecoveryMode.of(force), any -> {})));
+    if (!node.isIdle() || node.status().isEmpty() || raft.hasQuorum(node, reachable(node))) {
+      return;
     }
+    MemberStatus self = node.status().get();
+    Predicate<SimulatedNode> serves =
+        it -> hasQuorum(it) && it.lifecycle().cluster().equals(Optional.of(self.cluster()));
+    List<MemberStatus> responses;
+    try {
+      responses =
+          RollCall.statuses(
+              RollCall.take(new SlowNetwork(contacts(node), it -> isSet(slow, it), serves)));
+    } catch (Fault refused) {
+      return;
+    }
+    assertThat(contacts(node)).as(RECOVERED_DESPITE_QUORUM).noneMatch(serves);
+    Survey survey = Survey.of(self, membersKnownTo(node), responses);
+    node.process().accept(new Event.Recover(survey, RecoveryMode.of(force), any -> {}));
   }
 
   boolean hasQuorum(SimulatedNode node) {
@@ -332,6 +325,8 @@ final class Simulation {
       return Optional.empty();
     }
     peer.advance(TO_COMPLETION);
+    Fault.throwIfPresent(
+        peer.process().refusal().filter(it -> it.sentinel() == ClusterError.RECOVERY_REFUSED));
     return peer.process().refusal().isEmpty()
         ? Optional.of(peer.lifecycle().promise())
         : Optional.empty();
@@ -345,7 +340,7 @@ final class Simulation {
     partition = 0;
     responding = EVERYONE;
     operator.correctMistakes();
-    for (int attempt = 0; attempt < 6; attempt++) {
+    for (int attempt = 0; attempt < 8; attempt++) {
       runWithoutOperator();
       if (nodes.stream().allMatch(this::servesAsMember)) {
         assertThat(nodes.stream().map(it -> it.lifecycle().cluster()).distinct())
@@ -362,7 +357,7 @@ final class Simulation {
                 .toList());
   }
 
-  private void runWithoutOperator() {
+  void runWithoutOperator() {
     for (int round = 0; round < 6; round++) {
       for (SimulatedNode node : nodes) {
         launch(node);
@@ -382,7 +377,7 @@ final class Simulation {
     }
   }
 
-  private boolean servesAsMember(SimulatedNode node) {
+  boolean servesAsMember(SimulatedNode node) {
     return node.isUp()
         && node.lifecycle().isServing()
         && node.lifecycle().state() instanceof NodeState.Running running
