@@ -4,6 +4,7 @@ package io.pawl.core;
 import static com.google.common.collect.MoreCollectors.onlyElement;
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.PortRange;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -123,6 +125,19 @@ final class Nodes implements AutoCloseable {
             .filter(it -> it.name().equals("n" + node))
             .collect(onlyElement());
     Deadline.join(database(through).removeMember(member.id()));
+  }
+
+  /** Waits until a node reports a problem with some text, and returns all of its problems. */
+  @CanIgnoreReturnValue
+  String awaitProblem(int node, String text) {
+    AtomicReference<String> problems = new AtomicReference<>("");
+    Deadline.await(
+        () -> "'%s' is among %s".formatted(text, problems),
+        () ->
+            problems
+                .updateAndGet(earlier -> get(node).health().problems().toString())
+                .contains(text));
+    return problems.toString();
   }
 
   Node get(int node) {

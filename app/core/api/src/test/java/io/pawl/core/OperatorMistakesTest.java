@@ -175,7 +175,7 @@ final class OperatorMistakesTest {
         nodes.start(node, nodes.builder(node).backups(backups(), INTERVAL, 2));
       }
       for (int node = 0; node < 3; node++) {
-        awaitProblem(nodes.get(node), "No peer has any data.");
+        nodes.awaitProblem(node, "No peer has any data.");
       }
       assertThat(backups()).doesNotExist();
 
@@ -183,7 +183,7 @@ final class OperatorMistakesTest {
       nodes.stop(2);
       nodes.expect(nodes.builderWithoutId(2).restore(home.resolve("backup")));
       nodes.start(2);
-      awaitProblem(nodes.get(0), nodes.http(2) + ": another database, " + nodes.id());
+      nodes.awaitProblem(0, nodes.http(2) + ": another database, " + nodes.id());
       nodes.startAll();
       assertHasEntry(nodes.get(0));
     }
@@ -199,7 +199,8 @@ final class OperatorMistakesTest {
 
       assertThatThrownBy(standalone("n0").name("n0")::start)
           .hasMessageStartingWith("NOT_INITIALIZED");
-      awaitProblem(nodes.start(0, nodes.builder(0).peers(nodes.http(0))), "No other peers");
+      nodes.start(0, nodes.builder(0).peers(nodes.http(0)));
+      nodes.awaitProblem(0, "No other peers");
       nodes.stop(0);
       var unused = nodes.builderWithoutId(0).create(); // A script that creates if empty.
       assertThatThrownBy(() -> nodes.start(0))
@@ -285,10 +286,6 @@ final class OperatorMistakesTest {
 
   private static KekSource kek(int seed) {
     return new KekSource(() -> new InMemoryKek(seed));
-  }
-
-  private static void awaitProblem(Node node, String problem) {
-    Deadline.await(() -> node.health().problems().toString().contains(problem));
   }
 
   private static void assertHasEntry(Node node) {

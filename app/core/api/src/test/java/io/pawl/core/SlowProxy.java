@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Forwards TCP connections on loopback, and can make them as slow to open as a cold TLS handshake.
+ */
+final class SlowProxy implements AutoCloseable {
+  private final ServerSocket listener =
+      new ServerSocket(0, 0, InetAddresses.forString("127.0.0.1"));
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final HostAndPort target;
+  private volatile Duration delay = Duration.ZERO;
+
+  SlowProxy(String target) throws IOException {
+    this.target = HostAndPort.fromString(target);
+    inBackground(this::accept);
+  }
+
+  String address() {
+    return "127.0.0.1:" + listener.getLocalPort();
+  }
+
+  void delayNewConnections(Duration newDelay) {
+    delay = newDelay;
+  }
+
+  private long accept() throws IOException, InterruptedException {
+    try (Socket client = listener.accept()) {
+      inBackground(this::accept);
+      Thread.sleep(delay.toMillis());
+      try (Socket server = new Socket(listener.getInetAddress(), target.getPort())) {
+        inBackground(() -> copy(server, client));
+        return copy(client, server);
+      }
+    }
+  }
+
+  private static long copy(Socket from, Socket to) throws IOException {
+    try (to) {
+      return from.getInputStream().transferTo(to.getOutputStream());
+    }
+  }
+
+  /** Ignores a failure, which only means that a socket has been closed. */
+  private void inBackground(Callable<?> task) {
+    var unused = threads.submit(task);
+  }
+
+  @Override
+  public void close() throws IOException {
+    listener.close();
+    threads.shutdownNow();
+  }
+}
