@@ -22,8 +22,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Self-signed certificates, with a trust manager that pins the certificate of each member. */
 final class PinnedCertificates {
-  /** Valid for one day instead of ninety, and trusted as any member. */
-  static final String SHORT_LIVED = "short-lived";
+  /** The suffix of a member's second certificate, which is valid for one day instead of ninety. */
+  static final String SHORT_LIVED = "-short-lived";
 
   /** Expired yesterday. Pinning ignores validity, so it still passes the handshake. */
   static final String EXPIRED = "expired";
@@ -50,11 +50,11 @@ final class PinnedCertificates {
                   "-alias",
                   name,
                   "-dname",
-                  "CN=" + name,
+                  "CN=" + name.replace(SHORT_LIVED, ""),
                   "-startdate",
                   name.equals(EXPIRED) ? "-91d" : "+0d",
                   "-validity",
-                  name.equals(SHORT_LIVED) ? "1" : "90",
+                  name.endsWith(SHORT_LIVED) ? "1" : "90",
                   "-keyalg",
                   "EC",
                   "-keystore",
@@ -121,7 +121,7 @@ final class PinnedCertificates {
     private boolean matches(String name, X509Certificate[] chain) throws CertificateException {
       try {
         return chain[0].equals(store(name).getCertificate(name))
-            || chain[0].equals(store(SHORT_LIVED).getCertificate(SHORT_LIVED));
+            || chain[0].equals(store(name + SHORT_LIVED).getCertificate(name + SHORT_LIVED));
       } catch (GeneralSecurityException | IOException e) {
         throw new CertificateException(e);
       }

@@ -42,7 +42,9 @@ final class TlsTest {
 
   @BeforeAll
   static void create() throws Exception {
-    pinned = PinnedCertificates.create(certificates, "n1", "n2", "stranger", SHORT_LIVED);
+    pinned =
+        PinnedCertificates.create(
+            certificates, "n1", "n2", "stranger", "n1" + SHORT_LIVED, "n2" + SHORT_LIVED);
   }
 
   @Test
@@ -79,7 +81,7 @@ final class TlsTest {
       String expiring) throws Exception {
     try (TestCluster cluster = new TestCluster(directory, 2)) {
       Map<Integer, String> names = cluster.ports();
-      RenewableContext tls = new RenewableContext(pinned.context(SHORT_LIVED, names));
+      RenewableContext tls = new RenewableContext(pinned.context(expiring + SHORT_LIVED, names));
       for (String name : List.of("n1", "n2")) {
         cluster.start(name, name.equals(expiring) ? tls.context() : pinned.context(name, names));
       }

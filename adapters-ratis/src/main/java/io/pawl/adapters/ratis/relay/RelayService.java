@@ -113,7 +113,10 @@ public record RelayService(
 
   private ServerCallHandler<Bytes, Bytes> handler(
       Function<RelayRequest, CompletableFuture<Bytes>> method) {
-    return (call, headers) -> new Responder(call, method.compose(this::accept));
+    return (call, headers) -> {
+      SenderCheck sender = new SenderCheck(call);
+      return new Responder(call, message -> method.apply(sender.verify(accept(message))));
+    };
   }
 
   /**
