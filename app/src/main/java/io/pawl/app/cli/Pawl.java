@@ -65,7 +65,7 @@ import picocli.CommandLine.Parameters;
           + " AES-GCM nonces unique.",
       "Commands connect to the cluster at --addr or $PAWL_ADDR. They authenticate with a client"
           + " certificate (--tls-cert), the token in $PAWL_TOKEN, or the one that `pawl login` saved.",
-      "The commands for the cluster and its keys also operate an application that embeds Pawl. They then need a certificate from the members' CA.",
+      "The commands for the cluster and its keys also operate an application that embeds Pawl. They then need a certificate from the members' CA: see --application-operator in `pawl certs generate`.",
       "Run `pawl help COMMAND` for a command's options."
     },
     footer = "pawl dev")

@@ -38,11 +38,18 @@ final class CertsCommandTest {
   void a_renewal_keeps_the_names_and_replaces_the_key()
       throws IOException, GeneralSecurityException {
     run(
-        "pawl certs generate . --members n1=[::1]:7000 --hosts '*.example.com' --operator admin --days 1");
+        "pawl certs generate . --members n1=[::1]:7000 --hosts '*.example.com' --operator admin"
+            + " --application-operator alice --days 1");
     Map<String, X509Certificate> before =
-        Map.of("n1", certificate(home, "n1"), "admin", certificate(home, "admin"));
+        Map.of(
+            "n1",
+            certificate(home, "n1"),
+            "admin",
+            certificate(home, "admin"),
+            "alice",
+            certificate(home, "alice"));
 
-    assertThat(run("pawl certs renew . n1 admin --days 2"))
+    assertThat(run("pawl certs renew . n1 admin alice --days 2"))
         .contains("revokes nothing", "pawl deny");
 
     for (var entry : before.entrySet()) {
@@ -68,6 +75,21 @@ final class CertsCommandTest {
         .doesNotContain("created");
     assertThat(run("! pawl certs generate . --members n1=10.0.0.2"))
         .contains("n1.pem is not valid for 10.0.0.2");
+  }
+
+  @Test
+  @Tag("long")
+  void an_existing_certificate_is_never_passed_off_as_another_kind() {
+    run("pawl certs generate . --members n1,alice --operator bob --application-operator carol");
+
+    assertThat(run("! pawl certs generate . --members n1 --application-operator alice"))
+        .contains("alice.pem was issued to a member", "keeps its access until");
+    assertThat(run("! pawl certs generate . --members n1 --application-operator bob"))
+        .contains("bob.pem was issued to a client of the secret store");
+    assertThat(run("! pawl certs generate . --members n1 --operator carol"))
+        .contains("carol.pem was issued to an application's operator");
+    assertThat(run("pawl certs generate . --members n1,alice --application-operator carol"))
+        .doesNotContain("created");
   }
 
   @Test
@@ -148,6 +170,10 @@ final class CertsCommandTest {
     X509Certificate client = certificate(directory, "admin");
     assertThat(client.getExtendedKeyUsage()).containsExactly(CLIENT_AUTH);
     assertThat(client.getSubjectAlternativeNames()).isNull();
+    client.verify(certificate(directory, "ca").getPublicKey());
+    X509Certificate operator = certificate(directory, "alice");
+    assertThat(operator.getExtendedKeyUsage()).containsExactly(CLIENT_AUTH);
+    operator.verify(certificate(directory, "members-ca").getPublicKey());
     for (String secret : List.of("ca.p12", "n1.key", "admin.key")) {
       assertThat(Files.getPosixFilePermissions(directory.resolve(secret)))
           .isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -166,6 +192,7 @@ final class CertsCommandTest {
       strings = {
         "--operator=admin",
         "--members=n1 --operator=n1",
+        "--members=n1 --application-operator=n1",
         "--members=n1 --writer=ca",
         "--members=n1 --writer=../w",
         "--members=n1,n1",

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import io.pawl.core.internal.protocol.tls.KeyUsages;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import java.io.ByteArrayOutputStream;
@@ -41,13 +42,28 @@ record CertificateDirectory(Path directory, Duration validity) {
   /** The name of the CA that issues client certificates. */
   static final String CLIENTS_CA = "ca";
 
-  /** The name of the CA that issues member certificates. */
+  /** The name of the CA that issues the certificates of members and of application operators. */
   static final String MEMBERS_CA = "members-ca";
 
   private static final Duration CA_VALIDITY = Duration.ofDays(3650);
 
   /** A placeholder that PKCS#12 requires. The key is protected by file permissions instead. */
   private static final String PASSWORD = "changeit";
+
+  /** Whom a certificate identifies. */
+  enum Kind {
+    MEMBER(MEMBERS_CA, "a member (--members)"),
+    APPLICATION_OPERATOR(MEMBERS_CA, "an application's operator (--application-operator)"),
+    CLIENT(CLIENTS_CA, "a client of the secret store (--operator or --writer)");
+
+    private final String ca;
+    private final String description;
+
+    Kind(String ca, String description) {
+      this.ca = ca;
+      this.description = description;
+    }
+  }
 
   /**
    * A certificate in the directory.
@@ -70,14 +86,16 @@ record CertificateDirectory(Path directory, Duration validity) {
   /**
    * Returns the certificate with this name, issuing it if it does not exist.
    *
-   * @param hosts empty for a client
+   * @param hosts empty except for a member
    */
-  Certificate issue(String name, List<String> hosts) throws IOException, GeneralSecurityException {
-    String ca = hosts.isEmpty() ? CLIENTS_CA : MEMBERS_CA;
+  Certificate issue(Kind kind, String name, List<String> hosts)
+      throws IOException, GeneralSecurityException {
     if (isMissing(name)) {
-      return write(issueLeaf(ca, name, subject(name), hosts));
+      return write(issueLeaf(kind.ca, name, subject(name), hosts));
     }
-    var covered = Lists.transform(hostsOf(readIssuedBy(ca, name)), CertificateAuthority::encode);
+    requireKind(kind, name);
+    var covered =
+        Lists.transform(hostsOf(readIssuedBy(kind.ca, name)), CertificateAuthority::encode);
     for (String host : hosts) {
       if (!covered.contains(CertificateAuthority.encode(host))) {
         throw CERTIFICATE_UNUSABLE.fault(
@@ -88,9 +106,37 @@ record CertificateDirectory(Path directory, Duration validity) {
     return describe(name, /* isNew= */ false);
   }
 
+  private void requireKind(Kind requested, String name)
+      throws IOException, GeneralSecurityException {
+    X509Certificate existing = read(name);
+    Kind actual = kindOf(existing);
+    if (actual != requested) {
+      throw CERTIFICATE_UNUSABLE.fault(
+          "%s was issued to %s, not to %s. Choose another name, or delete it and its key and run this"
+              + " command again. Any copy of it keeps its access until %s, unless you replace its CA.",
+          certificateFile(name),
+          actual.description,
+          requested.description,
+          existing.getNotAfter().toInstant());
+    }
+  }
+
+  private Kind kindOf(X509Certificate certificate) throws IOException, GeneralSecurityException {
+    boolean isFromMembersCa =
+        contains(MEMBERS_CA)
+            && certificate
+                .getIssuerX500Principal()
+                .equals(read(MEMBERS_CA).getSubjectX500Principal());
+    if (!isFromMembersCa) {
+      return Kind.CLIENT;
+    }
+    return KeyUsages.allowsServer(certificate) ? Kind.MEMBER : Kind.APPLICATION_OPERATOR;
+  }
+
   /**
-   * Replaces certificates with ones that have the same names. CAs come first, because they limit
-   * the others' validity, and keep their keys. No other key is replaced until all are issued.
+   * Replaces certificates with ones that have the same names and kinds. CAs come first, because
+   * they limit the others' validity, and keep their keys. No other key is replaced until all are
+   * issued.
    */
   List<Certificate> renew(List<String> names) throws IOException, GeneralSecurityException {
     List<Certificate> renewed = new ArrayList<>();
@@ -113,7 +159,7 @@ record CertificateDirectory(Path directory, Duration validity) {
           "%s is the certificate of a CA. Name it as %s or %s.",
           certificateFile(name), CLIENTS_CA, MEMBERS_CA);
     }
-    String ca = hostsOf(read(name)).isEmpty() ? CLIENTS_CA : MEMBERS_CA;
+    String ca = kindOf(read(name)).ca;
     X509Certificate old = readIssuedBy(ca, name);
     return issueLeaf(ca, name, old.getSubjectX500Principal(), hostsOf(old));
   }

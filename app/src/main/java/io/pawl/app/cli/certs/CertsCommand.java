@@ -5,9 +5,11 @@ import static io.pawl.app.cli.certs.CertificateDirectory.CLIENTS_CA;
 import static io.pawl.app.cli.certs.CertificateDirectory.MEMBERS_CA;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Streams;
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import io.pawl.app.cli.certs.CertificateDirectory.Certificate;
+import io.pawl.app.cli.certs.CertificateDirectory.Kind;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
@@ -119,32 +121,50 @@ public final class CertsCommand extends PawlCommand {
         split = ",",
         hideParamSyntax = true,
         paramLabel = "NAME,...",
-        description = "Operators (administrators) to issue client certificates for.")
+        description =
+            "Operators (administrators) of the secret store to issue client certificates for. An"
+                + " application that embeds Pawl refuses these: see --application-operator.")
     private List<String> operators = List.of();
+
+    @Option(
+        names = "--application-operator",
+        split = ",",
+        hideParamSyntax = true,
+        paramLabel = "NAME,...",
+        description =
+            "Operators of an application that embeds Pawl. Each gets a client-only certificate from"
+                + " the members' CA, which cannot act as a member. The secret store refuses these.")
+    private List<String> applicationOperators = List.of();
 
     @Option(
         names = "--writer",
         split = ",",
         hideParamSyntax = true,
         paramLabel = "NAME,...",
-        description = "Applications to issue client certificates for.")
+        description = "Applications that use the secret store, to issue client certificates for.")
     private List<String> writers = List.of();
 
     @Override
     protected Stream<Certificates> run(Console console) throws IOException {
       List<Member> nodes = members.stream().map(this::parseMember).toList();
       List<String> clients = Stream.concat(operators.stream(), writers.stream()).toList();
-      validateNames(Stream.concat(nodes.stream().map(Member::name), clients.stream()).toList());
+      validateNames(
+          Streams.concat(
+                  nodes.stream().map(Member::name), applicationOperators.stream(), clients.stream())
+              .toList());
       CertificateDirectory certificates = open(directory);
       List<Certificate> all = new ArrayList<>();
       try {
         all.add(certificates.ca(MEMBERS_CA));
         all.add(certificates.ca(CLIENTS_CA));
         for (Member node : nodes) {
-          all.add(certificates.issue(node.name(), node.hosts()));
+          all.add(certificates.issue(Kind.MEMBER, node.name(), node.hosts()));
+        }
+        for (String operator : applicationOperators) {
+          all.add(certificates.issue(Kind.APPLICATION_OPERATOR, operator, /* hosts= */ List.of()));
         }
         for (String client : clients) {
-          all.add(certificates.issue(client, /* hosts= */ List.of()));
+          all.add(certificates.issue(Kind.CLIENT, client, /* hosts= */ List.of()));
         }
       } catch (GeneralSecurityException e) {
         throw unusable(directory, e);
@@ -187,7 +207,8 @@ public final class CertsCommand extends PawlCommand {
       description = {
         "Replace certificates with new ones that have the same names and hosts.",
         "A member or a client gets a new key. A CA (ca or members-ca) keeps its key, so its"
-            + " certificates stay valid."
+            + " certificates stay valid. A certificate keeps its kind, so one that was issued with"
+            + " --members remains a member's."
       },
       footer = "pawl certs renew ./certs n1 n2 n3 admin")
   static final class Renew extends Issuing {
@@ -213,7 +234,7 @@ public final class CertsCommand extends PawlCommand {
         console.warn(
             "Renewing revokes nothing: an old key works until its certificate expires. If a client's key"
                 + " was lost, issue a certificate with a new name, and run `pawl deny` on the old name."
-                + " For the key of a member or a CA, replace the CA.");
+                + " For the key of a member, an application's operator or a CA, replace the CA.");
         return Stream.of(renewed);
       } catch (GeneralSecurityException e) {
         throw unusable(directory, e);

@@ -15,6 +15,7 @@ public enum ApiError implements Sentinel {
       "The TLS handshake failed.",
       "The client must trust the CA of the port's certificate, and use a host that it names. A client"
           + " certificate must be current, and from the clients' CA, or for an application, the members' CA."
+          + " `pawl certs generate` issues the first kind with --operator, and the second with --application-operator."
           + " Also check that the port is the HTTP port, and not Raft's."),
   ORIGIN_REFUSED(
       Kind.FORBIDDEN,
