@@ -68,7 +68,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- Shares a small application and the thief with the tests of other modules. -->
+          <!-- Shares a small application and some test utilities with the tests of other modules. -->
           <execution>
             <id>fixtures</id>
             <goals>
@@ -78,6 +78,7 @@
               <includes>
                 <include>**/DataDirectories.class</include>
                 <include>**/Ledger.class</include>
+                <include>**/LoggedWarnings.class</include>
                 <include>**/Thief.class</include>
                 <include>**/Wordings.class</include>
                 <include>**/QuickRecovery.class</include>

@@ -47,7 +47,7 @@ final class ApplicationCluster implements AutoCloseable {
     this.home = home;
     this.kek = TestNode.newKek(home.resolve("kek"));
     this.ca = new TestCa(home, "members");
-    this.operator = ca.issue("alice");
+    this.operator = ca.issueForOperator("alice");
     this.raft = addresses(size);
     this.http = addresses(size);
     this.certificates = IntStream.range(0, size).mapToObj(n -> ca.issueForServer("n" + n)).toList();

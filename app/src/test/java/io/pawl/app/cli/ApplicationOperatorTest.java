@@ -123,7 +123,7 @@ final class ApplicationOperatorTest {
   }
 
   @Test
-  void an_operator_who_acts_as_a_member_is_logged_and_cannot_forge_a_line() throws Exception {
+  void an_operator_with_a_member_certificate_is_logged_and_cannot_forge_a_line() throws Exception {
     try (ApplicationCluster cluster = start(1)) {
       String join =
           """
@@ -131,10 +131,11 @@ final class ApplicationOperatorTest {
           "member": false, "supported_version": 6}\
           """;
 
-      send(cluster, request(cluster, "/v1/compaction?member=n0").POST(BodyPublishers.noBody()));
+      TlsFiles alice = cluster.ca.issueForServer("alice");
+      sendAs(alice, request(cluster, "/v1/compaction?member=n0").POST(BodyPublishers.noBody()));
 
       assertThat(logged()).contains("Member alice at 127.0.0.1 has requested /v1/compaction.");
-      assertThat(send(cluster, request(cluster, "/v1/members").POST(BodyPublishers.ofString(join))))
+      assertThat(sendAs(alice, request(cluster, "/v1/members").POST(BodyPublishers.ofString(join))))
           .contains("control characters");
     }
   }
@@ -195,6 +196,7 @@ final class ApplicationOperatorTest {
           .contains("turned off");
       assertThat(cluster.run("recover", "--force").err()).contains("turned off");
       succeed(cluster, "status");
+      succeed(cluster, "members", "list");
 
       cluster.startAll(n -> cluster.unprotected(n).allowAnyLocalUserToReadKeysAndDeleteRows());
       assertThat(Output.of("rotate", "--purpose=raft", "--addr=http://" + cluster.http(0)).err())
@@ -284,8 +286,14 @@ final class ApplicationOperatorTest {
   @CanIgnoreReturnValue
   private static String send(ApplicationCluster cluster, HttpRequest.Builder request)
       throws IOException, InterruptedException {
+    return sendAs(cluster.operator, request);
+  }
+
+  @CanIgnoreReturnValue
+  private static String sendAs(TlsFiles identity, HttpRequest.Builder request)
+      throws IOException, InterruptedException {
     return HttpClient.newBuilder()
-        .sslContext(Credentials.of(cluster.operator).context())
+        .sslContext(Credentials.of(identity).context())
         .build()
         .send(request.build(), BodyHandlers.ofString())
         .body();

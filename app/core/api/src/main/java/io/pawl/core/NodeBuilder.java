@@ -149,9 +149,10 @@ public final class NodeBuilder {
 
   /**
    * Enables mutual TLS, which a node with peers needs. The PEM files are reloaded when they change.
-   * Anyone with a certificate from this CA can join and operate the cluster. The CA must sign the
-   * members' certificates itself, not through an intermediate CA. The node does not start if the
-   * key file is world-readable.
+   * Anyone with a certificate from this CA can operate the cluster, and can act as a member unless
+   * its extended key usage is only {@code clientAuth}, as an operator's should be. The CA must sign
+   * the members' certificates itself, not through an intermediate CA. The node does not start if
+   * the key file is world-readable.
    */
   public NodeBuilder tls(Path certificate, Path key, Path membersCa) {
     network.tls(
@@ -177,7 +178,8 @@ public final class NodeBuilder {
   /**
    * Refuses the requests with which operators manage keys, members, backups and recovery. By
    * default, a node with {@link #tls} serves them at its HTTP address, to anyone with a certificate
-   * from the members' CA. Such a certificate can still read the status, and act as a member.
+   * from the members' CA. An operator's client-only certificate can then only read the status and
+   * list the members. A certificate that is not client-only can still act as a member.
    */
   public NodeBuilder disableOperatorRoutes() {
     this.servesOperators = false;

@@ -12,6 +12,7 @@ import io.pawl.app.Security;
 import io.pawl.app.cli.Output;
 import io.pawl.app.harness.TestHttpClient;
 import io.pawl.app.harness.TestNode;
+import io.pawl.core.LoggedWarnings;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
@@ -274,6 +275,10 @@ final class MutualTlsTest {
     TlsFiles files = subordinate.issue("n2").withAuthorities(memberCa.file());
     Files.writeString(files.certificate(), Files.readString(subordinate.file()), APPEND);
 
+    assertRefusedOnEveryPort(files);
+  }
+
+  private static void assertRefusedOnEveryPort(TlsFiles files) {
     assertThat(List.of(node.listen, node.httpAddress()))
         .allSatisfy(
             address -> {
@@ -282,6 +287,17 @@ final class MutualTlsTest {
               assertThatThrownBy(() -> http2(files).send(request, BodyHandlers.discarding()))
                   .isInstanceOf(IOException.class);
             });
+  }
+
+  @Test
+  void no_port_accepts_a_client_only_certificate_from_the_member_ca() {
+    try (LoggedWarnings warnings = new LoggedWarnings("io.pawl.secrets.server.http")) {
+      for (String name : List.of("n1", "ops")) {
+        assertRefusedOnEveryPort(memberCa.issueForOperator(name));
+
+        assertThat(warnings.await("The certificate of " + name + " is client-only")).hasSize(1);
+      }
+    }
   }
 
   @Test

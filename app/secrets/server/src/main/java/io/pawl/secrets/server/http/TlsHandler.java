@@ -3,6 +3,7 @@ package io.pawl.secrets.server.http;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import com.google.common.base.Throwables;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -14,10 +15,12 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.PeerTrust;
+import io.pawl.ports.support.WarningLimit;
 import io.pawl.secrets.server.pipeline.Account;
 import io.pawl.secrets.server.pipeline.Caller.Certificate;
 import io.pawl.secrets.server.pipeline.FairQueue;
 import java.security.cert.CertificateEncodingException;
+import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,9 +29,14 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The server's end of a TLS connection. Netty releases its engine when the connection closes. */
 final class TlsHandler extends SslHandler {
+  private static final Logger LOG = LoggerFactory.getLogger(TlsHandler.class);
+
   /** An ordinary certificate chain is part of the fixed cost of a connection. */
   private static final long FREE_CHAIN_BYTES = 8 << 10;
 
@@ -67,6 +75,7 @@ final class TlsHandler extends SslHandler {
     private final Executor pool;
     private final FairQueue poolQueue;
     private final FairQueue loopQueue = new FairQueue(LOOP_WINDOW);
+    private final WarningLimit warnings = new WarningLimit();
 
     Factory(TlsEngines engines, Credentials members, Executor pool, int poolSize) {
       this.engines = engines;
@@ -76,12 +85,29 @@ final class TlsHandler extends SslHandler {
     }
 
     TlsHandler create(Channel channel, Account account) {
-      return new TlsHandler(
-          engines.newPeerTrust(),
-          engines.create(channel.alloc()),
-          members,
-          inTurn(poolQueue, pool, channel, account),
-          inTurn(loopQueue, channel.eventLoop(), channel, account));
+      TlsHandler handler =
+          new TlsHandler(
+              engines.newPeerTrust(),
+              engines.create(channel.alloc()),
+              members,
+              inTurn(poolQueue, pool, channel, account),
+              inTurn(loopQueue, channel.eventLoop(), channel, account));
+      handler.handshakeFuture().addListener(done -> logRefusedCertificate(account, done.cause()));
+      return handler;
+    }
+
+    /** Logs why a certificate was refused, because TLS does not tell the client. */
+    private void logRefusedCertificate(Account source, @Nullable Throwable failure) {
+      if (failure == null) {
+        return;
+      }
+      Throwables.getCausalChain(failure).stream()
+          .filter(CertificateException.class::isInstance)
+          .findFirst()
+          .map(Throwable::getMessage)
+          .filter(reason -> warnings.permits(source, reason))
+          .ifPresent(
+              reason -> LOG.warn("Refused a certificate from {}: {}", source.address(), reason));
     }
 
     private static Executor inTurn(

@@ -15,7 +15,7 @@ public record Caller(String address, Optional<Certificate> certificate, Optional
   /**
    * A client certificate that passed the TLS handshake, possibly long ago.
    *
-   * @param isMember whether the members' CA issued it
+   * @param isMember whether it is a member's certificate
    * @param expiresAt when the first certificate of its chain expires, in Unix milliseconds
    */
   public record Certificate(String name, boolean isMember, long expiresAt) {}

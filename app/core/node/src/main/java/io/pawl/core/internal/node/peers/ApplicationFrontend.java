@@ -7,6 +7,7 @@ import io.pawl.core.internal.node.frontend.ClusterHeaders;
 import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.monitor.Readiness;
 import io.pawl.core.internal.node.routes.LocalNode;
+import io.pawl.core.internal.node.routes.PeerCall;
 import io.pawl.core.internal.node.routes.PeerRoute;
 import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
@@ -19,6 +20,7 @@ import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.ports.support.CachedThreads;
 import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.support.WarningLimit;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -29,7 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The frontend of an application's node. It serves each {@link PeerRoute} to members, and the
- * {@link OperatorRequests} of anyone with a certificate from the members' CA.
+ * {@link OperatorRequests} of anyone with a certificate from the members' CA. An operator's
+ * certificate is client-only, and may use a peer route only for monitoring.
  */
 public final class ApplicationFrontend implements Frontend {
   private static final Logger LOG = LoggerFactory.getLogger(ApplicationFrontend.class);
@@ -60,7 +63,7 @@ public final class ApplicationFrontend implements Frontend {
     resources
         .add(
             new PeerListener(
-                Optional.ofNullable(node.credentials()).map(MemberCredentials::members),
+                Optional.ofNullable(node.credentials()).map(MemberCredentials::membersAndOperators),
                 new Routes(),
                 workers))
         .listen(node.settings().http());
@@ -80,6 +83,7 @@ public final class ApplicationFrontend implements Frontend {
   }
 
   private final class Routes implements PeerListener.Handler {
+    private final WarningLimit warnings = new WarningLimit();
     private final OperatorRequests operators =
         new OperatorRequests(
             node.calls().get(),
@@ -94,13 +98,33 @@ public final class ApplicationFrontend implements Frontend {
     }
 
     private Record respondToMember(PeerRoute route, PeerListener.Request request) {
-      // An operator's certificate works here too. A member repeats its join every few seconds.
+      LocalNode local =
+          new LocalNode(node.standby(), node.initializer(), serving().map(Attached::replica));
+      return Responder.respond(local, route, request, call -> admit(route, call, request));
+    }
+
+    /** Throws unless the sender may make the call, and logs a change before it starts. */
+    private void admit(PeerRoute route, PeerCall call, PeerListener.Request request) {
+      if (request.isFromOperator() && !call.is(PeerCall.Trait.MONITORING)) {
+        throw refuseOperator(call, request);
+      }
+      // A member repeats its join every few seconds.
       if (route.writes() && route != PeerRoute.JOIN) {
         LOG.info("Member {} has requested {}.", request.describeSender(), route.path());
       }
-      LocalNode local =
-          new LocalNode(node.standby(), node.initializer(), serving().map(Attached::replica));
-      return Responder.respond(local, route, request, sender -> request.requireFrom(sender.node()));
+      call.sender().ifPresent(sender -> request.requireFrom(sender.node()));
+    }
+
+    private Fault refuseOperator(PeerCall call, PeerListener.Request request) {
+      if (warnings.permits(request.describeSender())) {
+        LOG.warn(
+            "Refused {} from operator {}. Only members send it, so check who has that certificate.",
+            call.name(),
+            request.describeSender());
+      }
+      return notPermitted(
+          "Only a member may send this request, and a client-only certificate is an operator's.",
+          "Give a member a certificate that allows both serverAuth and clientAuth.");
     }
 
     private Record respondToOperator(PeerListener.Request request) {

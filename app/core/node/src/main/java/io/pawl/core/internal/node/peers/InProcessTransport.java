@@ -52,7 +52,7 @@ public final class InProcessTransport implements Transport, AutoCloseable {
   /** Refuses with a fault that has no cause, as if it had crossed a network. */
   private Record respond(PeerRequest request) {
     try {
-      return Responder.respond(self.get(), request.route(), request, sender -> {});
+      return Responder.respond(self.get(), request.route(), request, call -> {});
     } catch (RuntimeException e) {
       Fault refusal = Failures.faultOf(e);
       throw new Fault(refusal.sentinel(), refusal.detail());

@@ -130,6 +130,6 @@ record OperatorRequests(Calls calls, Initializer initializer, Supplier<BackupSpo
   }
 
   private static String senderOf(PeerListener.Request request) {
-    return request.sender().orElseThrow().value();
+    return request.sender().orElseThrow().name().value();
   }
 }

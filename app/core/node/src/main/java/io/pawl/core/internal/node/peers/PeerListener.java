@@ -103,9 +103,16 @@ final class PeerListener implements AutoCloseable {
   record Download(Bytes content) {}
 
   /**
+   * The owner of a certificate from the members' CA.
+   *
+   * @param isOperator whether the certificate is client-only, so that its owner is not a member
+   */
+  record Sender(NodeName name, boolean isOperator) {}
+
+  /**
    * A request.
    *
-   * @param sender the name in its certificate; empty without TLS
+   * @param sender empty without TLS
    */
   record Request(
       String method,
@@ -114,7 +121,7 @@ final class PeerListener implements AutoCloseable {
       Optional<String> idempotencyKey,
       Bytes body,
       InetAddress source,
-      Optional<NodeName> sender)
+      Optional<Sender> sender)
       implements HttpInput {
     /** Whether a route matches, whose pattern may end with {@code *} for the last segment. */
     boolean matches(String routeMethod, String pattern) {
@@ -143,12 +150,16 @@ final class PeerListener implements AutoCloseable {
 
     /** Names the sender for the log. */
     String describeSender() {
-      String name = sender.map(NodeName::value).orElse("anonymous");
+      String name = sender.map(it -> it.name().value()).orElse("anonymous");
       return UrlEscapers.urlPathSegmentEscaper().escape(name) + " at " + source.getHostAddress();
     }
 
+    boolean isFromOperator() {
+      return sender.filter(Sender::isOperator).isPresent();
+    }
+
     void requireFrom(NodeName node) {
-      if (!sender.orElse(node).equals(node)) {
+      if (!sender.map(Sender::name).orElse(node).equals(node)) {
         throw RequestError.NOT_PERMITTED.fault(
             "This takes the member certificate of %s.", node.value());
       }
@@ -156,7 +167,7 @@ final class PeerListener implements AutoCloseable {
   }
 
   /**
-   * @param tls trusts only members
+   * @param tls trusts only members and operators
    * @param workers runs the handler
    */
   PeerListener(Optional<Credentials> tls, Handler handler, Executor workers) {
@@ -259,7 +270,7 @@ final class PeerListener implements AutoCloseable {
   }
 
   /** Checks every request, because a certificate can expire or lose its CA after the handshake. */
-  private Optional<NodeName> authenticate(
+  private Optional<Sender> authenticate(
       ChannelHandlerContext channel, HttpMessage message, Address address) {
     checkArgument(!message.headers().contains("Origin"), "Request from a web page.");
     if (tls.isEmpty()) {
@@ -271,7 +282,8 @@ final class PeerListener implements AutoCloseable {
     }
     SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
     checkArgument(tls.get().trustsPeer(session), "The certificate is no longer trusted.");
-    return Optional.of(Credentials.peerName(session).orElseThrow());
+    NodeName name = Credentials.peerName(session).orElseThrow();
+    return Optional.of(new Sender(name, Credentials.isPeerClientOnly(session)));
   }
 
   private FullHttpResponse respond(Request request) {

@@ -15,12 +15,12 @@ final class Responder {
   /**
    * Returns the body of the response, or throws the refusal.
    *
-   * @param senderCheck throws unless the request is from the node that it claims to come from
+   * @param accessCheck throws unless the sender may make the call
    */
   static Record respond(
-      LocalNode node, PeerRoute route, HttpInput request, Consumer<PeerCall.Sender> senderCheck) {
+      LocalNode node, PeerRoute route, HttpInput request, Consumer<PeerCall> accessCheck) {
     PeerCall call = route.parse(request, node);
-    call.sender().ifPresent(senderCheck);
+    accessCheck.accept(call);
     if (node.serving().isEmpty() && !route.isServedInStandby(request)) {
       throw node.standby().refusal();
     }

@@ -107,7 +107,7 @@ public final class Credentials {
     }
   }
 
-  /** Returns whether the peer's certificate was issued by a trusted CA. */
+  /** Returns whether the peer's certificate is one that these credentials trust. */
   public boolean trustsPeer(SSLSession session) {
     return PeerTrust.chainOf(session)
         .filter(chain -> PeerTrust.isIssuedBy(current(), chain, /* isServer= */ false))
@@ -125,6 +125,13 @@ public final class Credentials {
   /** Returns the common name in the peer's certificate, or empty if there is none. */
   public static Optional<NodeName> peerName(SSLSession session) {
     return PeerTrust.chainOf(session).flatMap(chain -> TlsIdentity.commonName(chain[0]));
+  }
+
+  /** Returns whether the peer has sent a certificate that cannot be a member's. */
+  public static boolean isPeerClientOnly(SSLSession session) {
+    return PeerTrust.chainOf(session)
+        .filter(chain -> !KeyUsages.allowsServer(chain[0]))
+        .isPresent();
   }
 
   /** Returns the earliest expiry time in the peer's certificate chain, or empty if it sent none. */

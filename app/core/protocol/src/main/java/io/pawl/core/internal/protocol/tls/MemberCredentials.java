@@ -54,7 +54,11 @@ public final class MemberCredentials {
    * @param defects why another member would refuse the certificate
    */
   private record Content(
-      TlsIdentity members, TlsIdentity clients, TlsIdentity everyone, List<String> defects) {}
+      TlsIdentity members, TlsIdentity clients, TlsIdentity everyone, List<String> defects) {
+    TlsIdentity membersAndOperators() {
+      return members.trusting(members.trust().admittingOperators());
+    }
+  }
 
   /**
    * Loads the files. A certificate that other members would refuse is only a {@link #warning},
@@ -85,9 +89,14 @@ public final class MemberCredentials {
     currentDefects().forEach(defect -> LOG.log(Level.WARNING, defect));
   }
 
-  /** Returns the credentials for traffic between members, which trust only their CA. */
+  /** Returns the credentials for traffic between members, which trust only members. */
   public Credentials members() {
     return new Credentials(reloader, Content::members);
+  }
+
+  /** Returns the credentials for an application's HTTP port, which also trust its operators. */
+  public Credentials membersAndOperators() {
+    return new Credentials(reloader, Content::membersAndOperators);
   }
 
   /** Returns credentials that trust only the CA of clients. */
@@ -95,7 +104,7 @@ public final class MemberCredentials {
     return new Credentials(reloader, Content::clients);
   }
 
-  /** Returns the credentials for the client port, which trust both CAs. */
+  /** Returns the credentials for the client port, which trust members and clients. */
   public Credentials everyone() {
     return new Credentials(reloader, Content::everyone);
   }

@@ -95,6 +95,16 @@ final class CaHierarchyTest {
   }
 
   @Test
+  void an_operator_is_neither_a_member_nor_a_client_even_under_the_root_of_the_clients()
+      throws IOException {
+    MemberCredentials node = load(members.file(), root.file());
+    Path operator = bundle(members.issueForOperator("n1").certificate(), members.file());
+
+    assertThat(standing(node, operator)).isEqualTo(Standing.REFUSED);
+    assertThat(accepts(node.membersAndOperators(), operator, /* asServer= */ false)).isTrue();
+  }
+
+  @Test
   void a_reload_that_adds_the_root_does_not_turn_clients_into_members() throws IOException {
     Path membersCa = bundle(members.file());
     MemberCredentials node = load(membersCa, clients.file());

@@ -35,8 +35,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * A CA that writes PEM files like those that operators get from other tools. Its certificates have
- * no extended key usage, so only a subject alternative name distinguishes a server from a client.
+ * A CA that writes PEM files like those that operators get from other tools. By default, its
+ * certificates have no extended key usage, so only a subject alternative name distinguishes a
+ * server from a client.
  */
 public final class TestCa {
   static final Duration YEAR = Duration.ofDays(365);
@@ -53,6 +54,7 @@ public final class TestCa {
   private static final byte[] IS_CA = hex("300f0603551d130101ff040530030101ff");
   private static final byte[] IS_NOT_CA = hex("300c0603551d130101ff04023000");
   private static final byte[] SERVER_AUTH_ONLY = hex("30130603551d25040c300a06082b06010505070301");
+  private static final byte[] CLIENT_AUTH_ONLY = hex("30130603551d25040c300a06082b06010505070302");
   private static final byte[] SUBJECT_ALT_NAME = hex("0603551d11");
   private static final byte[] EXAMPLE_OID = hex("06028837");
   private static final byte[] LOOPBACK =
@@ -110,6 +112,15 @@ public final class TestCa {
   /** Issues a client certificate with the given lifetime. */
   public TlsFiles issue(String commonName, Duration validity) {
     return issue("CN=" + commonName, keys("EC", 256), validity);
+  }
+
+  /** Issues a client-only certificate, without overwriting that of a member with the same name. */
+  public TlsFiles issueForOperator(String commonName) {
+    return issue(
+        "OU=operators,CN=" + commonName,
+        keys("EC", 256),
+        YEAR,
+        Bytes.concat(IS_NOT_CA, CLIENT_AUTH_ONLY));
   }
 
   /** Issues a server certificate for 127.0.0.1. */
