@@ -10,6 +10,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.OperatorWording;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -140,6 +141,20 @@ public record ClientSettings(
     return tls.isPresent()
         || Credentials.isLoopback(member.getHost())
         || !members.stream().allMatch(configured -> Credentials.isLoopback(configured.getHost()));
+  }
+
+  HttpClient.Builder httpClientBuilder() {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .sslContext(tls.orElseGet(DisabledSslContext::context));
+  }
+
+  ClientSettings withMembers(List<URI> urls) {
+    return new ClientSettings(urls, tls, token, login, timeout, bulkTimeout);
+  }
+
+  ClientSettings withBulkTimeout(Duration newTimeout) {
+    return new ClientSettings(members, tls, token, login, timeout, newTimeout);
   }
 
   /** Returns a copy of these settings with the given timeout, which also limits bulk requests. */

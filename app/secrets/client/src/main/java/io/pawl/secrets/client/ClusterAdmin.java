@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.client;
 
+import static java.util.stream.Collectors.joining;
+
 import com.google.common.base.Stopwatch;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.core.internal.protocol.KeyApi;
@@ -33,27 +35,65 @@ public final class ClusterAdmin {
   /** A restore's timeout can be hours, which is too long to hide that a peer is down. */
   private static final Duration MAX_WAIT_FOR_PEERS = Duration.ofMinutes(2);
 
+  /** How long a survey waits for a node after the others have responded. */
+  private static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
+
+  /** How long both the client and the node wait for a member before a recovery gives up on it. */
+  private static final Duration RECOVERY_GRACE_PERIOD = Duration.ofSeconds(30);
+
   private final HttpTransport transport;
 
   ClusterAdmin(HttpTransport transport) {
     this.transport = transport;
   }
 
-  /** Returns all members, each with the status that it reports. */
+  /** Returns the members that one node knows, each with the status that it reports. */
   public List<MemberApi.MemberReport> members() {
-    return survey().members();
+    return transport.read(MemberApi.MemberList.class, Call.get("/v1/members")).members();
   }
 
   /**
-   * Like {@link #members}, but waits for an election to end, for up to the timeout. An election is
-   * routine, and must not be mistaken for the loss of the quorum.
+   * Returns the members that a {@link #survey} finds.
+   *
+   * @throws Fault {@code CLUSTER_SPLIT} if the client's addresses belong to different clusters
    */
   public MemberApi.MemberList membersAfterElection() {
-    return transport.repeatWhile(this::survey, MemberApi.MemberList::isElecting);
+    return addressedCluster().list();
   }
 
-  private MemberApi.MemberList survey() {
-    return transport.read(MemberApi.MemberList.class, Call.get("/v1/members"));
+  private SurveyedCluster addressedCluster() {
+    return survey().sideAt(transport.settings().members());
+  }
+
+  /**
+   * Asks all of the client's addresses in parallel, and all members that they list. Waits for an
+   * election to end, for up to the timeout. An election is routine, and must not be mistaken for
+   * the loss of the quorum.
+   *
+   * @throws Fault if no node lists its members
+   */
+  public ClusterSurvey survey() {
+    return survey(GRACE_PERIOD);
+  }
+
+  private ClusterSurvey survey(Duration gracePeriod) {
+    try (Surveyor surveyor = new Surveyor(transport, gracePeriod)) {
+      ClusterSurvey survey = transport.repeatWhile(surveyor::survey, ClusterSurvey::isTransient);
+      Fault.throwIfPresent(survey.failure());
+      return survey;
+    }
+  }
+
+  /** Like {@link #survey}, but waits half a minute for a slow node. */
+  public ClusterSurvey surveyBeforeRecovery() {
+    return survey(RECOVERY_GRACE_PERIOD);
+  }
+
+  /** Whether a quorum confirms a read on any node of a cluster. Takes up to half a minute. */
+  public boolean hasQuorum(SurveyedCluster cluster) {
+    try (Surveyor surveyor = new Surveyor(transport, RECOVERY_GRACE_PERIOD)) {
+      return surveyor.anyHasQuorum(cluster.urls());
+    }
   }
 
   /** Returns the status of the member that serves the request. Works without a quorum. */
@@ -99,16 +139,23 @@ public final class ClusterAdmin {
   /**
    * Removes a member, which may be down. Returns once the member has been removed.
    *
-   * @throws Fault {@code MEMBER_UNKNOWN} if no member has this name, or {@code MEMBERS_MISSING} if
-   *     the remaining members would not have a quorum
+   * @param nameOrId an ID is safe to repeat, because a replacement has the same name but a new ID
+   * @throws Fault {@code MEMBER_UNKNOWN} if there is no such member, {@code MEMBERS_MISSING} if the
+   *     remaining members would not have a quorum, or {@code CLUSTER_SPLIT}
    */
-  public void removeMember(String name) {
+  public void removeMember(String nameOrId) {
+    SurveyedCluster cluster = addressedCluster();
     MemberApi.MemberReport removed =
-        members().stream()
-            .filter(member -> member.name().equals(name))
+        cluster.list().members().stream()
+            .filter(member -> member.id().equals(nameOrId) || member.name().equals(nameOrId))
             .findFirst()
-            .orElseThrow(() -> AdminError.MEMBER_UNKNOWN.fault("No member is named %s.", name));
-    transport.write(Call.of("DELETE", "/v1/members/" + removed.id()));
+            .orElseThrow(
+                () ->
+                    AdminError.MEMBER_UNKNOWN.fault("No member has the name or ID %s.", nameOrId));
+    try (HttpTransport surveyed =
+        new HttpTransport(transport.settings().withMembers(cluster.urls()))) {
+      surveyed.write(Call.of("DELETE", "/v1/members/" + removed.id()));
+    }
   }
 
   /** Returns the writers that are registered under a key, sorted by slot. */
@@ -219,7 +266,21 @@ public final class ClusterAdmin {
    * @throws Fault {@code RECOVERY_UNSAFE} if that could lose an acknowledged write
    */
   public OperatorApi.InitResponse recover() {
-    return initialize("data");
+    return recover(/* force= */ false, List.of());
+  }
+
+  /**
+   * Like {@link #recover()} or {@link #forceRecovery}, for a cluster whose members may have moved.
+   *
+   * @param peers further addresses for the node to ask, as {@code HOST:PORT}
+   */
+  public OperatorApi.InitResponse recover(boolean force, List<String> peers) {
+    String peerParameters =
+        peers.stream().map(peer -> "&peer=" + Call.encodeQuery(peer)).collect(joining());
+    try (HttpTransport target = connectToRecoveryTarget()) {
+      return new ClusterAdmin(target)
+          .initialize((force ? "data&force=true" : "data") + peerParameters);
+    }
   }
 
   /**
@@ -229,7 +290,27 @@ public final class ClusterAdmin {
    * @throws Fault {@code RECOVERY_UNSAFE}, which names a reachable node with a complete, newer log
    */
   public OperatorApi.InitResponse forceRecovery() {
-    return initialize("data&force=true");
+    return recover(/* force= */ true, List.of());
+  }
+
+  /** Returns the status of the member at the first address, whose data a recovery would use. */
+  public MemberApi.MemberReport recoveryTarget() {
+    try (HttpTransport target = connectToRecoveryTarget()) {
+      return target.readWithoutFailover(
+          MemberApi.MemberReport.class, Call.get("/v1/status?suspended=true"));
+    }
+  }
+
+  /**
+   * Connects to the first address alone, even if this client has failed over. The time that the
+   * node waits for unreachable members does not count toward the timeout.
+   */
+  private HttpTransport connectToRecoveryTarget() {
+    ClientSettings settings = transport.settings();
+    return new HttpTransport(
+        settings
+            .withMembers(settings.members().subList(0, 1))
+            .withBulkTimeout(settings.bulkTimeout().plus(RECOVERY_GRACE_PERIOD)));
   }
 
   private OperatorApi.InitResponse initialize(String source) {

@@ -3,9 +3,11 @@ package io.pawl.secrets.client;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
+import io.pawl.domain.key.ClusterId;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,18 @@ final class Endpoints {
     this.settings = settings;
     this.urls = settings.members();
     this.current = urls.get(0);
+  }
+
+  /** Returns the cluster that a response is from, if it says so. */
+  static Optional<ClusterId> clusterOf(HttpHeaders headers) {
+    return headers
+        .firstValue(HEADER)
+        .map(header -> ClusterId.parse(SEPARATOR.splitToList(header).get(0)));
+  }
+
+  /** Whether a response names its cluster, but withholds the members' URLs. */
+  static boolean omitsMembers(HttpHeaders headers) {
+    return headers.firstValue(HEADER).filter(header -> !header.contains(" ")).isPresent();
   }
 
   synchronized URI current() {

@@ -65,6 +65,20 @@ final class Failures {
             failure));
   }
 
+  /** Like {@link #of}, for a node that has never responded, and so may require TLS. */
+  static Fault ofFirstContact(URI member, IOException failure, boolean isRead) {
+    return serverRequiresTls(member, failure)
+        ? OperatorWording.INSTANCE.applyTo(
+            RequestError.TLS_REQUIRED.fault(failure, "%s requires TLS.", member))
+        : of(member, failure, isRead);
+  }
+
+  /** Restores the thread's interrupt status, and returns the fault for its abandoned request. */
+  static Fault interrupted(InterruptedException cause) {
+    Thread.currentThread().interrupt();
+    return CoreError.OUTCOME_UNKNOWN.fault(cause, "The request was interrupted.");
+  }
+
   /**
    * A proxy accepts a connection and then closes it if the node behind it is not listening. The JDK
    * reports that like a rejected certificate, except for the message, which depends on timing.
@@ -88,7 +102,7 @@ final class Failures {
    * Returns whether a plain HTTP request failed because the server requires TLS. Such a server just
    * closes the connection, so this probes it with a handshake.
    */
-  static boolean serverRequiresTls(URI server, IOException failure) {
+  private static boolean serverRequiresTls(URI server, IOException failure) {
     if (!server.getScheme().equals("http")
         || failure instanceof ConnectException
         || failure instanceof HttpTimeoutException) {

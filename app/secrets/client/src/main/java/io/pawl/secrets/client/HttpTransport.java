@@ -10,7 +10,6 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import java.io.IOException;
@@ -80,12 +79,7 @@ final class HttpTransport implements AutoCloseable {
   HttpTransport(ClientSettings settings) {
     this.settings = settings;
     this.endpoints = new Endpoints(settings);
-    this.http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT_TIMEOUT)
-            .sslContext(settings.tls().orElseGet(DisabledSslContext::context))
-            .build();
+    this.http = settings.httpClientBuilder().connectTimeout(CONNECT_TIMEOUT).build();
     this.session =
         settings
             .login()
@@ -200,8 +194,8 @@ final class HttpTransport implements AutoCloseable {
     return latestRevision.get() + "-" + UUID.randomUUID();
   }
 
-  Duration timeout() {
-    return settings.timeout();
+  ClientSettings settings() {
+    return settings;
   }
 
   /** Returns the latest revision of the cluster. */
@@ -251,9 +245,8 @@ final class HttpTransport implements AutoCloseable {
         }
       } catch (IOException e) {
         failure =
-            latestRevision.get() < 0 && Failures.serverRequiresTls(member, e)
-                ? OperatorWording.INSTANCE.applyTo(
-                    RequestError.TLS_REQUIRED.fault(e, "%s requires TLS.", member))
+            latestRevision.get() < 0
+                ? Failures.ofFirstContact(member, e, isRead)
                 : Failures.of(member, e, isRead);
       }
       mayHaveCommitted |=
@@ -276,7 +269,7 @@ final class HttpTransport implements AutoCloseable {
   }
 
   /** Sends a request with the token. If a login's token is rejected, logs in and retries once. */
-  private HttpResponse<byte[]> authenticated(Call call, Function<Call, HttpResponse<byte[]>> send) {
+  HttpResponse<byte[]> authenticated(Call call, Function<Call, HttpResponse<byte[]>> send) {
     Call first = withCurrentToken(call);
     HttpResponse<byte[]> response = send.apply(first);
     if (!needsNewLogin(response.statusCode())) {
@@ -301,8 +294,7 @@ final class HttpTransport implements AutoCloseable {
     try {
       return http().send(request, BodyHandlers.ofByteArray());
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw CoreError.OUTCOME_UNKNOWN.fault(e, "The request was interrupted.");
+      throw Failures.interrupted(e);
     }
   }
 

@@ -48,7 +48,10 @@ record KeyChanges(HttpTransport transport) {
 
   KeyApi.RewrapResponse rewrap() {
     requireErasingMembers();
-    return retry(transport.timeout(), Set.of(), () -> post(KeyApi.RewrapResponse.class, "rewrap"));
+    return retry(
+        transport.settings().timeout(),
+        Set.of(),
+        () -> post(KeyApi.RewrapResponse.class, "rewrap"));
   }
 
   void retire(List<DekId> keys) {
@@ -59,14 +62,14 @@ record KeyChanges(HttpTransport transport) {
       // Just after a rotation, a member may not have switched to the new raft key yet.
       var unused =
           retry(
-              transport.timeout(),
+              transport.settings().timeout(),
               Set.of(ClusterError.KEY_IN_LOG),
               () -> post(Api.WriteResponse.class, target));
     }
   }
 
   void rekey(Consumer<KeyApi.RekeyProgress> listener) {
-    Duration timeout = Comparators.max(transport.timeout(), MIN_REKEY_TIMEOUT);
+    Duration timeout = Comparators.max(transport.settings().timeout(), MIN_REKEY_TIMEOUT);
     KeyApi.RekeyProgress progress =
         retry(
             timeout,

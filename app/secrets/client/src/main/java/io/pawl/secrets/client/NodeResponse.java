@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.client;
+
+import io.pawl.core.internal.protocol.MemberApi.MemberList;
+import io.pawl.core.internal.protocol.MemberApi.MemberReport;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.machine.LogPosition;
+import io.pawl.secrets.api.Problems;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What one address has responded to a survey.
+ *
+ * @param cluster empty if the node is unreachable, or does not say which cluster it belongs to
+ * @param list the members as this node sees them; empty after a failure
+ * @param allowsDiscovery false on a port for clients that cannot use the members' own addresses
+ */
+record NodeResponse(
+    URI url,
+    Optional<ClusterId> cluster,
+    MemberList list,
+    Optional<Fault> failure,
+    boolean isApplication,
+    boolean allowsDiscovery) {
+  private static final MemberList NO_MEMBERS = new MemberList(List.of());
+
+  static NodeResponse of(URI url, HttpResponse<byte[]> response) {
+    boolean isApplication = Problems.isFromApplication(response);
+    boolean allowsDiscovery = !Endpoints.omitsMembers(response.headers());
+    // Only a running member sends the header.
+    Optional<ClusterId> announced = Endpoints.clusterOf(response.headers());
+    try {
+      MemberList list = Problems.bodyOrThrow(MemberList.class, response);
+      Optional<ClusterId> listed =
+          list.members().stream()
+              .flatMap(it -> it.cluster().stream())
+              .findFirst()
+              .map(ClusterId::parse);
+      return new NodeResponse(
+          url, announced.or(() -> listed), list, Optional.empty(), isApplication, allowsDiscovery);
+    } catch (Fault refusal) {
+      return new NodeResponse(
+          url, announced, NO_MEMBERS, Optional.of(refusal), isApplication, allowsDiscovery);
+    }
+  }
+
+  static NodeResponse failed(URI url, Fault failure) {
+    return new NodeResponse(
+        url,
+        Optional.empty(),
+        NO_MEMBERS,
+        Optional.of(failure),
+        /* isApplication= */ false,
+        /* allowsDiscovery= */ false);
+  }
+
+  boolean listsMembers() {
+    return cluster.isPresent() && failure.isEmpty();
+  }
+
+  /** The URLs of the listed members. */
+  Stream<URI> discovered() {
+    return allowsDiscovery
+        ? list.members().stream()
+            .map(member -> URI.create(url.getScheme() + "://" + member.address()))
+            .filter(member -> member.getHost() != null)
+        : Stream.empty();
+  }
+
+  boolean isUnreachable() {
+    return cluster.isEmpty()
+        && failure.filter(it -> it.sentinel() == LogError.NO_LEADER).isPresent();
+  }
+
+  /** Whether this response is from the address that a member advertises. */
+  boolean isFrom(MemberReport member) {
+    return member.address().equals(url.getAuthority());
+  }
+
+  /** The end of this node's log, if it was asked at its advertised address. */
+  Optional<LogPosition> endOfLog() {
+    return list.members().stream().filter(this::isFrom).findFirst().flatMap(MemberReport::last);
+  }
+}

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.client;
+
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.pawl.domain.fault.Fault;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Sends a query to many nodes in parallel. Closing it abandons those that have not responded. */
+final class Surveyor implements AutoCloseable {
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(
+          new ThreadFactoryBuilder().setNameFormat("pawl-survey-%d").setDaemon(true).build());
+  private final HttpTransport transport;
+  private final ClientSettings settings;
+  private final Duration gracePeriod;
+
+  /** Has no connect timeout, which would take a node with a slow TLS handshake for dead. */
+  private final HttpClient http;
+
+  /** The grace period is how long to wait for further nodes after one has listed its members. */
+  Surveyor(HttpTransport transport, Duration gracePeriod) {
+    this.transport = transport;
+    this.settings = transport.settings();
+    this.gracePeriod = gracePeriod;
+    this.http = settings.httpClientBuilder().build();
+  }
+
+  /** Asks the client's addresses, and those of all members that the responses list, once each. */
+  ClusterSurvey survey() {
+    CompletionService<NodeResponse> pending = new ExecutorCompletionService<>(threads);
+    Map<URI, NodeResponse> responses = new LinkedHashMap<>();
+    Consumer<URI> askOnce =
+        url -> {
+          if (responses.putIfAbsent(url, noResponse(url)) == null) {
+            var unused = pending.submit(() -> askForMembers(url));
+          }
+        };
+    settings.members().forEach(askOnce);
+    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    for (int received = 0; received < responses.size(); received++) {
+      Optional<NodeResponse> next = next(pending, deadline);
+      if (next.isEmpty()) {
+        break;
+      }
+      NodeResponse response = next.get();
+      responses.put(response.url(), response);
+      if (response.listsMembers()) {
+        response.discovered().filter(settings::allows).forEach(askOnce);
+        deadline = System.nanoTime() + gracePeriod.toNanos();
+      }
+    }
+    return new ClusterSurvey(List.copyOf(responses.values()));
+  }
+
+  private static NodeResponse noResponse(URI url) {
+    return NodeResponse.failed(
+        url, Failures.of(url, new HttpTimeoutException("request timed out"), /* isRead= */ true));
+  }
+
+  private NodeResponse askForMembers(URI url) {
+    try {
+      HttpResponse<byte[]> response = get(url, "/v1/members");
+      return NodeResponse.of(
+          url, response.statusCode() == 401 ? explainRejection(url, response) : response);
+    } catch (Fault failure) {
+      return NodeResponse.failed(url, failure);
+    }
+  }
+
+  /**
+   * Returns why a node has not listed its members. A node that is not serving cannot verify a
+   * token, so it rejects the caller. It gives the real reason if it is asked for its status.
+   */
+  private HttpResponse<byte[]> explainRejection(URI url, HttpResponse<byte[]> rejection) {
+    if (settings.token().isEmpty() || Endpoints.clusterOf(rejection.headers()).isPresent()) {
+      return rejection;
+    }
+    HttpResponse<byte[]> status = get(url, "/v1/status");
+    return status.statusCode() == 503 ? status : rejection;
+  }
+
+  /** Whether any of these nodes completes a linearizable read within the grace period. */
+  boolean anyHasQuorum(List<URI> urls) {
+    CompletionService<Boolean> pending = new ExecutorCompletionService<>(threads);
+    for (URI url : urls) {
+      var unused = pending.submit(() -> hasQuorum(url));
+    }
+    long deadline = System.nanoTime() + gracePeriod.toNanos();
+    return Stream.generate(() -> next(pending, deadline))
+        .limit(urls.size())
+        .anyMatch(result -> result.orElse(false));
+  }
+
+  private boolean hasQuorum(URI url) {
+    try {
+      return get(url, "/v1/revision").statusCode() == 200;
+    } catch (Fault unreachable) {
+      return false;
+    }
+  }
+
+  private HttpResponse<byte[]> get(URI url, String target) {
+    return transport.authenticated(Call.get(target), call -> send(url, call));
+  }
+
+  private HttpResponse<byte[]> send(URI url, Call call) {
+    try {
+      return http.send(call.toRequest(url).build(), BodyHandlers.ofByteArray());
+    } catch (IOException e) {
+      throw Failures.ofFirstContact(url, e, /* isRead= */ true);
+    } catch (InterruptedException e) {
+      throw Failures.interrupted(e);
+    }
+  }
+
+  /** Returns the next result, or empty if none arrives before the deadline. */
+  private static <T> Optional<T> next(CompletionService<T> pending, long deadline) {
+    try {
+      return Optional.ofNullable(pending.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS))
+          .map(Futures::getUnchecked);
+    } catch (InterruptedException e) {
+      throw Failures.interrupted(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}
