@@ -2,7 +2,6 @@
 package io.pawl.app.cli;
 
 import com.google.common.collect.Iterables;
-import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
@@ -11,13 +10,13 @@ import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.OperatorApi;
-import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.secrets.api.AccessApi;
+import io.pawl.secrets.client.ClusterSurvey;
 import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.client.SurveyedCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,8 +63,8 @@ final class MemberCommands {
       name = "list",
       description = {
         "List the members, with their addresses, roles and replication progress.",
-        "Waits for an election to end. Exits with code 10 unless a majority of the members then agrees"
-            + " on a leader."
+        "Asks every address, and waits for an election to end. Exits with code 10 unless a majority of the members then agrees"
+            + " on a leader, and with code 11 if the addresses belong to different clusters."
       },
       footer = "pawl members list")
   static final class ListMembers extends ClusterCommand {
@@ -138,10 +137,11 @@ final class MemberCommands {
         boolean quorum,
         List<String> newest,
         List<Member> members,
-        List<String> warnings)
+        List<String> warnings,
+        List<String> problems)
         implements ExitCode.Source {
 
-      static ClusterStatus of(MemberApi.MemberList survey) {
+      static ClusterStatus of(MemberApi.MemberList survey, List<String> problems) {
         Optional<String> leader = survey.leader();
         List<String> newest =
             leader.isPresent()
@@ -155,7 +155,8 @@ final class MemberCommands {
             leader.isPresent(),
             newest,
             members,
-            MemberWarnings.lines(survey.members()));
+            MemberWarnings.lines(survey.members()),
+            problems);
       }
 
       @Override
@@ -195,11 +196,12 @@ final class MemberCommands {
         StringJoiner lines = new StringJoiner("\n").add(table);
         firstReported(Member::database).ifPresent(id -> lines.add("Database ID: " + id));
         namesByDetail.forEach((detail, names) -> lines.add(names + ": " + detail));
+        problems.forEach(lines::add);
         firstReported(Member::writesRefused).ifPresent(lines::add);
         warnings.forEach(warning -> lines.add("Warning from " + warning));
-        if (!quorum) {
+        if (!quorum && !members.isEmpty()) {
           lines.add(
-              "The cluster has no quorum. Newest log: %s. This list is what one node last knew, and may be out of date."
+              "The cluster has no quorum. Newest log: %s. This list is what the reachable nodes last knew, and may be out of date."
                   .formatted(String.join(", ", newest)));
         }
         return lines.toString();
@@ -213,14 +215,10 @@ final class MemberCommands {
 
     @Override
     protected Stream<ClusterStatus> run(PawlClient pawl, Console console) {
-      try {
-        return Stream.of(ClusterStatus.of(pawl.cluster().membersAfterElection()));
-      } catch (Fault e) {
-        // The remedy for NO_LEADER is to run this command.
-        throw e.sentinel() == LogError.NO_LEADER
-            ? new Fault(CliError.CLUSTER_UNREACHABLE, e.detail(), e)
-            : e;
-      }
+      ClusterSurvey survey = survey(pawl);
+      SurveyedCluster cluster =
+          onlySide(survey, console, side -> ClusterStatus.of(side.list(), survey.problems()));
+      return Stream.of(ClusterStatus.of(cluster.list(), survey.problems()));
     }
   }
 
@@ -228,13 +226,16 @@ final class MemberCommands {
       name = "remove",
       description = {
         "Remove a member from the cluster, even if it is down.",
-        "The removed node exits and does not rejoin automatically. Replacing a machine requires no"
-            + " removal: start the new node under the same name."
+        "The removed node exits and does not rejoin automatically. To replace a lost disk, remove its"
+            + " member by ID. An empty node with the same name then joins by itself."
       },
       footer = "pawl members remove n3")
   static final class Remove extends ClusterCommand {
-    @Parameters(paramLabel = "NAME", description = "Name of the member to remove.")
-    private String name = "";
+    @Parameters(
+        paramLabel = "MEMBER",
+        description =
+            "The member's ID or name. Unlike a name, an ID never matches the member's replacement.")
+    private String nameOrId = "";
 
     private record Removed(String member) {
       @Override
@@ -245,8 +246,8 @@ final class MemberCommands {
 
     @Override
     protected Stream<Removed> run(PawlClient pawl, Console console) {
-      pawl.cluster().removeMember(name);
-      return Stream.of(new Removed(name));
+      pawl.cluster().removeMember(nameOrId);
+      return Stream.of(new Removed(nameOrId));
     }
   }
 

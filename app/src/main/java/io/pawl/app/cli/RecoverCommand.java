@@ -1,16 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import com.google.common.base.Stopwatch;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
-import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.domain.fault.ClusterError;
-import io.pawl.domain.machine.LogPosition;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Wording;
 import io.pawl.ports.peers.MemberStatus;
+import io.pawl.secrets.client.ClusterAdmin;
+import io.pawl.secrets.client.ClusterSurvey;
 import io.pawl.secrets.client.PawlClient;
-import java.util.Comparator;
-import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,10 +25,13 @@ import picocli.CommandLine.Option;
       "Restart a cluster from one member's data, after a move or the loss of its quorum.",
       "The first node in --addr becomes the first member of a new cluster, with all its"
           + " data. It refuses if that could lose an acknowledged write. The members that it can"
-          + " reach leave the old cluster for good, and join the new one."
+          + " reach leave the old cluster for good, and join the new one.",
+      "List every node in --addr. The command asks them all, and refuses if any member has a quorum, even with --force."
     },
     footer = "pawl recover --addr http://127.0.0.1:8001 --yes")
 final class RecoverCommand extends ClusterCommand {
+  private static final long PROGRESS_INTERVAL_SECONDS = 5;
+
   @Option(
       names = "--yes",
       description = "Perform the recovery. Without --yes, only compare the members' logs.")
@@ -36,60 +44,6 @@ final class RecoverCommand extends ClusterCommand {
               + " gets a new ID. Afterwards, start the other nodes with empty data directories, and keep their old ones. Implies --yes.")
   private boolean force;
 
-  /** The members in {@code damaged} have later entries, which may not be readable. */
-  private record RecoveryPlan(
-      String member, String address, LogPosition last, List<String> missing, List<String> damaged) {
-
-    /** Prefers a complete log, because only a replay shows how much a damaged member has. */
-    static RecoveryPlan of(List<MemberApi.MemberReport> members) {
-      List<MemberStatus> reachable =
-          members.stream()
-              .filter(it -> it.state().equals("up"))
-              .map(MemberApi.MemberReport::toStatus)
-              .toList();
-      Comparator<MemberStatus> byLog =
-          Comparator.comparing(it -> it.log().last(), LogPosition.BY_RECENCY);
-      MemberStatus best =
-          reachable.stream()
-              .filter(it -> it.log().role().hasCompleteLog())
-              .max(byLog)
-              .or(() -> reachable.stream().max(byLog))
-              .orElseThrow(() -> ClusterError.NOT_INITIALIZED.fault("No reachable node has data."));
-      return new RecoveryPlan(
-          best.member().node(),
-          best.member().clientAddress(),
-          best.log().last(),
-          members.stream()
-              .filter(it -> it.state().equals("down"))
-              .map(MemberApi.MemberReport::name)
-              .toList(),
-          reachable.stream()
-              .filter(it -> byLog.compare(it, best) > 0)
-              .map(it -> it.member().node())
-              .toList());
-    }
-
-    @Override
-    public String toString() {
-      String exception =
-          damaged.isEmpty()
-              ? ""
-              : ", except for damaged ones (%s), where a recovery may save more"
-                  .formatted(String.join(", ", damaged));
-      return """
-        %s has the newest log of the reachable members%s. It ends at %s. Unreachable members: %s.
-        To recover from it, run again with --yes, and with %s first in --addr.
-        If unreachable or damaged members may have later writes, it takes --force, which loses them.\
-        """
-          .formatted(
-              member,
-              exception,
-              last,
-              missing.isEmpty() ? "none" : String.join(", ", missing),
-              address);
-    }
-  }
-
   private record Recovered(
       String cluster, String database, String member, boolean mayHaveLostWrites) {
     private static final String LOSS =
@@ -97,6 +51,7 @@ final class RecoverCommand extends ClusterCommand {
 
         The recovery was forced, so acknowledged writes may have been lost.
         The database has a new ID. Configure it on every node, including this one before it restarts.
+        Keep the lost machines off. If they start with their old data, the old cluster could resume.
         The other nodes join only if you start them with empty data directories.
         Keep their old directories, which may have the lost writes.\
         """;
@@ -108,10 +63,13 @@ final class RecoverCommand extends ClusterCommand {
     }
   }
 
-  private record NothingToRecover(String leader) {
+  /** The leader is empty during an election. */
+  private record NothingToRecover(Optional<String> leader) {
     @Override
     public String toString() {
-      return "The cluster has a leader. There is nothing to recover.";
+      return leader.isPresent()
+          ? "The cluster has a leader. There is nothing to recover."
+          : "A majority of the members is running, so there is nothing to recover. If they elect no leader, check that they can reach each other's Raft addresses.";
     }
   }
 
@@ -127,21 +85,81 @@ final class RecoverCommand extends ClusterCommand {
       // The node may finish the recovery even if this command fails or is interrupted.
       console.warn("A forced recovery may lose acknowledged writes, including revocations.");
     }
-    if (yes || force) {
-      OperatorApi.InitResponse response =
-          force ? pawl.cluster().forceRecovery() : pawl.cluster().recover();
-      if (!pawl.cluster().isApplication()) {
-        warnOfSecrets(console);
-      }
-      String database = MemberCommands.databaseOf(response.cluster());
-      return Stream.of(
-          new Recovered(response.cluster(), database, pawl.cluster().status().name(), force));
+    return Stream.of(
+        yes || force ? recover(pawl.cluster(), console) : dryRun(pawl.cluster(), console));
+  }
+
+  private static Record dryRun(ClusterAdmin admin, Console console) {
+    ClusterSurvey survey = askEveryAddress(admin, console);
+    RecoveryCheck check = new RecoveryCheck(survey, survey.clusters().get(0));
+    Optional<String> leader = check.leader(admin);
+    return leader.isPresent() || check.runningMajority().isPresent()
+        ? new NothingToRecover(leader)
+        : RecoveryPlan.of(check);
+  }
+
+  private Recovered recover(ClusterAdmin admin, Console console) {
+    MemberStatus target = admin.recoveryTarget().toStatus();
+    String name = target.member().node();
+    ClusterSurvey survey = askEveryAddress(admin, console);
+    RecoveryCheck check = new RecoveryCheck(survey, survey.clusterAtFirstAddress());
+    requireRecoverable(check, target, admin);
+
+    console.warn(
+        "Asking %s to recover the cluster. Interrupting this command does not cancel the recovery."
+            .formatted(name));
+    String activity = "Waiting for " + name;
+    if (!check.missing().isEmpty()) {
+      String missing = String.join(", ", check.missing());
+      console.warn(
+          "No response from %s. %s keeps asking for up to 30 seconds.".formatted(missing, name));
+      activity += " to recover without " + missing;
     }
-    MemberApi.MemberList survey = pawl.cluster().membersAfterElection();
-    if (survey.leader().isPresent()) {
-      return Stream.of(new NothingToRecover(survey.leader().get()));
+    String cluster =
+        withProgress(console, activity, () -> admin.recover(force, check.peersOf(target)))
+            .cluster();
+    if (!check.cluster().isApplication()) {
+      warnOfSecrets(console);
     }
-    return Stream.of(RecoveryPlan.of(survey.members()));
+    return new Recovered(cluster, MemberCommands.databaseOf(cluster), name, force);
+  }
+
+  private void requireRecoverable(RecoveryCheck check, MemberStatus target, ClusterAdmin admin) {
+    Optional<String> leader = check.leader(admin);
+    if (leader.isPresent()) {
+      throw Wording.withRemedy(
+          ClusterError.RECOVERY_REFUSED.fault(
+              "%s leads a quorum, so there is nothing to recover.", leader.get()),
+          "If a member does not serve, run `pawl status`, and check its network and its addresses.");
+    }
+    Fault.throwIfPresent(check.runningMajority());
+    check.requireNoSuccessor(target);
+    // Without force, the node proves that nothing is lost, and members may return while it waits.
+    if (force) {
+      Fault.throwIfPresent(check.newerLogThan(target));
+    }
+  }
+
+  private static ClusterSurvey askEveryAddress(ClusterAdmin admin, Console console) {
+    return withProgress(
+        console, "Waiting for every address to respond", admin::surveyBeforeRecovery);
+  }
+
+  /** Prints the elapsed time while a step runs, in whole lines that also suit a log. */
+  private static <T> T withProgress(Console console, String activity, Supplier<T> step) {
+    Stopwatch waiting = Stopwatch.createStarted();
+    ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    try {
+      var unused =
+          timer.scheduleAtFixedRate(
+              () -> console.warn("%s (%s s).".formatted(activity, waiting.elapsed().toSeconds())),
+              PROGRESS_INTERVAL_SECONDS,
+              PROGRESS_INTERVAL_SECONDS,
+              TimeUnit.SECONDS);
+      return step.get();
+    } finally {
+      timer.shutdown();
+    }
   }
 
   private void warnOfSecrets(Console console) {

@@ -37,6 +37,7 @@ final class ApplicationCluster implements AutoCloseable {
   private final Path home;
   private final List<String> raft;
   private final List<String> http;
+  private final List<String> peers;
   private final List<TlsFiles> certificates;
   private final Map<Integer, Node> running = new HashMap<>();
 
@@ -48,8 +49,9 @@ final class ApplicationCluster implements AutoCloseable {
     this.kek = TestNode.newKek(home.resolve("kek"));
     this.ca = new TestCa(home, "members");
     this.operator = ca.issueForOperator("alice");
-    this.raft = addresses(size);
-    this.http = addresses(size);
+    this.raft = new ArrayList<>(addresses(size));
+    this.http = new ArrayList<>(addresses(size));
+    this.peers = List.copyOf(http);
     this.certificates = IntStream.range(0, size).mapToObj(n -> ca.issueForServer("n" + n)).toList();
     this.database =
         databaseIn(
@@ -82,7 +84,7 @@ final class ApplicationCluster implements AutoCloseable {
         .database(database)
         .diskReserve(0)
         .listen(raft.get(node), http.get(node))
-        .peers(http.toArray(String[]::new));
+        .peers(peers.toArray(String[]::new));
   }
 
   NodeBuilder builder(int node) {
@@ -105,6 +107,14 @@ final class ApplicationCluster implements AutoCloseable {
     running.put(node, builder(node).start());
   }
 
+  /** Starts a node like a pod with a new IP address, which is in nobody's list of peers. */
+  void startAtNewAddresses(int node) {
+    List<String> free = addresses(2);
+    raft.set(node, free.get(0));
+    http.set(node, free.get(1));
+    start(node);
+  }
+
   void stop(int node) {
     requireNonNull(running.remove(node)).close();
   }
@@ -122,9 +132,18 @@ final class ApplicationCluster implements AutoCloseable {
     return runAs(operator, command);
   }
 
+  /** Runs a command as the operator, with the address of every node. */
+  Output runOnAll(String... command) {
+    return runOn(http, operator, command);
+  }
+
   Output runAs(TlsFiles identity, String... command) {
+    return runOn(List.of(http(0)), identity, command);
+  }
+
+  private Output runOn(List<String> nodes, TlsFiles identity, String... command) {
     String addresses =
-        Stream.concat(addressesBeforeNode0.stream(), Stream.of(http(0)))
+        Stream.concat(addressesBeforeNode0.stream(), nodes.stream())
             .map("https://"::concat)
             .collect(joining(","));
     Stream<String> connection =

@@ -176,7 +176,8 @@ final class ApplicationOperatorTest {
   }
 
   @Test
-  void only_a_certificate_from_the_members_ca_can_operate_and_only_if_the_application_allows_it() {
+  void only_a_certificate_from_the_members_ca_can_operate_and_only_if_the_application_allows_it()
+      throws Exception {
     try (ApplicationCluster cluster = start(1)) {
       TlsFiles stranger = new TestCa(home, "others").issue("mallory");
       List<String> anonymous =
@@ -194,7 +195,12 @@ final class ApplicationOperatorTest {
       assertThat(cluster.run("rotate", "--purpose=raft").err()).contains("turned off");
       assertThat(cluster.run("backup", "create", home.resolve("backup").toString()).err())
           .contains("turned off");
-      assertThat(cluster.run("recover", "--force").err()).contains("turned off");
+      assertThat(
+              send(
+                  cluster,
+                  request(cluster, "/v1/cluster?from=data&force=true")
+                      .POST(BodyPublishers.noBody())))
+          .contains("turned off");
       succeed(cluster, "status");
       succeed(cluster, "members", "list");
 

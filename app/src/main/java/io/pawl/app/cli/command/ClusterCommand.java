@@ -5,14 +5,19 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Strings;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import io.pawl.secrets.api.error.ShellWords;
 import io.pawl.secrets.client.ClientSettings;
+import io.pawl.secrets.client.ClusterSurvey;
 import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.client.SurveyedCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +73,37 @@ public abstract class ClusterCommand extends PawlCommand {
   /** Rejects arguments that picocli cannot check, before any connection setting is read. */
   protected void checkUsage() {}
 
+  /** Surveys the cluster for a command that reports its state. */
+  protected static ClusterSurvey survey(PawlClient pawl) {
+    try {
+      return pawl.cluster().survey();
+    } catch (Fault e) {
+      // The remedy for NO_LEADER is to run such a command.
+      throw e.sentinel() == LogError.NO_LEADER
+          ? new Fault(CliError.CLUSTER_UNREACHABLE, e.detail(), e)
+          : e;
+    }
+  }
+
+  /**
+   * Returns the surveyed cluster. If there are several, prints each of them and fails.
+   *
+   * @throws Fault {@code CLUSTER_SPLIT}
+   */
+  protected final SurveyedCluster onlySide(
+      ClusterSurvey survey, Console console, Function<SurveyedCluster, Record> describe) {
+    if (survey.sides().size() > 1) {
+      for (SurveyedCluster side : survey.sides()) {
+        if (!isJson()) {
+          console.print("\n" + side);
+        }
+        print(console, describe.apply(side));
+      }
+    }
+    survey.requireOneSide();
+    return survey.sides().get(0);
+  }
+
   /** Formats a command for a POSIX shell, with the connection options that this one was given. */
   protected final String commandLine(List<String> arguments) {
     return Stream.concat(arguments.stream(), passedOptions(CONNECTION_OPTIONS).stream())
@@ -81,7 +117,8 @@ public abstract class ClusterCommand extends PawlCommand {
     return PawlClient.connect(parseArgument(() -> token.map(settings::withToken).orElse(settings)));
   }
 
-  private Optional<String> token(Console console) throws IOException {
+  /** The token in {@code $PAWL_TOKEN}, or else the saved one, if it applies. */
+  protected final Optional<String> token(Console console) throws IOException {
     return hasExplicitCredential() || console.home().isEmpty()
         ? environmentToken()
         : savedToken(console).read();

@@ -8,11 +8,13 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.MemberWarnings;
 import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.fault.Kind;
+import io.pawl.secrets.client.ClusterSurvey;
 import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.client.SurveyedCluster;
 import io.pawl.secrets.client.VaultApiClient.Data;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -25,7 +27,8 @@ import picocli.CommandLine.Command;
 @Command(
     description = {
       "Show whether the cluster serves requests, and its warnings.",
-      "For the secret store, it also shows who you are, and your policies. For an application, it works without a quorum too, and then exits with code 10."
+      "Asks every address. Exits with code 10 without a quorum, and with code 11 if the addresses belong to different clusters."
+          + " For the secret store, it also shows who you are, and your policies."
     },
     footer = "pawl status")
 public final class StatusCommand extends ClusterCommand {
@@ -38,8 +41,9 @@ public final class StatusCommand extends ClusterCommand {
       List<String> identityPolicies,
       Optional<Instant> expires,
       Optional<String> writesRefused,
-      List<String> warnings) {
-    static Status of(Data self, Optional<MemberApi.MemberReport> member) {
+      List<String> warnings,
+      List<String> problems) {
+    static Status of(Data self, Optional<ClusterStatus> cluster) {
       return new Status(
           self.string("display_name"),
           self.string("id").isEmpty() ? Optional.empty() : Optional.of(self.string("accessor")),
@@ -48,8 +52,9 @@ public final class StatusCommand extends ClusterCommand {
           Optional.of(self.string("expire_time"))
               .filter(time -> !time.isEmpty())
               .map(time -> Instant.parse(time).truncatedTo(ChronoUnit.SECONDS)),
-          member.flatMap(MemberApi.MemberReport::writesRefused),
-          MemberWarnings.lines(member.stream().toList()));
+          cluster.flatMap(ClusterStatus::writesRefused),
+          cluster.map(ClusterStatus::warnings).orElse(List.of()),
+          cluster.map(ClusterStatus::problems).orElse(List.of()));
     }
 
     @Override
@@ -61,26 +66,28 @@ public final class StatusCommand extends ClusterCommand {
           Cluster:   %s
           User:      %s
           Policies:  %s
-          Token:     %s%s\
+          Token:     %s%s%s\
           """
           .formatted(
               serving(writesRefused),
               displayName,
               String.join(", ", all),
               tokenId.map(id -> id + ", " + expiry).orElse("none"),
+              labeled("Problem:", problems),
               labeled("Warning:", warnings));
     }
   }
 
   /**
-   * The state of an application's cluster, as its members report it.
+   * The state of a cluster, as its members report it.
    *
    * @param leader empty without a quorum
-   * @param problems why members are not ready
+   * @param problems why nodes are not ready
    */
-  private record ApplicationStatus(
+  private record ClusterStatus(
       boolean quorum,
-      Optional<String> database,
+      String database,
+      boolean application,
       Optional<String> leader,
       int members,
       List<String> problems,
@@ -88,17 +95,19 @@ public final class StatusCommand extends ClusterCommand {
       List<String> warnings)
       implements ExitCode.Source {
 
-    static ApplicationStatus of(MemberApi.MemberList survey) {
-      List<MemberApi.MemberReport> members = survey.members();
-      return new ApplicationStatus(
-          survey.leader().isPresent(),
-          members.stream()
-              .flatMap(it -> it.cluster().stream())
-              .findFirst()
-              .map(id -> ClusterId.parse(id).database().toString()),
-          survey.leader(),
+    static ClusterStatus of(SurveyedCluster cluster, ClusterSurvey survey) {
+      List<MemberApi.MemberReport> members = cluster.list().members();
+      Optional<String> leader = cluster.list().leader();
+      return new ClusterStatus(
+          leader.isPresent(),
+          cluster.id().database().toString(),
+          cluster.isApplication(),
+          leader,
           members.size(),
-          members.stream().flatMap(it -> problemOf(it).stream()).toList(),
+          Stream.concat(
+                  members.stream().flatMap(it -> problemOf(it).stream()),
+                  survey.problems().stream())
+              .toList(),
           members.stream().flatMap(it -> it.writesRefused().stream()).findFirst(),
           MemberWarnings.lines(members));
     }
@@ -118,17 +127,22 @@ public final class StatusCommand extends ClusterCommand {
 
     @Override
     public String toString() {
+      if (members == 0) {
+        return "Cluster:   unknown, because no node has listed its members"
+            + labeled("Problem:", problems);
+      }
       return """
           Cluster:   %s
-          Database:  %s, of an application
+          Database:  %s, of %s
           Leader:    %s
           Members:   %s%s%s\
           """
           .formatted(
               quorum
                   ? serving(writesRefused)
-                  : "no quorum. This is what one node last knew, and may be out of date.",
-              database.orElse("unknown"),
+                  : "no quorum. This is what the reachable nodes last knew, and may be out of date.",
+              database,
+              application ? "an application" : "a secret store",
               leader.orElse("none"),
               members,
               labeled("Problem:", problems),
@@ -145,26 +159,37 @@ public final class StatusCommand extends ClusterCommand {
   }
 
   @Override
-  protected Stream<? extends Record> run(PawlClient pawl, Console console) {
+  protected Stream<? extends Record> run(PawlClient pawl, Console console) throws IOException {
+    // A token is looked up first, because a survey would spend one of its uses at every address.
+    Optional<Data> token = token(console).flatMap(any -> tryLookUpCaller(pawl));
+    if (token.isPresent() && token.get().number("num_uses") != 0) {
+      console.warn("Only one node was asked, because the token has a limited number of uses.");
+      return Stream.of(Status.of(token.get(), Optional.empty()));
+    }
+    ClusterSurvey survey = survey(pawl);
+    SurveyedCluster cluster = onlySide(survey, console, side -> ClusterStatus.of(side, survey));
+    ClusterStatus status = ClusterStatus.of(cluster, survey);
+    if (cluster.isApplication() || !status.quorum()) {
+      return Stream.of(status);
+    }
+    return Stream.of(Status.of(token.orElseGet(() -> lookUpCaller(pawl)), Optional.of(status)));
+  }
+
+  /** Returns empty after a failure that a survey may explain, such as another cluster's refusal. */
+  private Optional<Data> tryLookUpCaller(PawlClient pawl) {
     try {
-      return ofSecretStore(pawl);
+      return Optional.of(lookUpCaller(pawl));
     } catch (Fault fault) {
-      if (fault.sentinel() != ClusterError.WRONG_DATABASE_KIND) {
+      if (fault.sentinel().kind() == Kind.FORBIDDEN) {
         throw fault;
       }
-      return Stream.of(ApplicationStatus.of(pawl.cluster().membersAfterElection()));
+      return Optional.empty();
     }
   }
 
-  /** Looks up the caller. That is a linearizable read, so it also shows that there is a quorum. */
-  private Stream<Status> ofSecretStore(PawlClient pawl) {
-    Data self =
-        pawl.vaultApi()
-            .read("auth/token/lookup-self")
-            .orElseThrow(() -> usageError("This is not a Pawl cluster. Check --addr."));
-    // A second request would spend another use of the token, which may have none left.
-    boolean hasLimitedUses = self.number("num_uses") != 0;
-    return Stream.of(
-        Status.of(self, hasLimitedUses ? Optional.empty() : Optional.of(pawl.cluster().status())));
+  private Data lookUpCaller(PawlClient pawl) {
+    return pawl.vaultApi()
+        .read("auth/token/lookup-self")
+        .orElseThrow(() -> usageError("This is not a Pawl cluster. Check --addr."));
   }
 }

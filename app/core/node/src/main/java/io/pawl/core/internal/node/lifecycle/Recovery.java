@@ -44,7 +44,7 @@ import org.slf4j.event.Level;
  * never run again. Only then does it respond with a <em>promise</em>, which reports the final end
  * of its log. The recoverer counts promises much as a Raft candidate counts votes.
  */
-final class Recovery {
+public final class Recovery {
   /** Limits the size of the manifest. */
   private static final int MAX_RECOVERERS = 32;
 
@@ -76,20 +76,25 @@ final class Recovery {
   private static Optional<String> predictRefusal(NodeState state, Event.Recover request) {
     Survey survey = request.survey();
     if (request.force()) {
-      // Skip the comparison for a damaged member, because only a replay shows how much of its log
-      // is usable.
-      ReplicatedLog.Status own = survey.self().log();
-      return own.role().hasCompleteLog()
-          ? findNewerLog(own.last(), List.of(), survey)
-          : Optional.empty();
+      return predictRiskDespiteForce(survey);
     }
     return isOnlyIn(survey.self().cluster(), state)
         ? predictRisk(survey)
         : Optional.of("This node is joining a cluster that was recovered already.");
   }
 
+  /** Returns the only risk that force does not accept: that another log is complete and newer. */
+  public static Optional<String> predictRiskDespiteForce(Survey survey) {
+    // Skip the comparison for a damaged member, because only a replay shows how much of its log
+    // is usable.
+    ReplicatedLog.Status own = survey.self().log();
+    return own.role().hasCompleteLog()
+        ? findNewerLog(own.last(), List.of(), survey)
+        : Optional.empty();
+  }
+
   /** Returns the risk that a recovery would find, as far as the nodes' reports show it. */
-  static Optional<String> predictRisk(Survey survey) {
+  public static Optional<String> predictRisk(Survey survey) {
     return findNewerLog(survey.self().log().last(), List.of(), survey)
         .or(() -> findRisk(survey.members(), List.of(), survey.expectedPromises()));
   }

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import io.pawl.core.internal.node.lifecycle.Recovery;
+import io.pawl.core.internal.node.lifecycle.Survey;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.secrets.client.ClusterAdmin;
+import io.pawl.secrets.client.ClusterSurvey;
+import io.pawl.secrets.client.SurveyedCluster;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Applies the core's rules for a recovery to what every address reports. A node applies them too,
+ * but only to the members that it can reach, which may be fewer than the operator can.
+ *
+ * @param cluster the cluster to recover
+ */
+record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
+
+  /** Returns the leader, if the cluster has a quorum. */
+  Optional<String> leader(ClusterAdmin admin) {
+    // Without a majority's word, ask for proof. Members briefly remember a leader that has died.
+    Optional<String> claimed =
+        cluster.reachable().stream().flatMap(it -> it.leader().stream()).findFirst();
+    return cluster.list().leader().or(() -> claimed.filter(any -> admin.hasQuorum(cluster)));
+  }
+
+  /** Returns a refusal if enough members are running to elect a leader. */
+  Optional<Fault> runningMajority() {
+    return Survey.runningMajority(
+        cluster.list().members().stream()
+            .map(it -> it.cluster().map(up -> it.toStatus()))
+            .toList());
+  }
+
+  /**
+   * Checks that no other cluster has taken the place of this member's.
+   *
+   * @throws Fault {@code ALREADY_RECOVERED}
+   */
+  void requireNoSuccessor(MemberStatus member) {
+    Fault.throwIfPresent(seenFrom(member).requireNotRecovered().runningSuccessor());
+  }
+
+  /** Returns why a recovery on this member could lose an acknowledged write. */
+  Optional<String> riskOn(MemberStatus member) {
+    return Recovery.predictRisk(seenFrom(member));
+  }
+
+  /** Returns a refusal if another member has a complete log that is newer than this one's. */
+  Optional<Fault> newerLogThan(MemberStatus member) {
+    return Recovery.predictRiskDespiteForce(seenFrom(member))
+        .map(ClusterError.RECOVERY_UNSAFE::fault);
+  }
+
+  /** The names of the members that no node has reached. */
+  List<String> missing() {
+    return cluster.list().members().stream()
+        .filter(it -> it.state().equals("down"))
+        .map(MemberApi.MemberReport::name)
+        .toList();
+  }
+
+  /** The addresses that the other members advertise now, which this one may not know. */
+  List<String> peersOf(MemberStatus member) {
+    return cluster.reachable().stream()
+        .map(MemberStatus::member)
+        .filter(other -> !other.equals(member.member()))
+        .map(Member::clientAddress)
+        .toList();
+  }
+
+  /** The survey that a member would take if it could reach every node that was found. */
+  private Survey seenFrom(MemberStatus member) {
+    return Survey.of(
+        member,
+        cluster.list().members().stream()
+            .map(it -> new Member(it.id(), it.listen(), it.address()))
+            .toList(),
+        survey.clusters().stream().flatMap(it -> it.reachable().stream()).toList());
+  }
+}

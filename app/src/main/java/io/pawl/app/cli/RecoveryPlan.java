@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.machine.LogPosition;
+import io.pawl.ports.peers.MemberStatus;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/**
+ * The result of a dry run: the member to recover from, and whether that could lose a write.
+ *
+ * @param damaged the members that have later entries, which may not be readable
+ * @param risk empty if a recovery without loss is possible
+ * @param problems what is wrong at the addresses that have no member
+ */
+record RecoveryPlan(
+    String member,
+    String address,
+    LogPosition last,
+    List<String> missing,
+    List<String> damaged,
+    Optional<String> risk,
+    List<String> problems) {
+  private static final Comparator<MemberStatus> BY_LOG =
+      Comparator.comparing(it -> it.log().last(), LogPosition.BY_RECENCY);
+
+  /**
+   * Prefers a member from which a recovery loses nothing. Next, it prefers a complete log, because
+   * only a replay shows how much a damaged member has.
+   *
+   * @throws Fault {@code ALREADY_RECOVERED}
+   */
+  static RecoveryPlan of(RecoveryCheck check) {
+    List<MemberStatus> reachable = check.cluster().reachable();
+    Comparator<MemberStatus> bySuitability =
+        Comparator.comparing((MemberStatus it) -> check.riskOn(it).isEmpty())
+            .thenComparing(it -> it.log().role().hasCompleteLog())
+            .thenComparing(BY_LOG);
+    MemberStatus best =
+        reachable.stream()
+            .max(bySuitability)
+            .orElseThrow(() -> ClusterError.NOT_INITIALIZED.fault("No reachable node has data."));
+    check.requireNoSuccessor(best);
+    return new RecoveryPlan(
+        best.member().node(),
+        best.member().clientAddress(),
+        best.log().last(),
+        check.missing(),
+        reachable.stream()
+            .filter(it -> BY_LOG.compare(it, best) > 0)
+            .map(it -> it.member().node())
+            .toList(),
+        check.riskOn(best),
+        check.survey().problems());
+  }
+
+  @Override
+  public String toString() {
+    String exception =
+        damaged.isEmpty()
+            ? ""
+            : ", except for damaged ones (%s), where a recovery may save more"
+                .formatted(String.join(", ", damaged));
+    StringJoiner lines = new StringJoiner("\n");
+    lines.add(
+        "%s has the newest log of the reachable members%s. It ends at %s. Unreachable members: %s."
+            .formatted(
+                member, exception, last, missing.isEmpty() ? "none" : String.join(", ", missing)));
+    problems.forEach(lines::add);
+    return lines.add(advice()).toString();
+  }
+
+  private String advice() {
+    if (risk.isEmpty()) {
+      return "To recover from %s without loss, run again with --yes, and with %s first in --addr. Keep the other addresses in the list."
+          .formatted(member, address);
+    }
+    return """
+        A recovery could now lose acknowledged writes. %s
+        First start every member that still has its disk, and check its volume. Then run again with every node's current address in --addr.
+        Only if that data is lost for good, accept the loss with --force, and with %s first in --addr.\
+        """
+        .formatted(risk.get(), address);
+  }
+}
