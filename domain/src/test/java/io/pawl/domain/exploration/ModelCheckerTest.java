@@ -57,6 +57,7 @@ class ModelCheckerTest {
     "joining_gap_init, OneLeaderPerTerm, 2",
     "joining_gap_id, AcknowledgedIsNeverLost, 5",
     "joining_gap_replace, OneLeaderPerTerm, 8",
+    "joining_gap_rollout, AcknowledgedIsOnAVolume, 41",
     "joining_limit_revert, OneLeaderPerTerm, 3"
   })
   void omitting_a_membership_rule_violates_an_invariant(
@@ -66,7 +67,7 @@ class ModelCheckerTest {
 
   @ParameterizedTest
   @Tag("faults")
-  @CsvSource({"joining_safe, 17625", "joining_safe_grow, 12494"})
+  @CsvSource({"joining_safe, 34983", "joining_safe_grow, 16167", "joining_safe_rollout, 10378"})
   void with_all_rules_no_acknowledged_entry_is_lost(String configuration, int states) {
     assertThat(checkAllStates(configuration))
         .hasSize(2)
