@@ -247,10 +247,8 @@ final class ApplicationOperatorTest {
 
       cluster.start(1);
       awaitWarning(cluster.node(1), "A peer belongs to another cluster");
-      awaitWarning(cluster.node(1), "n0 is unreachable");
-      assertThat(cluster.node(1).health().warnings())
-          .as("Advice about the recovered member")
-          .anyMatch(it -> it.message().contains("only if its data is lost"));
+      Node returned = cluster.node(1);
+      Deadline.await(() -> returned.health().problems().toString().contains("superseded"));
 
       cluster.stop(1);
       cluster.stop(0);
@@ -259,7 +257,12 @@ final class ApplicationOperatorTest {
       cluster.start(0);
       cluster.start(1);
       cluster.node(1).awaitReady(Deadline.TIMEOUT);
-      Deadline.await(() -> !cluster.run("status").out().contains("Warning"));
+
+      // Only one warning remains, because the removed node is still among the peers.
+      for (Node node : List.of(cluster.node(0), cluster.node(1))) {
+        awaitWarning(node, "Only 2 of the 3 configured nodes");
+        Deadline.await(() -> node.health().warnings().size() == 1);
+      }
     }
   }
 

@@ -128,7 +128,10 @@ public final class TestCluster implements AutoCloseable {
     return add(engine, "n" + (nodes.size() + 1));
   }
 
-  /** Adds a node with an empty data directory. Reusing a name simulates a replaced machine. */
+  /**
+   * Adds a node with an empty data directory. If it has a member's name, it can join only after
+   * {@link #removeMember}.
+   */
   public int add(String engine, String name) throws IOException {
     TestNode node =
         new TestNode(
@@ -194,6 +197,13 @@ public final class TestCluster implements AutoCloseable {
 
   public void kill(int i) {
     nodes.get(i).kill();
+  }
+
+  /** Removes the member with a node's name, as an operator does after the loss of its disk. */
+  public void removeMember(int i) {
+    try (PawlClient pawl = client(0)) {
+      pawl.cluster().removeMember(node(i).name);
+    }
   }
 
   /** Moves the cluster from one KEK to another, as docs/secrets/kek.md describes. */

@@ -152,10 +152,9 @@ final class DatabaseSettingTest {
     assertThat(second.http().get("/v1/values/a").body()).isEqualTo("content");
   }
 
-  /** The ID cannot prevent this, because the node has joined the right database. */
   @Tag("faults")
   @Test
-  void a_member_whose_volume_is_mounted_late_halts_and_leaves_it_unchanged() throws IOException {
+  void a_node_whose_volume_is_mounted_late_halts_and_then_resumes_its_member() throws IOException {
     try (TestNode third = new TestNode(Files.createDirectory(directory.resolve("third")))) {
       addSecondMember();
       third.name = "n3";
@@ -164,12 +163,13 @@ final class DatabaseSettingTest {
       third.database = id;
       third.launch();
       third.awaitSettled();
+      String member = third.http().status().id();
       third.stop();
       Map<Path, HashCode> before = TestDirectories.hashes(third.data);
       Path volume = Files.move(third.data, directory.resolve("volume"));
       third.jvmOptions = List.of();
       third.launch();
-      third.awaitSettled();
+      third.http().awaitNotReady("NAME_TAKEN");
 
       // Two renames stand in for the mount, which needs privileges.
       Files.move(third.data, directory.resolve("hidden"));
@@ -181,7 +181,8 @@ final class DatabaseSettingTest {
 
       third.jvmOptions = null;
       third.launch();
-      assertThat(third.awaitHalt()).hasMessageContaining("MEMBER_REMOVED");
+      third.awaitReady();
+      assertThat(third.http().status().id()).isEqualTo(member);
     }
   }
 

@@ -72,6 +72,7 @@ final class RemovedMemberTest {
       throws IOException {
     for (int old : new int[] {2, 1, 0}) {
       cluster.stop(old);
+      cluster.removeMember(old);
       int replacement = cluster.add("mvstore", cluster.node(old).name);
       cluster.start(replacement);
       cluster.node(replacement).awaitReady();

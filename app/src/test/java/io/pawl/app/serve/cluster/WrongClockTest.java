@@ -110,6 +110,7 @@ final class WrongClockTest {
         assertThat(http.put("a", "refused").body()).contains("CLOCK_UNTRUSTED");
       }
 
+      cluster.removeMember(2);
       int replacement = cluster.add("mvstore", cluster.node(2).name);
       cluster.start(replacement);
       assertServes(cluster.node(replacement), token);

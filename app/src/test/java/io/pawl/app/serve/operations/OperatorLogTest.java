@@ -48,6 +48,7 @@ final class OperatorLogTest {
       awaitUnreachable(survivor, id);
       await(survivor, before, "is the leader in term");
 
+      cluster.removeMember(leader);
       int replacement = cluster.add("mvstore", name);
       cluster.start(replacement);
       cluster.node(replacement).awaitReady();

@@ -127,9 +127,7 @@ final class DisasterRecoveryTest {
     }
     // This node still belongs to the old cluster, and must stay out of the new one.
     cluster.start(1);
-    Deadline.await(
-        () -> "the old member reports no leader: " + cluster.member(1).notReadyReason(),
-        () -> cluster.member(1).notReadyReason().contains("No leader is known"));
+    cluster.member(1).awaitNotReady("has superseded its cluster");
     assertThat(cluster.member(2).members()).hasSize(2);
   }
 }

@@ -19,7 +19,7 @@ final class FencedRecoveryTest {
   @TempDir Path directory;
 
   @Test
-  void a_running_member_leaves_the_old_cluster_and_one_that_was_down_is_reported()
+  void a_running_member_leaves_the_old_cluster_and_one_that_was_down_follows_it()
       throws IOException {
     try (TestCluster cluster =
         new TestCluster(directory, Kind.AUDITED, "rocksdb", "mvstore", "rocksdb")) {
@@ -36,25 +36,19 @@ final class FencedRecoveryTest {
 
       // n2 may have appended an entry since, and then only it can recover the cluster.
       assertThat(recovers(cluster, 0) || recovers(cluster, 1)).isTrue();
+      cluster.awaitMembers(0, 1);
+
+      // n3 finds its cluster's successor, which has every entry of its log.
       cluster.start(2);
 
-      cluster.awaitMembers(0, 1);
-      assertThat(cluster.member(1).get("/v1/values/a").body()).isEqualTo("acknowledged");
-      // The new cluster does not know n3, until a restart adds it to the --join list of n2.
-      cluster.stop(1);
-      cluster.start(1);
-      Deadline.await(
-          () -> "both sides count the nodes of the other",
-          () -> hasForeignPeers(cluster, 1, 1) && hasForeignPeers(cluster, 2, 2));
-      assertThat(cluster.member(2).notReadyReason()).contains("No leader is known");
+      cluster.awaitMembers(0, 1, 2);
+      for (int i = 0; i < cluster.size(); i++) {
+        assertThat(cluster.member(i).get("/v1/values/a").body()).isEqualTo("acknowledged");
+      }
     }
   }
 
   private static boolean recovers(TestCluster cluster, int node) {
     return cluster.member(node).send("POST", "/v1/cluster?from=data", "").statusCode() == 200;
-  }
-
-  private static boolean hasForeignPeers(TestCluster cluster, int node, int count) {
-    return cluster.member(node).get("/metrics").body().contains("pawl_foreign_peers " + count);
   }
 }

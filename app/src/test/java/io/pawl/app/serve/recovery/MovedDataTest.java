@@ -141,7 +141,10 @@ final class MovedDataTest {
       assertThat(stale.get("secret/late")).isEmpty();
 
       cluster.start(0);
-      cluster.member(0).awaitNotReady("Decide which cluster to keep");
+      cluster.member(0).awaitNotReady("n3 runs the successor");
+      assertThatThrownBy(newer.cluster()::forceRecovery).hasMessageContaining("ALREADY_RECOVERED");
+
+      cluster.stop(2);
       assertThat(newer.cluster().forceRecovery().cluster()).isNotEqualTo(forced);
 
       assertThat(newer.get("secret/late").orElseThrow().text()).isEqualTo(SECRET);

@@ -168,23 +168,23 @@ final class RollingUpgradeTest {
         .hasMessageContainingAll(details);
   }
 
-  /** Neither as the stopped member itself, nor as its replacement with an empty data directory. */
+  /** Neither as the stopped member itself, nor as a new node. */
   private static void assertThisReleaseIsRefused(TestCluster cluster) throws IOException {
     List<String> members = memberIds(cluster);
     TestNode rolledBack = cluster.node(2);
     cluster.stop(2);
     Map<Path, HashCode> files = TestDirectories.hashes(rolledBack.data);
     rolledBack.overlay = THIS_RELEASE;
-    int replacement = cluster.add("mvstore", rolledBack.name);
+    int newcomer = cluster.add("mvstore");
 
-    for (int i : List.of(2, replacement)) {
+    for (int i : List.of(2, newcomer)) {
       cluster.start(i);
       assertThat(cluster.node(i).awaitExit()).isNotZero();
       assertThat(cluster.node(i).output()).contains("RELEASE_TOO_OLD");
     }
 
     assertThat(TestDirectories.hashes(rolledBack.data)).isEqualTo(files);
-    assertThat(cluster.node(replacement).data).isDirectoryNotContaining("glob:**/n3-*");
+    assertThat(cluster.node(newcomer).data).isDirectoryNotContaining("glob:**/n4-*");
     start(cluster, 2, nextRelease);
     assertThat(memberIds(cluster)).isEqualTo(members);
   }
