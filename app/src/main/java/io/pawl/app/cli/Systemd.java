@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.common.base.Stopwatch;
@@ -19,6 +19,7 @@ import io.netty.channel.unix.DomainSocketAddress;
 import io.pawl.core.internal.node.Obstacle;
 import io.pawl.core.internal.node.RunningNode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,7 @@ record Systemd(String socket, Duration grace) {
 
   /**
    * Waits until the node is ready, and then reports that it has started, unless it has halted.
+   * Meanwhile, {@code systemctl status} shows what the node is waiting for.
    *
    * <p>Readiness can depend on the operator's next command, which may initialize the cluster or
    * start the rest of a quorum. A node that knows of no database has therefore started too, as has
@@ -51,20 +53,28 @@ record Systemd(String socket, Duration grace) {
    */
   void notifyWhenStarted(RunningNode node) {
     Stopwatch withoutQuorum = Stopwatch.createStarted();
+    List<String> reported = List.of();
     while (node.haltCause().isEmpty()) {
       Obstacle obstacle = node.obstacle();
       if (obstacle != Obstacle.NO_QUORUM) {
         withoutQuorum.reset().start();
       }
+      List<String> problems = node.vitals().problems();
       boolean hasStarted =
           switch (obstacle) {
-            case NONE -> node.vitals().problems().isEmpty();
+            case NONE -> problems.isEmpty();
             case NO_CLUSTER -> true;
             case NO_QUORUM -> withoutQuorum.elapsed().compareTo(grace) >= 0;
           };
       if (hasStarted) {
-        send("READY=1");
+        // Clears the status, because nothing updates it from now on.
+        send("STATUS=\nREADY=1");
         return;
+      }
+      if (!problems.equals(reported)) {
+        // A line break would start another assignment.
+        send("STATUS=" + String.join(" ", problems).replaceAll("\\R", " "));
+        reported = problems;
       }
       Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
     }
@@ -90,7 +100,7 @@ record Systemd(String socket, Duration grace) {
         result =
             result
                 .channel()
-                .writeAndFlush(Unpooled.copiedBuffer(message, US_ASCII))
+                .writeAndFlush(Unpooled.copiedBuffer(message, UTF_8))
                 .awaitUninterruptibly();
       }
       if (!result.isSuccess()) {

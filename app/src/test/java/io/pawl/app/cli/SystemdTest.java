@@ -9,6 +9,7 @@ import com.google.common.net.HostAndPort;
 import io.pawl.app.harness.Background;
 import io.pawl.app.harness.NotifySocket;
 import io.pawl.app.harness.PawlKeyService;
+import io.pawl.app.harness.TestCluster;
 import io.pawl.app.harness.TestNode;
 import io.pawl.core.internal.node.Obstacle;
 import io.pawl.core.internal.node.RunningNode;
@@ -145,6 +146,30 @@ final class SystemdTest {
       down.launch();
       assertThat(socket.take()).isEqualTo("READY=1");
       assertThat(empty.clusterId()).isEqualTo(member.clusterId());
+    }
+  }
+
+  @Tag("faults")
+  @Test
+  void a_node_that_waits_for_the_removal_of_its_member_says_so()
+      throws IOException, InterruptedException {
+    try (NotifySocket socket = new NotifySocket(directory);
+        TestCluster cluster =
+            new TestCluster(
+                directory, TestCluster.Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore")) {
+      TestNode empty = cluster.node(2);
+      empty.stop();
+      empty.data = directory.resolve("empty");
+      empty.launch();
+
+      CompletableFuture<Void> start = notifyWhenStarted(empty, socket, Duration.ZERO);
+      Deadline.await(() -> start.isDone() || socket.status().contains("NAME_TAKEN"));
+      assertThat(socket.status()).contains("pawl members remove");
+      assertThat(start).isNotDone();
+
+      cluster.removeMember(2);
+      assertThat(socket.take()).isEqualTo("READY=1");
+      assertThat(socket.status()).isEmpty();
     }
   }
 

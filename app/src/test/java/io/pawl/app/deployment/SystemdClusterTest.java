@@ -140,7 +140,9 @@ final class SystemdClusterTest {
     try {
       member.run("systemctl start --no-block pawl");
 
-      await(() -> journal(member), () -> journal(member).contains("Waiting to join database"));
+      await(
+          () -> journal(member),
+          () -> property(member, "StatusText").contains("Waiting to join database"));
       assertThat(property(member, "ActiveState")).isEqualTo("activating");
     } finally {
       member.run(

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.harness;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.netty.bootstrap.Bootstrap;
@@ -24,6 +24,7 @@ public final class NotifySocket implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
   private final BlockingQueue<String> messages = new LinkedBlockingQueue<>();
   private final String path;
+  private volatile String status = "";
 
   public NotifySocket(Path directory) {
     path = directory.resolve("notify").toString();
@@ -40,7 +41,12 @@ public final class NotifySocket implements AutoCloseable {
     return path;
   }
 
-  /** Waits for the next message. */
+  /** The text that {@code systemctl status} would show. */
+  public String status() {
+    return status;
+  }
+
+  /** Waits for the next notification other than a status. */
   public String take() throws InterruptedException {
     return Deadline.take(messages, "a notification");
   }
@@ -57,7 +63,13 @@ public final class NotifySocket implements AutoCloseable {
   private final class Receiver extends SimpleChannelInboundHandler<DomainDatagramPacket> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, DomainDatagramPacket packet) {
-      messages.add(packet.content().toString(US_ASCII));
+      for (String line : packet.content().toString(UTF_8).lines().toList()) {
+        if (line.startsWith("STATUS=")) {
+          status = line.substring("STATUS=".length());
+        } else {
+          messages.add(line);
+        }
+      }
     }
   }
 }
