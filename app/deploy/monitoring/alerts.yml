@@ -23,12 +23,17 @@ groups:
         expr: (up{job="pawl"} == 0 unless on (instance) up{job="pawl-ready"} == 1) and on () up{job=~"pawl|pawl-ready"} == 1
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} is down or suspended. Check its log, and restart it before another member fails. Replace it only if its data is lost."}
+        annotations: {summary: "{{ $labels.instance }} is down, suspended or without its data. Check its log and its volume, and restart it before another member fails. Run `pawl members remove` only if its data is lost."}
       - alert: PawlMemberNotReady
         expr: pawl_ready == 0
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} is not ready. Its /readyz lists the reasons."}
+      - alert: PawlTooFewMembers
+        expr: max(pawl_warning{kind="too_few_members"}) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "The cluster has fewer members than --join lists. Start the missing node, and check its /readyz. If you have shrunk the cluster, update --join on every member."}
       - alert: PawlForeignPeer
         expr: pawl_foreign_peers > 0
         for: 1m

@@ -122,6 +122,7 @@ final class MonitoringTest {
     expect(this::guessTokens, "PawlHighDenialRate");
     expect(this::floodAuditLog, "PawlAuditLogOverrun", "PawlAuditThrottled");
     splitOffNode();
+    replaceDisk();
     expect(this::corruptSnapshot, "PawlDiskCorruption");
     expect(this::stopMajority, "PawlMemberDown", "PawlMemberNotReady", "PawlNoLeader");
     expect(
@@ -266,6 +267,16 @@ final class MonitoringTest {
     node.data = data;
     cluster.start(2);
     cluster.awaitReady();
+  }
+
+  /** The last node is the only one whose {@code --join} lists all three. */
+  private void replaceDisk() throws IOException {
+    cluster.stop(1);
+    expect(() -> cluster.removeMember(1), "PawlTooFewMembers");
+    TestDirectories.delete(cluster.node(1).data);
+    cluster.start(1);
+    cluster.node(1).awaitSettled();
+    awaitSilent("PawlTooFewMembers");
   }
 
   private void stopMajority() {

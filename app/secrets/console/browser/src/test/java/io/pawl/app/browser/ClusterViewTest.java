@@ -74,6 +74,7 @@ final class ClusterViewTest extends ConsoleTest {
           {supported_version: 1, applied: 3999}     | n3 is lagging
           {supported_version: 1, warnings: [{kind: "disk_space_low"}]} | n3 is running out of disk space
           {supported_version: 1, warnings: [{kind: "backup_failing"}]} | The backups of n3 are failing
+          {supported_version: 1, warnings: [{kind: "too_few_members"}]} | The cluster has too few members
           {supported_version: 1, warnings: [{kind: "of_a_later_release"}]} | n3 needs attention
           {supported_version: 1, warnings: [{kind: "member_unreachable"}]} |
           """)

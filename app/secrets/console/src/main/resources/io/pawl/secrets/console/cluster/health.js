@@ -3,7 +3,7 @@
 const MAX_LAG = 1000;
 
 // A member reports these kinds too, but the console judges them from all reports together.
-const CLUSTER_WIDE = ["member_unreachable", "upgrade_unfinished"];
+const CLUSTER_WIDE = ["member_unreachable", "too_few_members", "upgrade_unfinished"];
 
 const TITLES = {
   backup_failing: (name) => `The backups of ${name} are failing`,
@@ -21,7 +21,7 @@ const SUSPENDED = {
     "Its data is damaged. It repairs itself once there is a leader; otherwise run `pawl recover`.",
   rejoining: "It is rejoining with a new identity. Check its log if this takes long.",
   fenced:
-    "It has left its cluster for a recovery. If that has failed, run `pawl recover` again.",
+    "It has left its cluster because of a recovery or a restore. Its log says what to do.",
 };
 
 /** Returns the leader that a majority follows, each member's lag, and the warnings. */
@@ -58,6 +58,12 @@ function* clusterWarnings(members, leader) {
         "Reads and writes fail until a majority elects a leader. Start the members that are down. If they are lost for good, run `pawl recover`.",
     };
   }
+  const tooFew = members
+    .flatMap((member) => member.warnings ?? [])
+    .find(({ kind }) => kind === "too_few_members");
+  if (tooFew) {
+    yield warning("The cluster has too few members", tooFew.message);
+  }
   const up = members.filter((member) => member.state === "up");
   if (new Set(up.map((member) => member.version)).size > 1) {
     yield warning(
@@ -76,7 +82,7 @@ function* memberWarnings({ name, state, role, waiting, lag }) {
   if (state === "down") {
     yield warning(
       `${name} is unreachable`,
-      `Restart it. If its data is lost, replace it with a node of the same name. If it is gone for good, run \`pawl members remove ${name}\`.`,
+      `Check its volume, and restart it. Only if its data is lost, run \`pawl members remove ${name}\`, so that an empty node can take its place.`,
     );
     return;
   }
