@@ -131,13 +131,15 @@ final class KubernetesClusterTest {
   }
 
   @Test
-  void a_pod_that_has_lost_its_volume_replaces_its_member() {
+  void a_pod_that_has_lost_its_volume_joins_once_its_member_is_removed() {
     List<String> before = release.memberIds();
 
     writes.assertUndisturbedBy(
         "Lost volume",
         () -> {
           workstation.run(kubernetesGuide("delete pvc data-pawl-1"));
+          awaitNameTaken("pawl-1");
+          release.operate(kubernetesGuide("pawl members remove pawl-1"));
           release.awaitReady("pawl-1");
         });
 
@@ -145,6 +147,31 @@ final class KubernetesClusterTest {
         .hasSize(3)
         .contains(before.get(0), before.get(2))
         .doesNotContain(before.get(1));
+  }
+
+  @Test
+  void a_wrong_data_path_stops_its_rollout_and_replaces_no_member() {
+    List<String> members = release.memberIds();
+
+    writes.assertUndisturbedBy(
+        "Wrong data path",
+        () -> {
+          workstation.run(
+              "helm upgrade pawl app/deploy/chart -n pawl --reuse-values --set config.data=/tmp/data");
+          try {
+            awaitNameTaken("pawl-2");
+          } finally {
+            workstation.run("REVISION=0\n" + kubernetesGuide("helm rollback"));
+          }
+        });
+
+    assertThat(release.memberIds()).isEqualTo(members);
+  }
+
+  private static void awaitNameTaken(String pod) {
+    await(
+        release::describe,
+        () -> release.kubectl("logs %s -c pawl || true".formatted(pod)).contains("NAME_TAKEN"));
   }
 
   @Test
@@ -173,7 +200,6 @@ final class KubernetesClusterTest {
     release.setDatabaseId();
   }
 
-  /** Deletes the pods together, so that none can rejoin while the others still form a quorum. */
   private static void loseVolumes(List<String> pods) {
     pods.forEach(pod -> release.kubectl("delete pvc --wait=false data-" + pod));
     release.kubectl("delete pod " + String.join(" ", pods));
