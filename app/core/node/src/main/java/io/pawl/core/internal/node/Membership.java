@@ -57,6 +57,7 @@ final class Membership implements AutoCloseable {
 
   // Confined to the polling thread.
   private long nextSurveyNanos;
+  private boolean hasSeenCluster;
 
   Membership(NodeResources node, Supervisor supervisor) {
     this.node = node;
@@ -83,8 +84,8 @@ final class Membership implements AutoCloseable {
   }
 
   /**
-   * Whether this node knows of no database to wait for: none is configured, and no peer had one
-   * when they were last asked. Meaningful only while the node has no member.
+   * Whether this node knows of no database to wait for: none is configured, and no peer has ever
+   * reported one. Meaningful only while the node has no member.
    */
   boolean awaitsInitialization() {
     return awaitsInitialization;
@@ -135,7 +136,11 @@ final class Membership implements AutoCloseable {
     Optional<Suspension> suspended = lifecycle.state().suspended();
     List<Member> formerPeers = formerPeers(lifecycle.state());
     List<MemberStatus> peers = client.findPeers(formerPeers);
-    awaitsInitialization = peers.isEmpty() && node.settings().database().isEmpty();
+    hasSeenCluster |= !peers.isEmpty();
+    awaitsInitialization =
+        node.settings().database().isEmpty()
+            && !hasSeenCluster
+            && (awaitsInitialization || !hasSlowPeerWithCluster());
     try {
       for (MemberStatus peer : lifecycle.joinable(peers)) {
         Optional<String> conflict = client.nameConflict(peer);
@@ -164,6 +169,14 @@ final class Membership implements AutoCloseable {
     foreignPeers = 0;
     foreignPeerAdvice = Optional.empty();
     return new Event.NotFound(whyEmpty(peers));
+  }
+
+  /** Keeps a node on a wrong path from passing for a new one because its peers respond slowly. */
+  private boolean hasSlowPeerWithCluster() {
+    return !node.peers()
+        .statuses(node.settings().otherNodes(), PeerClient.SLOW_NODE_TIMEOUT)
+        .join()
+        .isEmpty();
   }
 
   /** Explains why a node without a member can join none of its peers, which it has just asked. */

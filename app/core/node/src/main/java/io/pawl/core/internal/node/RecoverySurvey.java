@@ -13,6 +13,7 @@ import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.node.lifecycle.RollCall;
 import io.pawl.core.internal.node.lifecycle.RollCall.Response;
 import io.pawl.core.internal.node.lifecycle.Survey;
+import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.peers.PeerFailure;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.ClusterError;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /** Takes the {@link RollCall} of one recovery over the real network. Not thread-safe. */
 final class RecoverySurvey implements RollCall.Network {
   private static final Logger LOG = LoggerFactory.getLogger(RecoverySurvey.class);
-  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
+
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   private final NodeResources node;
@@ -69,7 +70,8 @@ final class RecoverySurvey implements RollCall.Network {
     addresses.addAll(morePeers);
     addresses.remove(self.member().clientAddress());
     Map<String, CompletableFuture<MemberStatus>> requests =
-        Maps.toMap(addresses, address -> node.peers().status(address, RESPONSE_TIMEOUT));
+        Maps.toMap(
+            addresses, address -> node.peers().status(address, PeerClient.SLOW_NODE_TIMEOUT));
     Map<String, Response> responses = new HashMap<>();
     requests.forEach((address, request) -> responses.put(address, responseTo(address, request)));
     requireLost(responses);

@@ -25,6 +25,9 @@ public final class PeerClient implements Peers {
   /** For routine surveys, in which a missed response does no harm. */
   public static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
 
+  /** For requests whose failure leads to a decision, which a slow node must not cause. */
+  public static final Duration SLOW_NODE_TIMEOUT = Duration.ofSeconds(10);
+
   /** For requests that make the other node contact further members. */
   private static final Duration CLUSTER_TIMEOUT = Duration.ofSeconds(5);
 
