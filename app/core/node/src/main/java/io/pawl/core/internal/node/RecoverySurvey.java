@@ -29,7 +29,10 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes the {@link RollCall} of one recovery over the real network. Not thread-safe. */
+/**
+ * Surveys a cluster for one recovery, with a {@link RollCall} over the real network. Not
+ * thread-safe.
+ */
 final class RecoverySurvey implements RollCall.Network {
   private static final Logger LOG = LoggerFactory.getLogger(RecoverySurvey.class);
 
@@ -63,6 +66,15 @@ final class RecoverySurvey implements RollCall.Network {
 
   @Override
   public Map<String, Response> ask() {
+    return askWithin(PeerClient.SLOW_NODE_TIMEOUT);
+  }
+
+  @Override
+  public Map<String, Response> askBriefly() {
+    return askWithin(PeerClient.STATUS_TIMEOUT);
+  }
+
+  private Map<String, Response> askWithin(Duration timeout) {
     if (supervisor.hasQuorum()) {
       throw ClusterError.RECOVERY_REFUSED.fault("A quorum has just confirmed the leader.");
     }
@@ -70,8 +82,7 @@ final class RecoverySurvey implements RollCall.Network {
     addresses.addAll(morePeers);
     addresses.remove(self.member().clientAddress());
     Map<String, CompletableFuture<MemberStatus>> requests =
-        Maps.toMap(
-            addresses, address -> node.peers().status(address, PeerClient.SLOW_NODE_TIMEOUT));
+        Maps.toMap(addresses, address -> node.peers().status(address, timeout));
     Map<String, Response> responses = new HashMap<>();
     requests.forEach((address, request) -> responses.put(address, responseTo(address, request)));
     requireLost(responses);
@@ -114,7 +125,7 @@ final class RecoverySurvey implements RollCall.Network {
       LOG.warn("The recovery has stopped waiting for {}.", unknownNodes);
       return false;
     }
-    LOG.info("The recovery waits {} more seconds for {}.", left.toSeconds(), unknownNodes);
+    LOG.info("The recovery is waiting for {}. Time left: {} s.", unknownNodes, left.toSeconds());
     Uninterruptibles.sleepUninterruptibly(Comparators.min(PAUSE, left));
     supervisor.requireRunning();
     return true;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -43,6 +44,9 @@ public final class RollCall {
      */
     Map<String, Response> ask();
 
+    /** Like {@link #ask}, but does not wait for a slow node, so that all responses are recent. */
+    Map<String, Response> askBriefly();
+
     /** Reports the progress, and pauses. Returns false instead if the time is up. */
     boolean waitFor(String unknownNodes);
   }
@@ -54,18 +58,23 @@ public final class RollCall {
    */
   public static Map<String, Response> take(Network network) {
     Map<String, Response> responses = new TreeMap<>();
+    BiConsumer<String, Response> record =
+        (address, response) -> responses.merge(address, response, RollCall::update);
     String unknown;
     do {
-      network
-          .ask()
-          .forEach((address, response) -> responses.merge(address, response, RollCall::update));
+      network.ask().forEach(record);
       unknown = describe(responses, any -> true);
     } while (!unknown.isEmpty() && network.waitFor(unknown));
+
+    if (!unknown.isEmpty()) {
+      // A node may have returned while the last round was waiting for another.
+      network.askBriefly().forEach(record);
+    }
 
     String running = describe(responses, Unknown::isRunning);
     if (!running.isEmpty()) {
       throw ClusterError.RECOVERY_REFUSED.fault(
-          "These nodes are running, but do not report their state: %s. Check their logs, and fix or stop them.",
+          "These nodes are running, but do not report their state: %s. Check their logs, and fix or stop them. If another service now has such an address, block this node's connections to it.",
           running);
     }
     return responses;

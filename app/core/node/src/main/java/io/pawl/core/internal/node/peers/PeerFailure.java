@@ -2,12 +2,12 @@
 package io.pawl.core.internal.node.peers;
 
 import com.google.common.base.Throwables;
-import io.pawl.core.internal.protocol.tls.Handshakes;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
+import java.security.cert.CertificateException;
 import javax.net.ssl.SSLException;
 
 /**
@@ -26,7 +26,14 @@ public record PeerFailure(String reason) {
   public static boolean isRefusal(Throwable failure) {
     return Throwables.getRootCause(failure) instanceof Fault fault
         ? fault.sentinel() != RequestError.REQUEST_MALFORMED
-        : Handshakes.refusal(failure).isPresent();
+        : Throwables.getCausalChain(failure).stream().anyMatch(PeerFailure::isTlsRefusal);
+  }
+
+  /** Only its message tells a peer's alert from a connection that was closed in the handshake. */
+  private static boolean isTlsRefusal(Throwable cause) {
+    return cause instanceof CertificateException
+        || (cause instanceof SSLException
+            && String.valueOf(cause.getMessage()).contains("Received fatal alert"));
   }
 
   public static PeerFailure of(Throwable failure) {

@@ -27,6 +27,11 @@ final class SlowNetwork implements RollCall.Network {
   @Override
   public Map<String, RollCall.Response> ask() {
     roundsLeft--;
+    return askBriefly();
+  }
+
+  @Override
+  public Map<String, RollCall.Response> askBriefly() {
     return nodes.stream().collect(toMap(node -> node.name, this::responseOf));
   }
 

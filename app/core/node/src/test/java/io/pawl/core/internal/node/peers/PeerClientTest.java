@@ -5,15 +5,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.io.ByteStreams;
 import com.sun.net.httpserver.HttpServer;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.log.Member;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
 final class PeerClientTest {
@@ -50,6 +55,32 @@ final class PeerClientTest {
           .hasMessageStartingWith("OUT_OF_PAPER");
     } finally {
       server.stop(0);
+    }
+  }
+
+  @Test
+  void a_proxy_without_a_backend_is_not_a_running_node() throws Exception {
+    try (ServerSocket proxy = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        HttpPeerTransport transport =
+            new HttpPeerTransport(SSLContext.getDefault(), Problem.NODE_SENTINELS)) {
+      new Thread(() -> closeEachConnection(proxy)).start();
+
+      assertThatThrownBy(
+              new PeerClient(transport)
+                      .status("127.0.0.1:" + proxy.getLocalPort(), Deadline.TIMEOUT)
+                  ::join)
+          .matches(failure -> !PeerFailure.isRefusal(failure));
+    }
+  }
+
+  private static void closeEachConnection(ServerSocket proxy) {
+    while (!proxy.isClosed()) {
+      try (Socket client = proxy.accept()) {
+        client.shutdownOutput();
+        ByteStreams.exhaust(client.getInputStream());
+      } catch (IOException closed) {
+        // The client has reset the connection, or the test has ended.
+      }
     }
   }
 
