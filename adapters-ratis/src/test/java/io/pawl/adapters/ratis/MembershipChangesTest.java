@@ -62,7 +62,7 @@ final class MembershipChangesTest {
       await(
           () ->
               refusal(cluster.log("n1"), cluster.member("n3"), false).sentinel()
-                  == LogError.NAME_TAKEN);
+                  == LogError.MEMBER_DATA_MISSING);
       assertThat(cluster.log(cluster.awaitLeader()).members()).contains(old);
       remove(cluster, old);
       cluster.join("n3");

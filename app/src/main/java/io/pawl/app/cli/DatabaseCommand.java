@@ -82,14 +82,14 @@ final class DatabaseCommand extends PawlCommand {
       }
     }
 
-    abstract DatabaseId write(NewDatabase target);
+    abstract DatabaseId write(NewDatabase target, Console console);
 
     @Override
     protected final Stream<Written> run(Console console) {
       NewDatabase target =
           new NewDatabase(parseArgument(this::build), parseArgument(this::settings));
       try {
-        return Stream.of(new Written(write(target).toString(), node, data.toString()));
+        return Stream.of(new Written(write(target, console).toString(), node, data.toString()));
       } catch (Fault fault) {
         throw fault.sentinel() == ClusterError.ALREADY_INITIALIZED
             ? Wording.withRemedy(
@@ -139,7 +139,7 @@ final class DatabaseCommand extends PawlCommand {
       footer = "pawl database create --node n1 --data /var/lib/cards --store rocksdb --kek kek")
   static final class Create extends NewDatabaseCommand {
     @Override
-    DatabaseId write(NewDatabase target) {
+    DatabaseId write(NewDatabase target, Console console) {
       return target.create();
     }
   }
@@ -157,9 +157,12 @@ final class DatabaseCommand extends PawlCommand {
     private Path backup = Path.of("");
 
     @Override
-    DatabaseId write(NewDatabase target) {
+    DatabaseId write(NewDatabase target, Console console) {
       try {
-        return target.restore(backup);
+        DatabaseId restored = target.restore(backup);
+        console.warn(
+            "This database lacks all writes since the backup. If it starts in place of a member, the old cluster stops. To replace only one lost disk, use an empty directory and `pawl members remove` instead.");
+        return restored;
       } catch (Fault fault) {
         throw fault.sentinel() == CoreError.TABLE_UNKNOWN
             ? Wording.withRemedy(

@@ -93,9 +93,11 @@ final class RecoverCommand extends ClusterCommand {
     ClusterSurvey survey = askEveryAddress(admin, console);
     RecoveryCheck check = new RecoveryCheck(survey, survey.clusters().get(0));
     Optional<String> leader = check.leader(admin);
-    return leader.isPresent() || check.runningMajority().isPresent()
-        ? new NothingToRecover(leader)
-        : RecoveryPlan.of(check);
+    if (leader.isEmpty() && check.runningMajority().isEmpty()) {
+      return RecoveryPlan.of(check);
+    }
+    survey.requireOneSide();
+    return new NothingToRecover(leader);
   }
 
   private Recovered recover(ClusterAdmin admin, Console console) {
@@ -112,7 +114,8 @@ final class RecoverCommand extends ClusterCommand {
     if (!check.missing().isEmpty()) {
       String missing = String.join(", ", check.missing());
       console.warn(
-          "No response from %s. %s keeps asking for up to 30 seconds.".formatted(missing, name));
+          "Missing members: %s. If their nodes do not respond, %s keeps asking for half a minute."
+              .formatted(missing, name));
       activity += " to recover without " + missing;
     }
     String cluster =

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import static java.util.stream.Collectors.joining;
+
 import io.pawl.core.internal.node.lifecycle.Recovery;
 import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.protocol.MemberApi;
@@ -11,8 +13,10 @@ import io.pawl.ports.peers.MemberStatus;
 import io.pawl.secrets.client.ClusterAdmin;
 import io.pawl.secrets.client.ClusterSurvey;
 import io.pawl.secrets.client.SurveyedCluster;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Applies the core's rules for a recovery to what every address reports. A node applies them too,
@@ -24,7 +28,7 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
 
   /** Returns the leader, if the cluster has a quorum. */
   Optional<String> leader(ClusterAdmin admin) {
-    // Without a majority's word, ask for proof. Members briefly remember a leader that has died.
+    // Members briefly remember a dead leader, so confirm a minority's claim with a read.
     Optional<String> claimed =
         cluster.reachable().stream().flatMap(it -> it.leader().stream()).findFirst();
     return cluster.list().leader().or(() -> claimed.filter(any -> admin.hasQuorum(cluster)));
@@ -73,6 +77,14 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
         .filter(other -> !other.equals(member.member()))
         .map(Member::clientAddress)
         .toList();
+  }
+
+  /** Lists a member's URL, and then the others that were asked, in the syntax of {@code --addr}. */
+  String urlsStartingWith(MemberStatus member) {
+    String first = cluster.urls().get(0).getScheme() + "://" + member.member().clientAddress();
+    return Stream.concat(Stream.of(first), survey.urls().stream().map(URI::toString))
+        .distinct()
+        .collect(joining(","));
   }
 
   /** The survey that a member would take if it could reach every node that was found. */

@@ -12,6 +12,7 @@ import java.util.StringJoiner;
 /**
  * The result of a dry run: the member to recover from, and whether that could lose a write.
  *
+ * @param addr the value of {@code --addr} that recovers on this member, and still asks all others
  * @param damaged the members that have later entries, which may not be readable
  * @param risk empty if a recovery without loss is possible
  * @param problems what is wrong at the addresses that have no member
@@ -19,6 +20,7 @@ import java.util.StringJoiner;
 record RecoveryPlan(
     String member,
     String address,
+    String addr,
     LogPosition last,
     List<String> missing,
     List<String> damaged,
@@ -47,6 +49,7 @@ record RecoveryPlan(
     return new RecoveryPlan(
         best.member().node(),
         best.member().clientAddress(),
+        check.urlsStartingWith(best),
         best.log().last(),
         check.missing(),
         reachable.stream()
@@ -75,14 +78,14 @@ record RecoveryPlan(
 
   private String advice() {
     if (risk.isEmpty()) {
-      return "To recover from %s without loss, run again with --yes, and with %s first in --addr. Keep the other addresses in the list."
-          .formatted(member, address);
+      return "To recover from %s without loss, run again with --yes --addr %s"
+          .formatted(member, addr);
     }
     return """
         A recovery could now lose acknowledged writes. %s
         First start every member that still has its disk, and check its volume. Then run again with every node's current address in --addr.
-        Only if that data is lost for good, accept the loss with --force, and with %s first in --addr.\
+        Only if that data is lost for good, accept the loss with --force --addr %s\
         """
-        .formatted(risk.get(), address);
+        .formatted(risk.get(), addr);
   }
 }

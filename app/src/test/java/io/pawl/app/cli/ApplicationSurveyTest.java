@@ -40,6 +40,9 @@ final class ApplicationSurveyTest {
     cluster.start(0);
     assertThat(cluster.runOnAll("recover").out())
         .containsSubsequence("Unreachable members: n1, n2", "First start every member", "--force");
+    assertThat(cluster.runOnAll("recover", "--yes").err())
+        .contains("RECOVERY_UNSAFE")
+        .doesNotContain("forc");
 
     cluster.startAtNewAddresses(1);
     cluster.startAtNewAddresses(2);
@@ -48,6 +51,7 @@ final class ApplicationSurveyTest {
     assertThat(plan).contains("Unreachable members: none", "--yes").doesNotContain("force");
     // No node knows the address of every other, unless the command passes them on.
     int newest = Character.digit(plan.charAt(1), 10);
+    assertThat(plan).contains("--yes --addr https://" + cluster.http(newest));
     cluster.addressesBeforeNode0.add(cluster.http(newest));
     assertThat(ApplicationCluster.databaseIn(cluster.runOnAll("recover", "--yes")))
         .isEqualTo(cluster.database);
@@ -68,9 +72,10 @@ final class ApplicationSurveyTest {
 
     cluster.addressesBeforeNode0.add(cluster.http(1));
     Output forced = cluster.runOnAll("recover", "--force");
+    assertThat(cluster.runOnAll("recover").err()).contains("CLUSTER_SPLIT");
     cluster.addressesBeforeNode0.clear();
     String successor = ApplicationCluster.databaseIn(forced);
-    assertThat(forced.err()).contains("No response from n2", "does not cancel");
+    assertThat(forced.err()).contains("Missing members: n2", "does not cancel");
     assertThat(forced.out()).contains("Keep the lost machines off");
 
     assertThat(cluster.runOnAll("recover", "--force").err())
@@ -106,6 +111,7 @@ final class ApplicationSurveyTest {
                     line ->
                         line.contains(cluster.http(2)) && line.contains("pawl members remove")));
 
+    assertThat(cluster.run("status").out()).doesNotContain("create");
     assertThat(cluster.run("members", "remove", id).out()).contains("removed: " + id);
     cluster.node(2).awaitReady(Deadline.TIMEOUT);
 

@@ -163,7 +163,7 @@ final class SystemdTest {
       empty.launch();
 
       CompletableFuture<Void> start = notifyWhenStarted(empty, socket, Duration.ZERO);
-      Deadline.await(() -> start.isDone() || socket.status().contains("NAME_TAKEN"));
+      Deadline.await(() -> start.isDone() || socket.status().contains("MEMBER_DATA_MISSING"));
       assertThat(socket.status()).contains("pawl members remove");
       assertThat(start).isNotDone();
 

@@ -171,7 +171,10 @@ final class KubernetesClusterTest {
   private static void awaitNameTaken(String pod) {
     await(
         release::describe,
-        () -> release.kubectl("logs %s -c pawl || true".formatted(pod)).contains("NAME_TAKEN"));
+        () ->
+            release
+                .kubectl("logs %s -c pawl || true".formatted(pod))
+                .contains("MEMBER_DATA_MISSING"));
   }
 
   @Test

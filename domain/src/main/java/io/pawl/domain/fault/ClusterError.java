@@ -6,12 +6,12 @@ public enum ClusterError implements Sentinel {
   HISTORY_DIVERGED(
       Kind.CORRUPT,
       "This member's state differs from the others' after applying the same entries.",
-      "Keep its data directory for analysis, and start the node with an empty one."),
+      "Keep its data directory for analysis, remove the member, and start the node with an empty one."),
   NOT_INITIALIZED(
       Kind.NOT_SERVING,
       "This node does not belong to a cluster yet.",
-      "If the node has had data, check the path and the volume of its data directory. A"
-          + " node with peers joins them by itself. Create a database only if there is none"
+      "If the node has had data, check the path and the volume of its data directory."
+          + " Create a database only if there is none"
           + " yet."),
   ALREADY_INITIALIZED(
       Kind.CONFLICT,
@@ -35,7 +35,7 @@ public enum ClusterError implements Sentinel {
   ALREADY_RECOVERED(
       Kind.CONFLICT,
       "Another node has already recovered this cluster.",
-      "Use the recovered cluster. A second recovery would cause a split brain, so it cannot"
+      "While the recovered cluster runs, a second recovery would cause a split brain, so it cannot"
           + " be forced."),
   RECOVERY_REFUSED(
       Kind.CONFLICT,
@@ -80,7 +80,7 @@ public enum ClusterError implements Sentinel {
       Kind.ENVIRONMENT,
       "A symbolic link has replaced one of Pawl's files in the data directory.",
       "Pawl creates no links, so find out who did. Put the file back. If the other members are"
-          + " ready, you can instead start the node with a new, empty data directory."),
+          + " ready, you can instead remove this member, and start the node with a new, empty data directory."),
   BACKUP_UNKNOWN(
       Kind.NOT_FOUND,
       "This member holds no such backup.",

@@ -69,7 +69,7 @@ public enum CoreError implements Sentinel {
   CLUSTER_TOO_OLD(
       Kind.CONFLICT,
       "The data is too old for this release of Pawl.",
-      "Keep this data directory. If the other members are ready on this release, move it aside, and"
+      "Keep this data directory. If the other members are ready on this release, move it aside, remove its member, and"
           + " start this node with an empty one. Otherwise, run Pawl 4.0 on every node, raise the"
           + " cluster version and compact the logs, and then install this release again."),
   TABLE_UNKNOWN(

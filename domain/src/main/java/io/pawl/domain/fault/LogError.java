@@ -55,8 +55,8 @@ public enum LogError implements Sentinel {
   NAME_IN_USE(
       Kind.CONFLICT,
       "A running member already has this name.",
-      "Choose another name. To replace that member, remove it from the cluster first."),
-  NAME_TAKEN(
+      "Check that this node was not started twice, or choose another name. To replace that member, stop it first."),
+  MEMBER_DATA_MISSING(
       Kind.CONFLICT,
       "A member already has this node's name, and its data is not in this node's data directory.",
       "First check the path and the volume of the data directory, and restart the node on the right one."

@@ -29,7 +29,7 @@ public final class Recommendations {
           Map.entry(ClusterError.REMOVAL_UNCONFIRMED, Advice.LIST_MEMBERS),
           Map.entry(ClusterError.KEY_IN_LOG, Advice.LIST_MEMBERS),
           Map.entry(LogError.MEMBERS_MISSING, Advice.REMOVE_MEMBER),
-          Map.entry(LogError.NAME_TAKEN, Advice.REMOVE_MEMBER),
+          Map.entry(LogError.MEMBER_DATA_MISSING, Advice.REMOVE_MEMBER),
           Map.entry(LogError.VOTE_LOST, Advice.RECOVER),
           Map.entry(ClusterError.RECOVERY_UNSAFE, Advice.RECOVER),
           Map.entry(LogError.LOG_DAMAGED, Advice.SALVAGE),

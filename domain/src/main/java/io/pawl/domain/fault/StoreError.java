@@ -27,7 +27,6 @@ public enum StoreError implements Sentinel {
       Kind.STORE_FAILED,
       "The data directory was moved, unmounted or mounted over while the node was using it.",
       "Keep both directories. Put the one with the node's data in place, and restart the process."
-          + " If the node had joined its cluster without that directory, it needs an empty one to rejoin."
           + " Make the service wait for its volume."),
   STORE_CLOSED(
       Kind.STORE_FAILED,

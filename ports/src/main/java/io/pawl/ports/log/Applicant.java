@@ -39,7 +39,7 @@ public record Applicant(
     return predecessors.contains(namesake)
         ? Optional.empty()
         : Optional.of(
-            LogError.NAME_TAKEN.fault(
+            LogError.MEMBER_DATA_MISSING.fault(
                 "%s is already in the cluster with the member ID %s, but this node does not have that member's data.",
                 Member.nodeOf(namesake), namesake));
   }

@@ -27,7 +27,7 @@ public interface LogMembership {
    * unreachable, the leader removes it before it adds the node. It removes no other member.
    *
    * <p>Until the node is a member, the future fails with a {@link Fault}. Retry after {@code
-   * MEMBERS_CHANGING}, {@code MEMBERS_MISSING}, {@code NAME_TAKEN} or {@code NO_LEADER}.
+   * MEMBERS_CHANGING}, {@code MEMBERS_MISSING}, {@code MEMBER_DATA_MISSING} or {@code NO_LEADER}.
    *
    * @return the index of the last committed entry that the node has acknowledged. A committed entry
    *     is never truncated, so the node's log must still reach this index

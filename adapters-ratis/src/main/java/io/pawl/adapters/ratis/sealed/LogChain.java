@@ -186,7 +186,7 @@ public final class LogChain {
     problem =
         Optional.of(
             finding
-                + " Keep its data directory for analysis. If a majority is ready, start the node"
+                + " Keep its data directory for analysis. If a majority is ready, remove this member, and start the node"
                 + " with an empty one.");
     return new IOException(finding);
   }

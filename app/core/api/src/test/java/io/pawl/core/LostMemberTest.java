@@ -28,7 +28,7 @@ final class LostMemberTest {
 
       nodes.start(2, nodes.builder(2).data(home.resolve("scratch")));
 
-      assertThat(nodes.awaitProblem(2, "NAME_TAKEN"))
+      assertThat(nodes.awaitProblem(2, "MEMBER_DATA_MISSING"))
           .containsSubsequence(members.get(2), "volume", "`pawl members remove`");
       assertThat(Node.databaseIdOf(home.resolve("scratch"))).isEmpty();
       join(Ledger.put(nodes.database(0), "key", "value"));
@@ -64,7 +64,7 @@ final class LostMemberTest {
       nodes.wipe(2);
 
       nodes.start(2, nodes.builder(2).advertise(closedPort, nodes.http(2)));
-      nodes.awaitProblem(2, "NAME_TAKEN");
+      nodes.awaitProblem(2, "MEMBER_DATA_MISSING");
       await(() -> warnings(nodes).equals(List.of(Warning.Kind.MEMBER_UNREACHABLE)));
 
       nodes.remove(2, /* through= */ 0);
@@ -73,6 +73,17 @@ final class LostMemberTest {
 
       nodes.start(2).awaitReady(TIMEOUT);
       await(() -> warnings(nodes).isEmpty());
+    }
+  }
+
+  @Test
+  void a_node_with_the_name_of_a_running_member_does_not_ask_for_its_removal() {
+    try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.start(0);
+
+      nodes.start(1, nodes.builder(1).name("n0"));
+
+      assertThat(nodes.awaitProblem(1, "NAME_IN_USE")).doesNotContain("remove");
     }
   }
 

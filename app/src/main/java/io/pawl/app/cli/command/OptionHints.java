@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.command;
 
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
@@ -22,8 +21,6 @@ public final class OptionHints {
           "Check --tls-ca, --tls-cert and --tls-key, or PAWL_TLS_*. On a trusted network, pass --insecure.",
           ApiError.TLS_FAILED,
           "Check --addr, --tls-ca (such as members-ca.pem) and --tls-cert.",
-          ClusterError.RECOVERY_UNSAFE,
-          "On that node, --force accepts the loss of any writes that exist only on unreachable or damaged members.",
           KvError.CONDITION_REQUIRED,
           "On the command line, pass --if-version.",
           StoreError.DISK_SPACE_LOW,

@@ -169,7 +169,7 @@ final class DatabaseSettingTest {
       Path volume = Files.move(third.data, directory.resolve("volume"));
       third.jvmOptions = List.of();
       third.launch();
-      third.http().awaitNotReady("NAME_TAKEN");
+      third.http().awaitNotReady("MEMBER_DATA_MISSING");
 
       // Two renames stand in for the mount, which needs privileges.
       Files.move(third.data, directory.resolve("hidden"));

@@ -91,7 +91,7 @@ final class MissingVolumeTest {
         () -> "the node says that its name is taken",
         () -> {
           assertThat(memberIds()).isEqualTo(originalMembers);
-          return node.http().notReadyReason().contains("NAME_TAKEN");
+          return node.http().notReadyReason().contains("MEMBER_DATA_MISSING");
         });
     assertThat(node.http().notReadyReason()).contains("volume", "pawl members remove");
     assertThat(node.http().get("/healthz").statusCode()).isEqualTo(200);

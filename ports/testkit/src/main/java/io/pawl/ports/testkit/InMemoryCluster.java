@@ -169,7 +169,7 @@ public final class InMemoryCluster {
       if (members.stream()
           .filter(member -> member.node().equals(node.node()))
           .anyMatch(namesake -> !applicant.predecessors().contains(namesake.id()))) {
-        return new Result.Refused(LogError.NAME_TAKEN, node.id());
+        return new Result.Refused(LogError.MEMBER_DATA_MISSING, node.id());
       }
       if (connected().anyMatch(log -> log.self().node().equals(node.node()))) {
         return new Result.Refused(LogError.NAME_IN_USE, node.id());

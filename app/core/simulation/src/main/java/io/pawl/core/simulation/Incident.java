@@ -49,8 +49,9 @@ public record Incident(Kind kind, int member, Duration duration) {
     /** It restarts as two processes with copies of its store, which race for the same epochs. */
     CLONE,
     /**
-     * It is down, and then a node with its name and an empty disk joins. Skipped if the cluster
-     * could not survive it: with fewer than three members, or during another replacement.
+     * It is down, and is then replaced by a new member with its name and an empty disk. Skipped if
+     * the cluster could not survive it: with fewer than three members, or during another
+     * replacement.
      */
     REPLACEMENT
   }

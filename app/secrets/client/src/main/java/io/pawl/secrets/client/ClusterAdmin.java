@@ -38,8 +38,11 @@ public final class ClusterAdmin {
   /** How long a survey waits for a node after the others have responded. */
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
 
-  /** How long both the client and the node wait for a member before a recovery gives up on it. */
-  private static final Duration RECOVERY_GRACE_PERIOD = Duration.ofSeconds(30);
+  /** Like {@link #GRACE_PERIOD}, for a survey on which a recovery depends. */
+  private static final Duration SLOW_NODE_GRACE_PERIOD = Duration.ofSeconds(10);
+
+  /** How long the recovering node may wait for the others, including its last requests. */
+  private static final Duration RECOVERY_GRACE_PERIOD = Duration.ofSeconds(45);
 
   private final HttpTransport transport;
 
@@ -84,14 +87,14 @@ public final class ClusterAdmin {
     }
   }
 
-  /** Like {@link #survey}, but waits half a minute for a slow node. */
+  /** Like {@link #survey}, but waits ten seconds for a slow node. */
   public ClusterSurvey surveyBeforeRecovery() {
-    return survey(RECOVERY_GRACE_PERIOD);
+    return survey(SLOW_NODE_GRACE_PERIOD);
   }
 
-  /** Whether a quorum confirms a read on any node of a cluster. Takes up to half a minute. */
+  /** Whether a quorum confirms a read on any node of a cluster. Takes up to ten seconds. */
   public boolean hasQuorum(SurveyedCluster cluster) {
-    try (Surveyor surveyor = new Surveyor(transport, RECOVERY_GRACE_PERIOD)) {
+    try (Surveyor surveyor = new Surveyor(transport, SLOW_NODE_GRACE_PERIOD)) {
       return surveyor.anyHasQuorum(cluster.urls());
     }
   }

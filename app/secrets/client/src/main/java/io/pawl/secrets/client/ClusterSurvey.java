@@ -40,6 +40,11 @@ public final class ClusterSurvey {
             .toList();
   }
 
+  /** Every URL that was asked. */
+  public List<URI> urls() {
+    return responses.stream().map(NodeResponse::url).toList();
+  }
+
   /** Every cluster that was found, in the order of the client's addresses. */
   public List<SurveyedCluster> clusters() {
     return clusters;
@@ -119,6 +124,10 @@ public final class ClusterSurvey {
   }
 
   private static String explain(NodeResponse response, Fault failure) {
+    if (failure.sentinel() == ClusterError.NOT_INITIALIZED && !failure.detail().isEmpty()) {
+      // Omits the general remedy, which is for a deployment without a database.
+      return failure.sentinel() + ": " + failure.detail();
+    }
     return response.isUnreachable() ? "Unreachable." : String.valueOf(failure.getMessage());
   }
 

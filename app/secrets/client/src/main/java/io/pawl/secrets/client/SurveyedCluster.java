@@ -69,7 +69,10 @@ public final class SurveyedCluster {
     return reached.values().stream().map(MemberReport::toStatus).toList();
   }
 
-  /** Whether any member takes part in Raft. A refusal names its cluster only if the member does. */
+  /**
+   * Whether any member takes part in Raft. That includes one that has refused the survey, because
+   * only a running member names its cluster in a refusal.
+   */
   public boolean isRunning() {
     return responses.stream().anyMatch(it -> it.failure().isPresent())
         || reachable().stream().anyMatch(it -> !it.isSuspended());

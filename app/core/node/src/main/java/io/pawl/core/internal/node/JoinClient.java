@@ -32,14 +32,15 @@ record JoinClient(NodeResources node) {
 
   /** Errors that are reported even if a node that is asked later fails for another reason. */
   private static final Set<Sentinel> MOST_TELLING =
-      Set.of(LogError.STATE_MISMATCH, LogError.NAME_TAKEN, ClusterError.REMOVAL_UNCONFIRMED);
+      Set.of(
+          LogError.STATE_MISMATCH, LogError.MEMBER_DATA_MISSING, ClusterError.REMOVAL_UNCONFIRMED);
 
   /**
    * Errors that are final only for the node that was asked. The last two occur during an upgrade,
    * because Pawl 5.0 neither relays an applicant's predecessors, nor accepts them from a relay.
    */
   private static final Set<Sentinel> SPECIFIC_TO_NODE =
-      Set.of(LogError.STATE_MISMATCH, LogError.NAME_TAKEN, CoreError.INPUT_MALFORMED);
+      Set.of(LogError.STATE_MISMATCH, LogError.MEMBER_DATA_MISSING, CoreError.INPUT_MALFORMED);
 
   /**
    * Returns the status of the given members and of the configured peers, omitting those that do not

@@ -78,11 +78,11 @@ function* clusterWarnings(members, leader) {
   }
 }
 
-function* memberWarnings({ name, state, role, waiting, lag }) {
+function* memberWarnings({ id, name, state, role, waiting, lag }) {
   if (state === "down") {
     yield warning(
       `${name} is unreachable`,
-      `Check its volume, and restart it. Only if its data is lost, run \`pawl members remove ${name}\`, so that an empty node can take its place.`,
+      `Check its volume, and restart it. Only if its data is lost, run \`pawl members remove ${id}\`, so that an empty node can take its place.`,
     );
     return;
   }

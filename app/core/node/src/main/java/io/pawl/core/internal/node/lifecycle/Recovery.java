@@ -48,8 +48,9 @@ public final class Recovery {
   /** Limits the size of the manifest. */
   private static final int MAX_RECOVERERS = 32;
 
-  /** The way out of a risk that only the promises reveal, so that a dry run cannot advise on it. */
-  private static final String IF_LOST = " Only if that data is lost for good, force the recovery.";
+  /** Usually the dry run advises force. It cannot for a risk that shows only after fencing. */
+  private static final String IF_LOST =
+      " Force the recovery only if each node named here is lost for good.";
 
   private Recovery() {}
 

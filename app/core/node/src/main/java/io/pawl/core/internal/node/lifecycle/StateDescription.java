@@ -24,7 +24,11 @@ record StateDescription(NodeState state, Repairs repairs, Wording wording) {
     if (state instanceof AwaitingKek waiting) {
       return KekError.KEK_UNAVAILABLE.fault("Waiting for the KEK. " + waiting.outage().detail());
     } else if (state instanceof Empty empty) {
-      return ClusterError.NOT_INITIALIZED.fault(empty.progress());
+      Fault refusal = ClusterError.NOT_INITIALIZED.fault(empty.progress());
+      // The progress has its own advice, which the general one to create a database may contradict.
+      return empty.progress().isEmpty()
+          ? refusal
+          : Wording.withRemedy(refusal, "Until then, this node serves no requests.");
     } else if (state instanceof Halted) {
       return ClusterError.MEMBER_SUSPENDED.fault("This node is stopping. Its log says why.");
     } else if (state instanceof Suspended && !repairs.allowsRejoin()) {
@@ -61,7 +65,7 @@ record StateDescription(NodeState state, Repairs repairs, Wording wording) {
   private String progressOf(MemberIdentity self, Fault refusal) {
 
     return refusal.sentinel() == LogError.MEMBERS_CHANGING
-        ? "Waiting for the leader to add this node. If it receives no data, check that the members can reach its Raft address, %s."
+        ? "Waiting for the leader to add this node. If this node receives no data, check that the members can reach its Raft address, %s."
             .formatted(self.listen())
         : wording.messageOf(refusal);
   }

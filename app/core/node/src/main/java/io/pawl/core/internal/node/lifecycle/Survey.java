@@ -129,7 +129,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
     String name = other.member().node();
     DatabaseId database = other.cluster().database();
     if (self.isSuspended() && database.succeeds(self.cluster().database())) {
-      return "%s runs the successor, database %s. Joining it takes that ID and an empty data directory."
+      return "%s runs the successor, database %s. To join it, this node needs that ID and an empty data directory."
           .formatted(name, database);
     }
     if (other.leader().isEmpty() && recoveredUpTo(self, other.cluster().toString()).isPresent()) {

@@ -28,7 +28,7 @@ public record Suspension(
 
   private static final String SUPERSEDED =
       "This member has stopped, because a recovery or a restore has superseded its cluster. Nothing"
-          + " was deleted. To keep the successor, start this node with the successor's database ID and an"
+          + " was deleted, and it may have writes that the successor lacks. To keep the successor, start this node with the successor's database ID and an"
           + " empty data directory, and keep the old directory. To keep this cluster instead, stop the"
           + " successor's nodes for good, and then recover this one.";
 

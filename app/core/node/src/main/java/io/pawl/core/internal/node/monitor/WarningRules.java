@@ -140,7 +140,7 @@ record WarningRules(Instant startedAt, Wording wording) {
         ? Optional.empty()
         : Optional.of(
             TOO_FEW_MEMBERS.warning(
-                "Only %s of the %s configured nodes %s in the cluster. Start the others, whose logs say why they cannot join. If a node was removed for good, take it off the list of peers.",
+                "Only %s of the %s configured nodes %s in the cluster. Add the others. If they are running, their logs say why they cannot join. If a node was removed for good, take it off the list of peers.",
                 members, configured, members == 1 ? "is" : "are"));
   }
 
