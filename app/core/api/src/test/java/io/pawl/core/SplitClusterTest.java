@@ -104,7 +104,7 @@ final class SplitClusterTest {
   }
 
   @Test
-  void a_rolling_restore_stops_the_old_cluster_which_can_be_kept_without_loss() {
+  void a_rolling_restore_stops_the_old_cluster_which_can_be_kept_without_loss() throws IOException {
     try (Nodes nodes = clusterWithEntry()) {
       nodes.get(0).backUp(home.resolve("backup"));
       nodes.stop(0);
@@ -120,6 +120,7 @@ final class SplitClusterTest {
       nodes.awaitProblem(2, SUPERSEDED);
 
       assertThat(recoverOnNewestLog(nodes)).isEqualTo(nodes.id());
+      nodes.wipe(0);
       nodes.startAll();
       assertThat(join(Ledger.get(nodes.database(0), "owner"))).contains("bob");
     }

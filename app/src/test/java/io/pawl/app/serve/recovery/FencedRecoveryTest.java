@@ -19,7 +19,7 @@ final class FencedRecoveryTest {
   @TempDir Path directory;
 
   @Test
-  void a_running_member_leaves_the_old_cluster_and_one_that_was_down_follows_it()
+  void a_running_member_leaves_the_old_cluster_and_one_that_was_down_keeps_its_data()
       throws IOException {
     try (TestCluster cluster =
         new TestCluster(directory, Kind.AUDITED, "rocksdb", "mvstore", "rocksdb")) {
@@ -38,7 +38,12 @@ final class FencedRecoveryTest {
       assertThat(recovers(cluster, 0) || recovers(cluster, 1)).isTrue();
       cluster.awaitMembers(0, 1);
 
-      // n3 finds its cluster's successor, which has every entry of its log.
+      cluster.start(2);
+      cluster.member(2).awaitNotReady("runs the successor");
+      assertThat(cluster.member(1).members()).hasSize(2);
+
+      cluster.stop(2);
+      cluster.node(2).data = directory.resolve("empty");
       cluster.start(2);
 
       cluster.awaitMembers(0, 1, 2);

@@ -142,7 +142,7 @@ final class Membership implements AutoCloseable {
             && !hasSeenCluster
             && (awaitsInitialization || !hasSlowPeerWithCluster());
     try {
-      for (MemberStatus peer : lifecycle.joinable(peers)) {
+      for (MemberStatus peer : peers.stream().filter(lifecycle::mayJoin).toList()) {
         Optional<String> conflict = client.nameConflict(peer);
         if (conflict.isPresent()) {
           return new Event.NotFound(conflict.get());
@@ -163,7 +163,10 @@ final class Membership implements AutoCloseable {
     if (suspended.isPresent()) {
       Survey survey = Survey.of(node.status(suspended.get()), formerPeers, peers);
       watchLineage(survey);
-      return new Event.NotFound(survey.advice().orElse(""));
+      return new Event.NotFound(
+          suspended.get().isSuperseded()
+              ? Succession.describe(survey)
+              : survey.advice().orElse(""));
     }
     // A node without data belongs to no cluster, so no peer is foreign to it.
     foreignPeers = 0;

@@ -35,11 +35,9 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Promise;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.event.Level;
 
@@ -227,27 +225,20 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
         : state.suspended().map(member -> member.identity().clusterId());
   }
 
-  /** Returns the peers whose cluster this node may join now. It never rejoins a superseded one. */
-  public List<MemberStatus> joinable(List<MemberStatus> peers) {
-    List<Member> members = state.suspended().map(it -> it.log().members()).orElse(List.of());
-    return peers.stream()
-        .filter(this::mayJoin)
-        .filter(peer -> Succession.find(peer.cluster(), members, peers).isEmpty())
-        .toList();
-  }
-
   /**
    * Whether this node may join a peer's cluster now. A cluster without a leader may be lost for
    * good, and never qualifies. A suspended member must keep its acknowledged writes, so it joins
-   * only its own cluster, or one that was recovered from a log at least as recent as its own.
+   * only its own cluster, or one that was recovered from a log at least as recent as its own. A
+   * superseded member joins none, because only an operator may choose between two clusters.
    */
-  boolean mayJoin(MemberStatus peer) {
+  public boolean mayJoin(MemberStatus peer) {
     if (peer.leader().isEmpty() || !settings.database().accepts(peer.cluster())) {
       return false;
     }
     if (state instanceof Suspended suspended) {
       Suspension member = suspended.member();
       return repairs.allowsRejoin()
+          && !member.isSuperseded()
           && (peer.cluster().equals(member.identity().clusterId())
               || Survey.continues(peer, member.end()));
     }

@@ -4,7 +4,6 @@ package io.pawl.core.internal.node.lifecycle;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.event.Level;
 
@@ -21,18 +20,29 @@ public final class Succession {
   /** Returns the event that stops a running member, if a survey shows that it is superseded. */
   public static Optional<Event> detect(NodeState.Running running, Survey survey) {
     // A node that is still joining has no data to keep, and abandons its join instead.
-    return running.self().isJoining()
-        ? Optional.empty()
-        : find(survey.self().cluster(), survey.members(), survey.others())
-            .map(Event.Superseded::new);
+    return running.self().isJoining() ? Optional.empty() : find(survey).map(Event.Superseded::new);
   }
 
-  /** Returns a peer that runs a cluster's successor, with the name and the address of a member. */
-  static Optional<MemberStatus> find(
-      ClusterId cluster, List<Member> members, List<MemberStatus> peers) {
-    return peers.stream()
-        .filter(peer -> runsSuccessor(peer, cluster))
-        .filter(peer -> members.stream().anyMatch(member -> isSameNode(member, peer.member())))
+  /** Tells the operator of a superseded member which side is running now. */
+  public static String describe(Survey survey) {
+    Optional<MemberStatus> successor = find(survey);
+    if (successor.isPresent()) {
+      return "%s runs the successor, database %s."
+          .formatted(successor.get().member().node(), successor.get().cluster().database());
+    }
+    return survey.reachable().anyMatch(it -> it.leader().isPresent())
+        ? "The old cluster has a leader. To rejoin it, remove this member, and start this node with an empty data directory."
+        : "";
+  }
+
+  /**
+   * Returns a peer that runs the cluster's successor, with the name and the address of a member.
+   */
+  private static Optional<MemberStatus> find(Survey survey) {
+    return survey.others().stream()
+        .filter(peer -> runsSuccessor(peer, survey.self().cluster()))
+        .filter(
+            peer -> survey.members().stream().anyMatch(member -> isSameNode(member, peer.member())))
         .findFirst();
   }
 

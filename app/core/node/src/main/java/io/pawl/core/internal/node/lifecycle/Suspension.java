@@ -11,6 +11,7 @@ import io.pawl.ports.log.LogSummary;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus.Origin;
 import io.pawl.ports.peers.Promise;
+import java.util.Optional;
 
 /**
  * A member that must not run under its id, because it has promised not to, or because its data is a
@@ -106,6 +107,10 @@ public record Suspension(
     return log.members().size() == 1
         ? new Suspension(member, log, MemberRole.COPIED, cause, Advice.RESUME_ALONE)
         : new Suspension(member, log, MemberRole.COPIED, cause + REJOINS, Advice.CONSIDER_RECOVERY);
+  }
+
+  public boolean isSuperseded() {
+    return identity.fence().equals(Optional.of(Fence.SUPERSEDED));
   }
 
   public String explain(Wording wording) {

@@ -359,6 +359,17 @@ final class LifecycleTest {
     assertThatThrownBy(node.process()::throwIfRefused).hasMessageStartingWith("STATE_MISMATCH");
   }
 
+  /** Joining would delete its data, on the word of one node whose disk may have been forged. */
+  @Test
+  void a_superseded_member_joins_no_cluster() {
+    join();
+
+    handle(node, new Event.Superseded(leader.runningStatus()));
+
+    assertThat(refusal()).contains("Nothing was deleted");
+    assertThat(node.lifecycle().mayJoin(leader.runningStatus())).isFalse();
+  }
+
   private static Survey surveyOf(SimulatedNode self) {
     return Survey.of(self.runningStatus(), self.log().last().members(), List.of());
   }
