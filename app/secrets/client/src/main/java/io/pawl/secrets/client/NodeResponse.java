@@ -12,6 +12,7 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -64,10 +65,11 @@ record NodeResponse(
     return cluster.isPresent() && failure.isEmpty();
   }
 
-  /** The URLs of the listed members. */
-  Stream<URI> discovered() {
+  /** The URLs of those listed members that meet a condition. */
+  Stream<URI> discovered(Predicate<MemberReport> condition) {
     return allowsDiscovery
         ? list.members().stream()
+            .filter(condition)
             .map(member -> URI.create(url.getScheme() + "://" + member.address()))
             .filter(member -> member.getHost() != null)
         : Stream.empty();

@@ -3,6 +3,7 @@ package io.pawl.secrets.client;
 
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.Fault;
 import java.io.IOException;
 import java.net.URI;
@@ -63,11 +64,17 @@ final class Surveyor implements AutoCloseable {
       NodeResponse response = next.get();
       responses.put(response.url(), response);
       if (response.listsMembers()) {
-        response.discovered().filter(settings::allows).forEach(askOnce);
+        response.discovered(this::mayAsk).filter(settings::allows).forEach(askOnce);
         deadline = System.nanoTime() + gracePeriod.toNanos();
       }
     }
     return new ClusterSurvey(List.copyOf(responses.values()));
+  }
+
+  /** Keeps a token away from the address of a lost member, which may be in other hands by now. */
+  private boolean mayAsk(MemberApi.MemberReport member) {
+    return member.state().equals("up")
+        || (settings.token().isEmpty() && settings.login().isEmpty());
   }
 
   private static NodeResponse noResponse(URI url) {
