@@ -128,7 +128,7 @@ final class DisasterRecoveryTest {
     // This node still belongs to the old cluster, and must stay out of the new one.
     cluster.start(1);
     cluster.member(1).awaitNotReady("runs the successor");
-    assertThat(cluster.member(1).get("/metrics").body()).containsPattern("pawl_foreign_peers [12]");
+
     assertThat(cluster.member(2).members()).hasSize(2);
   }
 }

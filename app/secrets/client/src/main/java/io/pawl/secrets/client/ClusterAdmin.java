@@ -39,7 +39,7 @@ public final class ClusterAdmin {
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
 
   /** Like {@link #GRACE_PERIOD}, for a survey on which a recovery depends. */
-  private static final Duration SLOW_NODE_GRACE_PERIOD = Duration.ofSeconds(10);
+  private static final Duration SLOW_NODE_GRACE_PERIOD = Duration.ofSeconds(30);
 
   /** How long the recovering node may wait for the others, including its last requests. */
   private static final Duration RECOVERY_GRACE_PERIOD = Duration.ofSeconds(45);
@@ -87,12 +87,12 @@ public final class ClusterAdmin {
     }
   }
 
-  /** Like {@link #survey}, but waits ten seconds for a slow node. */
+  /** Like {@link #survey}, but waits half a minute for a slow node. */
   public ClusterSurvey surveyBeforeRecovery() {
     return survey(SLOW_NODE_GRACE_PERIOD);
   }
 
-  /** Whether a quorum confirms a read on any node of a cluster. Takes up to ten seconds. */
+  /** Whether a quorum confirms a read on any node of a cluster. Takes up to half a minute. */
   public boolean hasQuorum(SurveyedCluster cluster) {
     try (Surveyor surveyor = new Surveyor(transport, SLOW_NODE_GRACE_PERIOD)) {
       return surveyor.anyHasQuorum(cluster.urls());

@@ -41,9 +41,6 @@ final class Membership implements AutoCloseable {
   private static final Duration KEK_RETRY_INTERVAL = Duration.ofSeconds(1);
   private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(2);
 
-  /** Allows for the first TLS handshakes of a JVM that has just started. */
-  private static final Duration FIRST_SURVEY_TIMEOUT = Duration.ofSeconds(3);
-
   private final NodeResources node;
   private final Supervisor supervisor;
   private final JoinClient client;
@@ -57,7 +54,7 @@ final class Membership implements AutoCloseable {
 
   // Confined to the polling thread.
   private long nextSurveyNanos;
-  private boolean hasSeenCluster;
+  private boolean knowsOfDatabase;
 
   Membership(NodeResources node, Supervisor supervisor) {
     this.node = node;
@@ -65,6 +62,7 @@ final class Membership implements AutoCloseable {
     this.client = new JoinClient(node);
     this.compaction = new LeaderCompaction(node);
     this.nextSurveyNanos = node.scheduler().nanos();
+    this.knowsOfDatabase = node.settings().database().isPresent();
     thread.setDaemon(true);
   }
 
@@ -136,13 +134,12 @@ final class Membership implements AutoCloseable {
     Optional<Suspension> suspended = lifecycle.state().suspended();
     List<Member> formerPeers = formerPeers(lifecycle.state());
     List<MemberStatus> peers = client.findPeers(formerPeers);
-    hasSeenCluster |= !peers.isEmpty();
-    awaitsInitialization =
-        node.settings().database().isEmpty()
-            && !hasSeenCluster
-            && (awaitsInitialization || !hasSlowPeerWithCluster());
+    if (!knowsOfDatabase) {
+      knowsOfDatabase = !peers.isEmpty() || (!awaitsInitialization && hasSlowPeerWithCluster());
+      awaitsInitialization = !knowsOfDatabase;
+    }
     try {
-      for (MemberStatus peer : peers.stream().filter(lifecycle::mayJoin).toList()) {
+      for (MemberStatus peer : lifecycle.joinable(peers)) {
         Optional<String> conflict = client.nameConflict(peer);
         if (conflict.isPresent()) {
           return new Event.NotFound(conflict.get());
@@ -263,7 +260,8 @@ final class Membership implements AutoCloseable {
   private Survey survey(NodeState.Running running, RunningMember local) {
     List<Member> known =
         Stream.concat(local.log().members().stream(), formerPeers(running).stream()).toList();
-    Duration timeout = local.awaitsSurvey() ? FIRST_SURVEY_TIMEOUT : PeerClient.STATUS_TIMEOUT;
+    Duration timeout =
+        local.awaitsSurvey() ? PeerClient.COLD_START_TIMEOUT : PeerClient.STATUS_TIMEOUT;
     List<MemberStatus> responses = node.peers().statuses(node.addressesOf(known), timeout).join();
     Survey survey = Survey.of(local.status(), known, responses);
     nextSurveyNanos = node.scheduler().nanos() + SURVEY_INTERVAL.toNanos();

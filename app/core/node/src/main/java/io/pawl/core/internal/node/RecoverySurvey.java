@@ -57,6 +57,7 @@ final class RecoverySurvey implements RollCall.Network {
   /** Surveys this member's cluster. Refuses to recover one that can still elect a leader. */
   Survey take(RecoveryMode mode) {
     Map<String, Response> responses = RollCall.take(this);
+    requireNoOwnQuorum();
     Survey survey = requireLost(responses);
     if (mode == RecoveryMode.LOSSLESS && survey.members().size() == 1) {
       requireNoLaterMember(survey, responses);
@@ -71,13 +72,11 @@ final class RecoverySurvey implements RollCall.Network {
 
   @Override
   public Map<String, Response> askBriefly() {
-    return askWithin(PeerClient.STATUS_TIMEOUT);
+    return askWithin(PeerClient.COLD_START_TIMEOUT);
   }
 
   private Map<String, Response> askWithin(Duration timeout) {
-    if (supervisor.hasQuorum()) {
-      throw ClusterError.RECOVERY_REFUSED.fault("A quorum has just confirmed the leader.");
-    }
+    requireNoOwnQuorum();
     Set<String> addresses = node.addressesOf(surveyOf(List.of()).members());
     addresses.addAll(morePeers);
     addresses.remove(self.member().clientAddress());
@@ -87,6 +86,12 @@ final class RecoverySurvey implements RollCall.Network {
     requests.forEach((address, request) -> responses.put(address, responseTo(address, request)));
     requireLost(responses);
     return responses;
+  }
+
+  private void requireNoOwnQuorum() {
+    if (supervisor.hasQuorum()) {
+      throw ClusterError.RECOVERY_REFUSED.fault("A quorum has just confirmed the leader.");
+    }
   }
 
   private Response responseTo(String address, CompletableFuture<MemberStatus> request) {

@@ -35,9 +35,11 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Promise;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.event.Level;
 
@@ -225,13 +227,22 @@ public record Lifecycle(Settings settings, NodeState state, Repairs repairs) {
         : state.suspended().map(member -> member.identity().clusterId());
   }
 
+  /** Returns the peers whose cluster this node may join now. It never rejoins a superseded one. */
+  public List<MemberStatus> joinable(List<MemberStatus> peers) {
+    List<Member> members = state.suspended().map(it -> it.log().members()).orElse(List.of());
+    return peers.stream()
+        .filter(this::mayJoin)
+        .filter(peer -> Succession.find(new Survey(peer, members, peers)).isEmpty())
+        .toList();
+  }
+
   /**
    * Whether this node may join a peer's cluster now. A cluster without a leader may be lost for
    * good, and never qualifies. A suspended member must keep its acknowledged writes, so it joins
    * only its own cluster, or one that was recovered from a log at least as recent as its own. A
    * superseded member joins none, because only an operator may choose between two clusters.
    */
-  public boolean mayJoin(MemberStatus peer) {
+  boolean mayJoin(MemberStatus peer) {
     if (peer.leader().isEmpty() || !settings.database().accepts(peer.cluster())) {
       return false;
     }

@@ -28,7 +28,8 @@ record StateDescription(NodeState state, Repairs repairs, Wording wording) {
       // The progress has its own advice, which the general one to create a database may contradict.
       return empty.progress().isEmpty()
           ? refusal
-          : Wording.withRemedy(refusal, "Until then, this node serves no requests.");
+          : Wording.withRemedy(
+              refusal, "If this node has had data, first check its path and its volume.");
     } else if (state instanceof Halted) {
       return ClusterError.MEMBER_SUSPENDED.fault("This node is stopping. Its log says why.");
     } else if (state instanceof Suspended && !repairs.allowsRejoin()) {

@@ -31,14 +31,14 @@ public final class Succession {
           .formatted(successor.get().member().node(), successor.get().cluster().database());
     }
     return survey.reachable().anyMatch(it -> it.leader().isPresent())
-        ? "The old cluster has a leader. To rejoin it, remove this member, and start this node with an empty data directory."
+        ? "The old cluster has a leader. If the successor is stopped for good, remove this member, start this node with an empty data directory, and keep the old one."
         : "";
   }
 
   /**
    * Returns a peer that runs the cluster's successor, with the name and the address of a member.
    */
-  private static Optional<MemberStatus> find(Survey survey) {
+  static Optional<MemberStatus> find(Survey survey) {
     return survey.others().stream()
         .filter(peer -> runsSuccessor(peer, survey.self().cluster()))
         .filter(

@@ -99,7 +99,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
                         recovered.toShortString(),
                         last.toShortString(),
                         follows(other)
-                            ? "This node joins the new cluster automatically, unless it reports that it was superseded. It then needs an empty data directory."
+                            ? "This node joins the new cluster automatically, unless it reports that it was superseded. In that case, start it with an empty data directory, and keep the old one."
                             : "Start this node with an empty data directory, and keep the old one. That"
                                 + " has acknowledged writes if the recovery used an outdated copy."));
   }

@@ -25,6 +25,9 @@ public final class PeerClient implements Peers {
   /** For routine surveys, in which a missed response does no harm. */
   public static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
 
+  /** Allows for the first TLS handshakes of a JVM that has just started. */
+  public static final Duration COLD_START_TIMEOUT = Duration.ofSeconds(3);
+
   /** For requests whose failure leads to a decision, which a slow node must not cause. */
   public static final Duration SLOW_NODE_TIMEOUT = Duration.ofSeconds(10);
 

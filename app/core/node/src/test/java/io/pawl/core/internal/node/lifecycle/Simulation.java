@@ -225,7 +225,7 @@ final class Simulation {
   }
 
   private Event findCluster(SimulatedNode node) {
-    for (MemberStatus peer : statuses(node).stream().filter(node.lifecycle()::mayJoin).toList()) {
+    for (MemberStatus peer : node.lifecycle().joinable(statuses(node))) {
       Optional<SimulatedNode> leader = leaderOf(peer.cluster()::equals, node);
       if (leader.isPresent()) {
         return SimulatedRaft.nameConflict(leader.get(), node)
