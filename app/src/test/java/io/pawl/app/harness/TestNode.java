@@ -9,7 +9,6 @@ import com.google.common.net.HostAndPort;
 import io.pawl.app.Features;
 import io.pawl.app.SecretStore;
 import io.pawl.app.Security;
-import io.pawl.core.QuickRecovery;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.node.backup.BackupSchedule;
@@ -64,7 +63,7 @@ public final class TestNode implements AutoCloseable {
 
   public String engine = "rocksdb";
   public Security security = Security.LOCAL;
-  public Limits limits = Limits.DEFAULT.withRecoveryWait(QuickRecovery.WAIT);
+  public Limits limits = Limits.DEFAULT.withRecoveryWait(Duration.ofMillis(500));
   public @Nullable Path auditLog;
 
   /** Supported only in this JVM. */
