@@ -33,6 +33,7 @@
     <module>app/core/api</module>
     <module>app/core/simulation</module>
     <module>app/core</module>
+    <module>app/operator</module>
     <module>app/secrets/api</module>
     <module>app/secrets/server</module>
     <module>app/secrets/features</module>
@@ -319,6 +320,17 @@
         <groupId>io.pawl</groupId>
         <artifactId>pawl-kek-aws</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-operator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-operator</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>

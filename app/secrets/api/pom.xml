@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
+      <artifactId>pawl-operator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
       <artifactId>pawl-protocol</artifactId>
     </dependency>
   </dependencies>

@@ -37,6 +37,10 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
+      <artifactId>pawl-operator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
       <artifactId>pawl-ports</artifactId>
     </dependency>
     <dependency>
@@ -56,6 +60,12 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.pawl</groupId>
+          <artifactId>pawl-operator</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.pawl</groupId>
           <artifactId>pawl-protocol</artifactId>

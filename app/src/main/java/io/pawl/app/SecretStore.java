@@ -14,7 +14,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.wire.Sentinels;
 import io.pawl.ports.kek.Kek;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.server.audit.file.AuditDestination;
 import io.pawl.secrets.server.metrics.PrometheusMetrics;

@@ -22,7 +22,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.registry.NodeName;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.OperatorWording;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;

@@ -32,7 +32,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.OperatorWording;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -9,7 +9,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Wording;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.secrets.client.ClusterAdmin;
-import io.pawl.secrets.client.ClusterSurvey;
+import io.pawl.operator.ClusterSurvey;
 import io.pawl.secrets.client.PawlClient;
 import java.util.Optional;
 import java.util.concurrent.Executors;

@@ -21,7 +21,7 @@ import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.registry.NodeName;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.OperatorWording;
 import io.pawl.secrets.server.audit.file.AuditDestination;
 import java.nio.file.Path;
 import java.time.Duration;

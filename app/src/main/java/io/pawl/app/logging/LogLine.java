@@ -11,7 +11,7 @@ import com.google.common.base.Ascii;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.OperatorWording;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;

@@ -9,7 +9,7 @@ import io.pawl.core.Wordings;
 import io.pawl.domain.fault.Recommendations;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Sentinels;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import java.io.IOException;
 import java.nio.file.Files;

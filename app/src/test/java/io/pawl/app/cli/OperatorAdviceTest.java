@@ -8,7 +8,7 @@ import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.OptionHints;
 import io.pawl.core.Wordings;
 import io.pawl.domain.fault.Advice;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import java.io.IOException;
 import java.nio.file.Files;

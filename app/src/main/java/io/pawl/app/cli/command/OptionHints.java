@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.command;
+import io.pawl.operator.OperatorError;
 
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
@@ -19,7 +20,7 @@ public final class OptionHints {
           "To log in, run `pawl login`, and unset PAWL_TOKEN if it is set.",
           RequestError.TLS_REQUIRED,
           "Check --tls-ca, --tls-cert and --tls-key, or PAWL_TLS_*. On a trusted network, pass --insecure.",
-          ApiError.TLS_FAILED,
+          OperatorError.TLS_FAILED,
           "Check --addr, --tls-ca (such as members-ca.pem) and --tls-cert.",
           KvError.CONDITION_REQUIRED,
           "On the command line, pass --if-version.",

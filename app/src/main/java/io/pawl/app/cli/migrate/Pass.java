@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.migrate;
+import io.pawl.operator.OperatorError;
 
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.migrate.Finding.Status;
@@ -71,7 +72,7 @@ public record Pass(
         && !error.isAnyOf(
             RequestError.REQUEST_MALFORMED,
             RequestError.TLS_REQUIRED,
-            ApiError.TLS_FAILED,
+            OperatorError.TLS_FAILED,
             CliError.OUTPUT_FAILED);
   }
 

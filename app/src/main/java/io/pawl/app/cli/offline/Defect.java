@@ -5,7 +5,7 @@ import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import java.util.List;
 

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.api;
 
-import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.protocol.Problem;
-import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.RequestError;
-import io.pawl.domain.fault.Wording;
 import io.pawl.domain.wire.Sentinels;
+import io.pawl.operator.OperatorWording;
+import io.pawl.operator.Responses;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.AdminError;
 import io.pawl.secrets.api.error.ApiError;
@@ -16,12 +14,14 @@ import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.api.error.LoginError;
 import io.pawl.secrets.api.error.TransitError;
 import java.net.http.HttpResponse;
+import java.util.Set;
 
 /** Translates error responses into {@link Fault}s. */
 public final class Problems {
-  /** Every error that a node of this release can report. */
+  /** Every error that a node of this release, or its client, can report. */
   public static final Sentinels SENTINELS =
-      Problem.NODE_SENTINELS
+      Responses.CORE
+          .sentinels()
           .with(AdminError.values())
           .with(ApiError.values())
           .with(AccessError.values())
@@ -30,28 +30,20 @@ public final class Problems {
           .with(LoginError.values())
           .with(GroupError.values());
 
+  /** Interprets the responses of the secret store. */
+  public static final Responses RESPONSES =
+      new Responses(SENTINELS, Set.of(AdminError.REMOVAL_IN_PROGRESS));
+
   private Problems() {}
 
   /** Returns the body of a response with status 200, and throws the fault of any other. */
   public static <T extends Record> T bodyOrThrow(Class<T> type, HttpResponse<byte[]> response) {
-    if (response.statusCode() != 200) {
-      throw fromResponse(response);
-    }
-    return Json.readResponse(response.body(), type);
+    return RESPONSES.bodyOrThrow(type, response);
   }
 
   /** Returns the fault that an error response describes. */
   public static Fault fromResponse(HttpResponse<byte[]> response) {
-    Fault fault = Problem.faultOf(response, SENTINELS);
-    // The secret store's advice does not fit an application, whose node has worded its own.
-    return isFromApplication(response) && fault.sentinel() != RequestError.SENTINEL_UNKNOWN
-        ? Wording.withRemedy(fault, Json.readResponse(response.body(), Problem.class).remedy())
-        : OperatorWording.INSTANCE.applyTo(fault);
-  }
-
-  /** Whether a response is from an application that embeds Pawl, and not from a secret store. */
-  public static boolean isFromApplication(HttpResponse<?> response) {
-    return response.headers().firstValue(OperatorApi.APPLICATION_HEADER).isPresent();
+    return RESPONSES.faultOf(response);
   }
 
   /** Returns the fault that a problem document describes. */

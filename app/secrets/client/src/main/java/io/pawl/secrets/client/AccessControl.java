@@ -3,6 +3,8 @@ package io.pawl.secrets.client;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.domain.fault.Fault;
+import io.pawl.operator.Call;
+import io.pawl.operator.HttpTransport;
 import io.pawl.secrets.api.AccessApi;
 import io.pawl.secrets.api.Level;
 import io.pawl.secrets.api.SecretPath;
@@ -67,14 +69,14 @@ public final class AccessControl {
     String rules = Call.path(RULES, principal);
     return changeAt(
         prefix,
-        it -> Call.of("POST", Call.inMountOf(it, rules), new AccessApi.Grant(level, it.rest())));
+        it -> Call.of("POST", Calls.inMountOf(it, rules), new AccessApi.Grant(level, it.rest())));
   }
 
   /** Removes a principal's grants on exactly this prefix, unless that would add access. */
   @CanIgnoreReturnValue
   public AccessApi.Changed disallow(String principal, String prefix) {
     return changeAt(
-        prefix, it -> Call.of("DELETE", Call.prefixTarget(Call.path(RULES, principal), it)));
+        prefix, it -> Call.of("DELETE", Calls.prefixTarget(Call.path(RULES, principal), it)));
   }
 
   private AccessApi.Changed changeAt(String prefix, Function<SecretPath, Call> call) {

@@ -3,14 +3,12 @@ package io.pawl.secrets.client;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.base.CharMatcher;
-import com.google.common.base.Splitter;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.RequestError;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.Connection;
+import io.pawl.operator.TokenSource;
+import io.pawl.secrets.api.Problems;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,8 +33,6 @@ public record ClientSettings(
     Optional<Login> login,
     Duration timeout,
     Duration bulkTimeout) {
-  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration DEFAULT_BULK_TIMEOUT = Duration.ofHours(1);
 
   public ClientSettings {
     members = List.copyOf(members);
@@ -50,14 +46,7 @@ public record ClientSettings(
    * @throws Fault {@code TLS_REQUIRED} if any of them is not a loopback address
    */
   public static ClientSettings of(String addresses) {
-    ClientSettings settings = insecure(addresses);
-    for (URI member : settings.members) {
-      checkTls(
-          Credentials.isLoopback(member.getHost()),
-          member,
-          "is not a loopback address, so it requires TLS");
-    }
-    return settings;
+    return of(Connection.onLoopback(addresses));
   }
 
   /**
@@ -65,7 +54,7 @@ public record ClientSettings(
    * values.
    */
   public static ClientSettings insecure(String addresses) {
-    return of(addresses, "http", Optional.empty());
+    return of(Connection.insecure(addresses));
   }
 
   /**
@@ -76,7 +65,7 @@ public record ClientSettings(
    *     {@link #withToken} or {@link #withLogin}
    */
   public static ClientSettings of(String addresses, SSLContext tls) {
-    return of(addresses, "https", Optional.of(tls));
+    return of(Connection.withTls(addresses, tls));
   }
 
   /**
@@ -90,71 +79,27 @@ public record ClientSettings(
     return of(addresses, Credentials.trusting(ca));
   }
 
-  private static ClientSettings of(String addresses, String scheme, Optional<SSLContext> tls) {
-    List<URI> members =
-        Splitter.on(',')
-            .trimResults(CharMatcher.whitespace().or(CharMatcher.is('/')))
-            .omitEmptyStrings()
-            .splitToStream(addresses)
-            .map(ClientSettings::parse)
-            .toList();
-    for (URI member : members) {
-      checkTls(
-          member.getScheme().equals(scheme),
-          member,
-          tls.isPresent()
-              ? "uses plain HTTP, but TLS is configured"
-              : "uses HTTPS, but TLS is not configured");
-    }
+  /** Returns the settings for a connection's addresses, TLS context and timeouts. */
+  public static ClientSettings of(Connection connection) {
     return new ClientSettings(
-        members, tls, Optional.empty(), Optional.empty(), DEFAULT_TIMEOUT, DEFAULT_BULK_TIMEOUT);
+        connection.members(),
+        connection.tls(),
+        Optional.empty(),
+        Optional.empty(),
+        connection.timeout(),
+        connection.bulkTimeout());
   }
 
-  private static URI parse(String address) {
-    // Without a scheme, 127.0.0.1:8001 is not even a URI.
-    URI member = URI.create(address.contains("://") ? address : "//" + address);
-    checkArgument(
-        List.of("http", "https").contains(String.valueOf(member.getScheme()))
-            && member.getHost() != null
-            && member.getPort() != 0
-            && member.getRawPath().isEmpty(),
-        "Invalid address '%s'. Use a URL without a path, such as http://127.0.0.1:8001.",
-        address);
-    int defaultPort = member.getScheme().equals("https") ? 443 : 80;
-    return member.getPort() > 0
-        ? member
-        : URI.create("%s://%s:%s".formatted(member.getScheme(), member.getHost(), defaultPort));
-  }
-
-  private static void checkTls(boolean condition, URI member, String problem) {
-    if (!condition) {
-      throw OperatorWording.INSTANCE.applyTo(
-          RequestError.TLS_REQUIRED.fault("%s %s.", member, problem));
-    }
-  }
-
-  /**
-   * Returns whether the client may use an address that the cluster advertises. Without TLS, a
-   * client that was given only loopback addresses never connects to a remote one.
-   */
-  boolean allows(URI member) {
-    return tls.isPresent()
-        || Credentials.isLoopback(member.getHost())
-        || !members.stream().allMatch(configured -> Credentials.isLoopback(configured.getHost()));
-  }
-
-  HttpClient.Builder httpClientBuilder() {
-    return HttpClient.newBuilder()
-        .version(HttpClient.Version.HTTP_1_1)
-        .sslContext(tls.orElseGet(DisabledSslContext::context));
-  }
-
-  ClientSettings withMembers(List<URI> urls) {
-    return new ClientSettings(urls, tls, token, login, timeout, bulkTimeout);
-  }
-
-  ClientSettings withBulkTimeout(Duration newTimeout) {
-    return new ClientSettings(members, tls, token, login, timeout, newTimeout);
+  Connection toConnection() {
+    Optional<TokenSource.Factory> session =
+        login.map(credential -> send -> new Session(credential, send, timeout));
+    return new Connection(
+        members,
+        tls,
+        session.or(() -> token.map(TokenSource::of)),
+        Problems.RESPONSES,
+        timeout,
+        bulkTimeout);
   }
 
   /** Returns a copy of these settings with the given timeout, which also limits bulk requests. */
@@ -164,8 +109,8 @@ public record ClientSettings(
 
   /** Returns a copy of these settings that authenticates with a token, and never renews it. */
   public ClientSettings withToken(String secret) {
-    checkArgument(
-        secret.matches("[!-~]+"), "Token must be non-empty printable ASCII without spaces.");
+    var unused = TokenSource.of(secret); // Rejects a malformed token before the first request.
+
     return new ClientSettings(
         members, tls, Optional.of(secret), Optional.empty(), timeout, bulkTimeout);
   }

@@ -3,6 +3,7 @@ package io.pawl.secrets.client;
 
 import com.google.common.base.CharMatcher;
 import io.pawl.domain.fault.RequestError;
+import io.pawl.operator.Call;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ public final class Login {
   }
 
   Call request() {
-    return Call.vaultPost("auth/" + mount + "/login", fields.get());
+    return Calls.vaultPost("auth/" + mount + "/login", fields.get());
   }
 
   private static String readToken(Path file) {

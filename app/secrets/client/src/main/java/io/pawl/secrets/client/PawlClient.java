@@ -13,6 +13,8 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.operator.Call;
+import io.pawl.operator.HttpTransport;
 import io.pawl.secrets.api.Condition;
 import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.api.SecretPath;
@@ -57,7 +59,6 @@ import java.util.stream.Stream;
  */
 @CheckReturnValue
 public final class PawlClient implements AutoCloseable {
-  private static final String KEYS = "/v1/keys";
   private static final String ETAG = "ETag";
   private static final String VERSION = "Pawl-Version";
 
@@ -124,7 +125,7 @@ public final class PawlClient implements AutoCloseable {
 
   /** Creates a client. No connection is opened until the first request. */
   public static PawlClient connect(ClientSettings settings) {
-    return new PawlClient(new HttpTransport(settings));
+    return new PawlClient(new HttpTransport(settings.toConnection()));
   }
 
   private <T> T at(String path, Function<SecretPath, T> request) {
@@ -133,12 +134,12 @@ public final class PawlClient implements AutoCloseable {
 
   /** Returns the current version of a value, or empty if it does not exist or was deleted. */
   public Optional<Value> get(String path) {
-    return at(path, it -> getValue(Call.valueTarget(it)));
+    return at(path, it -> getValue(Calls.valueTarget(it)));
   }
 
   /** Returns the given version of a value, or empty if it does not exist or was deleted. */
   public Optional<Value> get(String path, long version) {
-    return at(path, it -> getValue(Call.valueTarget(it) + "&version=" + version));
+    return at(path, it -> getValue(Calls.valueTarget(it) + "&version=" + version));
   }
 
   private Optional<Value> getValue(String target) {
@@ -167,18 +168,20 @@ public final class PawlClient implements AutoCloseable {
   public WriteResult put(String path, byte[] bytes, String mediaType, Condition condition) {
     Map<String, String> headers = Map.of("Content-Type", mediaType);
     return writeValue(
-        path, it -> new Call("PUT", Call.valueTarget(it), Bytes.copyOf(bytes), headers), condition);
+        path,
+        it -> new Call("PUT", Calls.valueTarget(it), Bytes.copyOf(bytes), headers),
+        condition);
   }
 
   /** Soft-deletes a value. Use {@link #undo} to restore it. */
   public WriteResult delete(String path, Condition condition) {
-    return writeValue(path, it -> Call.of("DELETE", Call.valueTarget(it)), condition);
+    return writeValue(path, it -> Call.of("DELETE", Calls.valueTarget(it)), condition);
   }
 
   /** Permanently deletes a value and all of its versions. */
   public WriteResult deleteWithHistory(String path, Condition condition) {
     return writeValue(
-        path, it -> Call.of("DELETE", Call.valueTarget(it) + "&history=true"), condition);
+        path, it -> Call.of("DELETE", Calls.valueTarget(it) + "&history=true"), condition);
   }
 
   /**
@@ -186,13 +189,13 @@ public final class PawlClient implements AutoCloseable {
    * restores the deleted version.
    */
   public WriteResult undo(String path, Condition condition) {
-    return writeValue(path, it -> Call.of("POST", Call.valueTarget(it) + "&undo=true"), condition);
+    return writeValue(path, it -> Call.of("POST", Calls.valueTarget(it) + "&undo=true"), condition);
   }
 
   private WriteResult writeValue(
       String path, Function<SecretPath, Call> call, Condition condition) {
     WriteResult result =
-        at(path, it -> write(call.apply(it).onlyIf(condition), PawlClient::version));
+        at(path, it -> write(Calls.onlyIf(condition, call.apply(it)), PawlClient::version));
     // Even an unconditional undo can lose a race. Its caller expects no conflict, so throw instead.
     return condition.equals(Condition.NONE) ? result.orThrow() : result;
   }
@@ -214,7 +217,7 @@ public final class PawlClient implements AutoCloseable {
         changes.get(0).name(),
         it ->
             write(
-                Call.of("POST", Call.inMountOf(it, "/v1/transactions"), body),
+                Call.of("POST", Calls.inMountOf(it, "/v1/transactions"), body),
                 PawlClient::revision));
   }
 
@@ -229,7 +232,7 @@ public final class PawlClient implements AutoCloseable {
 
   private List<ValueApi.Version> history(SecretPath path) {
     HttpResponse<byte[]> response =
-        transport.send(Call.get(Call.valueTarget(path) + "&history=true"));
+        transport.send(Call.get(Calls.valueTarget(path) + "&history=true"));
     return exists(response)
         ? Json.readResponse(response.body(), ValueApi.History.class).versions()
         : List.of();
@@ -244,7 +247,7 @@ public final class PawlClient implements AutoCloseable {
     return transport
         .pages(
             ValueApi.Page.class,
-            Call.prefixTarget("/v1/values", prefix) + "&after=",
+            Calls.prefixTarget("/v1/values", prefix) + "&after=",
             ValueApi.Page::next)
         .flatMap(page -> page.values().stream())
         .map(version -> version.withName(prefix.root() + version.name()));
@@ -278,18 +281,17 @@ public final class PawlClient implements AutoCloseable {
 
   /** Returns the cluster's data encryption keys and their usage, without key material. */
   public KeyApi.KeyList keys() {
-    return transport.read(KeyApi.KeyList.class, Call.get(KEYS));
+    return cluster().keys();
   }
 
   /** Generates a new key and makes it the active one for the given purpose. */
   public KeyApi.RotateResponse rotateKey(Purpose purpose) {
-    return transport.read(
-        KeyApi.RotateResponse.class, Call.of("POST", KEYS, new KeyApi.RotateRequest(purpose)));
+    return cluster().rotateKey(purpose);
   }
 
   /** Rewraps all keys with the members' new KEK. Once this returns, no member needs the old one. */
   public KeyApi.RewrapResponse rewrapKeys() {
-    return new KeyChanges(transport).rewrap();
+    return cluster().rewrapKeys();
   }
 
   /**
@@ -298,14 +300,14 @@ public final class PawlClient implements AutoCloseable {
    * @param listener receives the progress before each step
    */
   public void rekey(Consumer<KeyApi.RekeyProgress> listener) {
-    new KeyChanges(transport).rekey(listener);
+    cluster().rekey(listener);
   }
 
   /**
    * Makes the cluster rotate both active keys whenever they reach this age. Zero turns that off.
    */
   public void scheduleRotation(Duration period) {
-    transport.write(Call.of("PUT", KEYS + "/schedule", new KeyApi.Schedule(period.toSeconds())));
+    cluster().scheduleRotation(period);
   }
 
   /**
@@ -315,7 +317,7 @@ public final class PawlClient implements AutoCloseable {
    *     needed. Those before it may then remain in the files
    */
   public void retireKey(DekId... keys) {
-    new KeyChanges(transport).retire(List.of(keys));
+    cluster().retireKeys(List.of(keys));
   }
 
   /**

@@ -7,7 +7,9 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.Call;
+import io.pawl.operator.OperatorWording;
+import io.pawl.operator.TokenSource;
 import io.pawl.secrets.api.Problems;
 import java.lang.System.Logger.Level;
 import java.net.http.HttpResponse;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A background thread renews the token even while the client is idle, because the credential may
  * be good for only one login. Requests never wait for a renewal while they have a token.
  */
-final class Session implements AutoCloseable {
+final class Session implements TokenSource {
   private static final System.Logger LOG = System.getLogger(Session.class.getName());
 
   private final Login login;
@@ -74,13 +76,19 @@ final class Session implements AutoCloseable {
   }
 
   /** Returns the current token, logging in if there is none. */
-  String token() {
+  @Override
+  public String token() {
     Lease lease = current.get();
     return (lease != null ? lease : awaitLogin()).clientToken();
   }
 
-  /** Forgets the token of a request that the cluster rejected, unless it has been replaced. */
-  void discardTokenOf(Call rejected) {
+  @Override
+  public boolean canReplaceToken() {
+    return true;
+  }
+
+  @Override
+  public void discardTokenOf(Call rejected) {
     Lease lease = current.get();
     if (lease != null && rejected.hasToken(lease.clientToken())) {
       current.compareAndSet(lease, null);
@@ -110,7 +118,7 @@ final class Session implements AutoCloseable {
 
   /** Returns empty if the renewal is refused, or if the token's maximum TTL cuts it short. */
   private Optional<Lease> renew(Lease lease) {
-    Call renewal = Call.vaultPost("auth/token/renew-self", Map.of());
+    Call renewal = Calls.vaultPost("auth/token/renew-self", Map.of());
     HttpResponse<byte[]> response = send.apply(renewal.withToken(lease.clientToken()));
     return response.statusCode() / 100 == 4
         ? Optional.empty()

@@ -4,6 +4,7 @@ package io.pawl.secrets.client;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.operator.HttpTransport;
 import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.TransitError;
@@ -60,7 +61,7 @@ public final class TransitCipher {
 
   private Output request(String endpoint, Map<String, ?> fields) {
     HttpResponse<byte[]> response =
-        transport.sendQuery(Call.vaultPost(mount + endpoint + key, fields));
+        transport.sendQuery(Calls.vaultPost(mount + endpoint + key, fields));
     try {
       return Problems.bodyOrThrow(OutputResponse.class, response).data();
     } catch (Fault e) {

@@ -11,7 +11,9 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.Call;
+import io.pawl.operator.HttpTransport;
+import io.pawl.operator.OperatorWording;
 import io.pawl.secrets.api.Problems;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -112,16 +114,16 @@ public final class VaultApiClient {
   /** Writes to a path. Returns the response's {@code auth}, if any, or else its {@code data}. */
   @CanIgnoreReturnValue
   public Data write(String path, Map<?, ?> fields) {
-    return resultOf(transport.send(Call.vaultPost(path, fields)));
+    return resultOf(transport.send(Calls.vaultPost(path, fields)));
   }
 
   /** Like {@link #write}, for an endpoint that changes nothing, such as {@code oidc/auth_url}. */
   public Data query(String path, Map<?, ?> fields) {
-    return resultOf(transport.sendQuery(Call.vaultPost(path, fields)));
+    return resultOf(transport.sendQuery(Calls.vaultPost(path, fields)));
   }
 
   public void delete(String path) {
-    requireSuccess(transport.send(Call.vault("DELETE", target(path), Bytes.EMPTY)));
+    requireSuccess(transport.send(Calls.vault("DELETE", target(path), Bytes.EMPTY)));
   }
 
   /** Logs in once, and returns the response's {@code auth}. This client does not use the token. */
@@ -141,7 +143,7 @@ public final class VaultApiClient {
         parameters.entrySet().stream()
             .map(it -> Call.encodeQuery(it.getKey()) + "=" + Call.encodeQuery(it.getValue()))
             .collect(joining("&", "?", ""));
-    return resultOf(transport.sendOnce(Call.vault("GET", target(path) + query, Bytes.EMPTY)));
+    return resultOf(transport.sendOnce(Calls.vault("GET", target(path) + query, Bytes.EMPTY)));
   }
 
   private static String target(String path) {
@@ -149,7 +151,7 @@ public final class VaultApiClient {
   }
 
   private Optional<Data> get(String target) {
-    HttpResponse<byte[]> response = transport.send(Call.vault("GET", target, Bytes.EMPTY));
+    HttpResponse<byte[]> response = transport.send(Calls.vault("GET", target, Bytes.EMPTY));
     if (response.statusCode() == 404) {
       return Optional.empty();
     }

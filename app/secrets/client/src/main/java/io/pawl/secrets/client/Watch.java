@@ -4,6 +4,7 @@ package io.pawl.secrets.client;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
+import io.pawl.operator.HttpTransport;
 import io.pawl.secrets.api.Problems;
 import io.pawl.secrets.api.SecretPath;
 import io.pawl.secrets.api.ValueApi;
@@ -142,7 +143,7 @@ final class Watch implements AutoCloseable {
 
     LineReader(long after) {
       response =
-          transport.openStream(Call.prefixTarget("/v1/changes", prefix) + "&after=" + after, this);
+          transport.openStream(Calls.prefixTarget("/v1/changes", prefix) + "&after=" + after, this);
       // Signal the end only on failure. After a success, there may still be lines to request.
       var unused =
           response.whenComplete(

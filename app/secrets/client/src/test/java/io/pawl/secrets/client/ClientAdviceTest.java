@@ -4,6 +4,7 @@ package io.pawl.secrets.client;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.operator.ScriptedMember;
 import org.junit.jupiter.api.Test;
 
 /** The client's exceptions name {@code pawl} commands, even if their sentinel is the core's. */

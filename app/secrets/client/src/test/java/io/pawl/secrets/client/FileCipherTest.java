@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
+import io.pawl.operator.ScriptedMember;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

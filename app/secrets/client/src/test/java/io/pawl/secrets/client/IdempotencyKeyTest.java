@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.pawl.domain.fault.LogError;
+import io.pawl.operator.ScriptedMember;
 import io.pawl.secrets.client.WriteResult.Written;
 import java.util.Queue;
 import java.util.Set;
@@ -65,7 +66,7 @@ class IdempotencyKeyTest {
             ScriptedMember.start(
                 request -> {
                   keys.add(idempotencyKey(request));
-                  request.getResponseHeaders().set(Endpoints.HEADER, "own");
+                  request.getResponseHeaders().set(ScriptedMember.CLUSTER_HEADER, "own");
                   if (keys.size() == 1) {
                     ScriptedMember.problem(request, 503, LogError.NO_LEADER);
                   } else {
@@ -75,7 +76,7 @@ class IdempotencyKeyTest {
         ScriptedMember foreign =
             ScriptedMember.start(
                 request -> {
-                  request.getResponseHeaders().set(Endpoints.HEADER, "foreign");
+                  request.getResponseHeaders().set(ScriptedMember.CLUSTER_HEADER, "foreign");
                   ScriptedMember.problem(request, 503, LogError.NO_LEADER);
                 });
         PawlClient pawl = PawlClient.connect(own.address() + "," + foreign.address())) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.domain.key.Purpose;
+import io.pawl.operator.ScriptedMember;
 import io.pawl.secrets.api.AccessApi;
 import java.util.List;
 import java.util.function.Function;

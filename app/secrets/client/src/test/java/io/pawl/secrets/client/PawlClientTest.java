@@ -13,6 +13,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.operator.ScriptedMember;
 import io.pawl.secrets.api.Condition;
 import io.pawl.secrets.api.ValueApi;
 import io.pawl.secrets.api.error.AccessError;
@@ -22,8 +23,6 @@ import io.pawl.secrets.client.PawlClient.Value;
 import io.pawl.secrets.client.WriteResult.Written;
 import java.io.IOException;
 import java.net.ServerSocket;
-import java.net.SocketException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
@@ -32,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLHandshakeException;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -328,15 +326,6 @@ class PawlClientTest {
     assertThat(ClientSettings.of("https://vault.example.com", SSLContext.getDefault()).members())
         .map(String::valueOf)
         .containsExactly("https://vault.example.com:443");
-  }
-
-  @Test
-  void a_connection_reset_during_the_handshake_is_retryable() {
-    IOException reset = new SSLHandshakeException("Remote host terminated the handshake");
-    reset.initCause(new SocketException("Connection reset"));
-
-    assertThat(Failures.isPermanent(Failures.of(URI.create("https://127.0.0.1:1"), reset, true)))
-        .isFalse();
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.pawl.operator.ScriptedMember;
 import io.pawl.secrets.api.error.KvError;
 import io.pawl.secrets.client.PawlClient.Event;
 import java.io.IOException;
@@ -79,14 +80,14 @@ class WatchTest {
         ScriptedMember second =
             ScriptedMember.start(
                 request -> {
-                  request.getResponseHeaders().set(Endpoints.HEADER, "other");
+                  request.getResponseHeaders().set(ScriptedMember.CLUSTER_HEADER, "other");
                   stream(request, THIRD);
                 });
         ScriptedMember first =
             ScriptedMember.start(
                 request -> {
                   String all = "cluster %s,%s".formatted(second.address(), third.address());
-                  request.getResponseHeaders().set(Endpoints.HEADER, all);
+                  request.getResponseHeaders().set(ScriptedMember.CLUSTER_HEADER, all);
                   stream(request, FIRST);
                 });
         PawlClient pawl = PawlClient.connect(first.address());

@@ -4,15 +4,8 @@ package io.pawl.secrets.api.error;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 
-/** The errors of administering members and restores through the API. */
+/** The errors of rekeys and restores that only the secret store reports. */
 public enum AdminError implements Sentinel {
-  CLUSTER_SPLIT(
-      Kind.CONFLICT,
-      "The addresses belong to different clusters.",
-      "If an address is wrong, correct --addr. Otherwise, decide which cluster to keep, and stop the nodes of the other."
-          + " Start them with the kept database's ID and empty data directories. Keep their old ones, which may have writes that the kept cluster lacks."),
-  MEMBER_UNKNOWN(
-      Kind.NOT_FOUND, "There is no such member.", "List the members with `pawl members list`."),
   REMOVAL_IN_PROGRESS(
       Kind.CONFLICT,
       "The leader is still deleting the data of a removed mount, which a rekey would therefore not erase.",

@@ -4,19 +4,12 @@ package io.pawl.secrets.api.error;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 
-/** The errors of any request to the API, and of the connection that carries it. */
+/** The errors of any request to the API. */
 public enum ApiError implements Sentinel {
   CLIENT_DISCONNECTED(
       Kind.ENVIRONMENT,
       "The client disconnected before its request was served.",
       "The request had no effect. If the client timed out, raise its timeout."),
-  TLS_FAILED(
-      Kind.ENVIRONMENT,
-      "The TLS handshake failed.",
-      "The client must trust the CA of the port's certificate, and use a host that it names. A client"
-          + " certificate must be current, and from the clients' CA, or for an application, the members' CA."
-          + " `pawl certs generate` issues the first kind with --operator, and the second with --application-operator."
-          + " Also check that the port is the HTTP port, and not Raft's."),
   ORIGIN_REFUSED(
       Kind.FORBIDDEN,
       "The request appears to be a cross-site request from a browser.",

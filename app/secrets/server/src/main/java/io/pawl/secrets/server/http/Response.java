@@ -13,7 +13,7 @@ import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.OperatorWording;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -4,7 +4,7 @@ package io.pawl.secrets.server.http.v1;
 import io.pawl.core.internal.node.routes.OperatorRoute;
 import io.pawl.core.internal.node.routes.PeerRoute;
 import io.pawl.domain.fault.Fault;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.OperatorWording;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.server.http.Call;

@@ -6,7 +6,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.secrets.api.OperatorWording;
+import io.pawl.operator.OperatorWording;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.api.error.ApiError;
 import io.pawl.secrets.api.error.GroupError;

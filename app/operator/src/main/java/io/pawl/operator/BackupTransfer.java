@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.client;
+package io.pawl.operator;
 
 import io.pawl.core.internal.protocol.Api;
 import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.OwnerOnly;
-import io.pawl.secrets.api.Problems;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,10 +18,10 @@ import java.util.Map;
 import java.util.UUID;
 
 /** Uploads and downloads backups in chunks. */
-record BackupTransfer(HttpTransport transport) {
+public record BackupTransfer(HttpTransport transport) {
   private static final int CHUNK_SIZE = 1 << 20;
 
-  void upload(Path backup, String path, TransferListener listener) throws IOException {
+  public void upload(Path backup, String path, TransferListener listener) throws IOException {
     long length = Files.size(backup);
     try (InputStream in = Files.newInputStream(backup)) {
       long offset = 0;
@@ -39,7 +38,7 @@ record BackupTransfer(HttpTransport transport) {
   }
 
   /** Creates a backup and downloads it to a new file, which appears only once it is complete. */
-  OperatorApi.Backup download(Path file, TransferListener listener) throws IOException {
+  public OperatorApi.Backup download(Path file, TransferListener listener) throws IOException {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new FileAlreadyExistsException(file.toString());
     }
@@ -68,7 +67,7 @@ record BackupTransfer(HttpTransport transport) {
           transport.sendWithoutFailover(
               Call.get("/v1/backup?id=%s&from=%s".formatted(backup.id(), offset)));
       if (chunk.statusCode() != 200) {
-        throw Problems.fromResponse(chunk);
+        throw transport.connection().responses().faultOf(chunk);
       }
       out.write(chunk.body());
       offset += chunk.body().length;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.client;
+package io.pawl.operator;
 
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
@@ -30,7 +30,7 @@ final class Surveyor implements AutoCloseable {
       Executors.newCachedThreadPool(
           new ThreadFactoryBuilder().setNameFormat("pawl-survey-%d").setDaemon(true).build());
   private final HttpTransport transport;
-  private final ClientSettings settings;
+  private final Connection connection;
   private final Duration gracePeriod;
 
   /** Has no connect timeout, which would take a node with a slow TLS handshake for dead. */
@@ -39,9 +39,9 @@ final class Surveyor implements AutoCloseable {
   /** The grace period is how long to wait for further nodes after one has listed its members. */
   Surveyor(HttpTransport transport, Duration gracePeriod) {
     this.transport = transport;
-    this.settings = transport.settings();
+    this.connection = transport.connection();
     this.gracePeriod = gracePeriod;
-    this.http = settings.httpClientBuilder().build();
+    this.http = connection.httpClientBuilder().build();
   }
 
   /** Asks the client's addresses, and those of all members that the responses list, once each. */
@@ -54,8 +54,8 @@ final class Surveyor implements AutoCloseable {
             var unused = pending.submit(() -> askForMembers(url));
           }
         };
-    settings.members().forEach(askOnce);
-    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    connection.members().forEach(askOnce);
+    long deadline = System.nanoTime() + connection.timeout().toNanos();
     for (int received = 0; received < responses.size(); received++) {
       Optional<NodeResponse> next = next(pending, deadline);
       if (next.isEmpty()) {
@@ -64,7 +64,7 @@ final class Surveyor implements AutoCloseable {
       NodeResponse response = next.get();
       responses.put(response.url(), response);
       if (response.listsMembers()) {
-        response.discovered(this::mayAsk).filter(settings::allows).forEach(askOnce);
+        response.discovered(this::mayAsk).filter(connection::allows).forEach(askOnce);
         deadline = System.nanoTime() + gracePeriod.toNanos();
       }
     }
@@ -73,8 +73,7 @@ final class Surveyor implements AutoCloseable {
 
   /** Keeps a token away from the address of a lost member, which may be in other hands by now. */
   private boolean mayAsk(MemberApi.MemberReport member) {
-    return member.state().equals("up")
-        || (settings.token().isEmpty() && settings.login().isEmpty());
+    return member.state().equals("up") || connection.tokens().isEmpty();
   }
 
   private static NodeResponse noResponse(URI url) {
@@ -86,7 +85,9 @@ final class Surveyor implements AutoCloseable {
     try {
       HttpResponse<byte[]> response = get(url, "/v1/members");
       return NodeResponse.of(
-          url, response.statusCode() == 401 ? explainRejection(url, response) : response);
+          url,
+          response.statusCode() == 401 ? explainRejection(url, response) : response,
+          connection.responses());
     } catch (Fault failure) {
       return NodeResponse.failed(url, failure);
     }
@@ -97,7 +98,7 @@ final class Surveyor implements AutoCloseable {
    * token, so it rejects the caller. It gives the real reason if it is asked for its status.
    */
   private HttpResponse<byte[]> explainRejection(URI url, HttpResponse<byte[]> rejection) {
-    if (settings.token().isEmpty() || Endpoints.clusterOf(rejection.headers()).isPresent()) {
+    if (connection.tokens().isEmpty() || Endpoints.clusterOf(rejection.headers()).isPresent()) {
       return rejection;
     }
     HttpResponse<byte[]> status = get(url, "/v1/status");

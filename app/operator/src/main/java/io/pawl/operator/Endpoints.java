@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.client;
+package io.pawl.operator;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * even after all of its original endpoints have been replaced, one at a time. Thread-safe.
  */
 final class Endpoints {
-  /** The header with the cluster id and the members' URLs. See {@code docs/reference/api.md}. */
+  /** The header with the cluster id and the members' URLs. */
   static final String HEADER = "Pawl-Cluster";
 
   private static final Splitter SEPARATOR = Splitter.onPattern("[ ,]");
 
-  private final ClientSettings settings;
+  private final Connection connection;
   private List<URI> urls;
 
   /** The member that the next request goes to. */
@@ -29,9 +29,9 @@ final class Endpoints {
   /** The last header value seen. It rarely changes, so it is parsed only when it does. */
   private @Nullable String lastHeader;
 
-  Endpoints(ClientSettings settings) {
-    this.settings = settings;
-    this.urls = settings.members();
+  Endpoints(Connection connection) {
+    this.connection = connection;
+    this.urls = connection.members();
     this.current = urls.get(0);
   }
 
@@ -74,8 +74,8 @@ final class Endpoints {
     }
     lastHeader = header;
     ImmutableSet.Builder<URI> updated = ImmutableSet.builder();
-    updated.addAll(settings.members()).add(current);
-    parts.stream().skip(1).map(URI::create).filter(settings::allows).forEach(updated::add);
+    updated.addAll(connection.members()).add(current);
+    parts.stream().skip(1).map(URI::create).filter(connection::allows).forEach(updated::add);
     urls = updated.build().asList();
     return true;
   }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.client;
+package io.pawl.operator;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.collect.Comparators;
@@ -13,8 +13,6 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.registry.DekId;
-import io.pawl.secrets.api.OperatorWording;
-import io.pawl.secrets.api.error.AdminError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -49,7 +47,7 @@ record KeyChanges(HttpTransport transport) {
   KeyApi.RewrapResponse rewrap() {
     requireErasingMembers();
     return retry(
-        transport.settings().timeout(),
+        transport.connection().timeout(),
         Set.of(),
         () -> post(KeyApi.RewrapResponse.class, "rewrap"));
   }
@@ -62,18 +60,18 @@ record KeyChanges(HttpTransport transport) {
       // Just after a rotation, a member may not have switched to the new raft key yet.
       var unused =
           retry(
-              transport.settings().timeout(),
+              transport.connection().timeout(),
               Set.of(ClusterError.KEY_IN_LOG),
               () -> post(Api.WriteResponse.class, target));
     }
   }
 
   void rekey(Consumer<KeyApi.RekeyProgress> listener) {
-    Duration timeout = Comparators.max(transport.settings().timeout(), MIN_REKEY_TIMEOUT);
+    Duration timeout = Comparators.max(transport.connection().timeout(), MIN_REKEY_TIMEOUT);
     KeyApi.RekeyProgress progress =
         retry(
             timeout,
-            Set.of(AdminError.REMOVAL_IN_PROGRESS),
+            transport.connection().responses().rekeyDelays(),
             () -> post(KeyApi.RekeyProgress.class, "rekey"));
     listener.accept(progress);
     while (!progress.isDone()) {
@@ -105,7 +103,7 @@ record KeyChanges(HttpTransport transport) {
     // Have the member catch up first, because it may not have applied a recent upgrade.
     var unused = transport.revision();
 
-    int version = new ClusterAdmin(transport).status().clusterVersion().orElse(0);
+    int version = new OperatorClient(transport).status().clusterVersion().orElse(0);
     if (version < ClusterVersion.V6.value()) {
       throw OperatorWording.INSTANCE.applyTo(
           CoreError.UPGRADE_REQUIRED.fault(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.client;
+package io.pawl.operator;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,8 +19,8 @@ final class KeyChangesTest {
           }
         };
     try (ScriptedMember member = ScriptedMember.start(failsAtTheFirstStep);
-        PawlClient pawl = PawlClient.connect(member.address())) {
-      assertThatThrownBy(() -> pawl.rekey(progress -> {}))
+        HttpTransport transport = new HttpTransport(Connection.onLoopback(member.address()))) {
+      assertThatThrownBy(() -> new OperatorClient(transport).rekey(progress -> {}))
           .hasMessageStartingWith("DISK_SPACE_LOW")
           .hasMessageEndingWith("Run it again to finish it.");
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.client;
+package io.pawl.operator;
 
 import java.security.SecureRandom;
 import javax.net.ssl.KeyManager;

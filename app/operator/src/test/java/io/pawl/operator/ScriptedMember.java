@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.client;
+package io.pawl.operator;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -28,7 +28,9 @@ import javax.net.ssl.SSLParameters;
 
 /** A fake member that records each request and responds according to a script. */
 public final class ScriptedMember implements AutoCloseable {
-  static final long REVISION = 17;
+  public static final long REVISION = 17;
+
+  public static final String CLUSTER_HEADER = Endpoints.HEADER;
 
   private static final AtomicBoolean IS_JVM_COLD = new AtomicBoolean(true);
 
@@ -38,10 +40,10 @@ public final class ScriptedMember implements AutoCloseable {
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
   /** The revision that this member reports, unless it is asked for the latest one. */
-  volatile long applied = REVISION;
+  public volatile long applied = REVISION;
 
   /** The response to {@code /v1/status}. */
-  volatile String status = "{}";
+  public volatile String status = "{}";
 
   /** Handles every request except {@code /v1/status} and {@code /v1/revision}. */
   public interface Script {
@@ -68,7 +70,7 @@ public final class ScriptedMember implements AutoCloseable {
     }
   }
 
-  static ScriptedMember start(SSLContext tls, Script script) {
+  public static ScriptedMember start(SSLContext tls, Script script) {
     try {
       HttpsServer server = HttpsServer.create(anyPort(), 0);
       server.setHttpsConfigurator(
@@ -137,14 +139,14 @@ public final class ScriptedMember implements AutoCloseable {
   }
 
   /** Responds like a member that has committed a write. */
-  static void committed(HttpExchange request, long version) throws IOException {
+  public static void committed(HttpExchange request, long version) throws IOException {
     request.getResponseHeaders().set("ETag", "\"" + (REVISION + 1) + "\"");
     request.getResponseHeaders().set("Pawl-Version", Long.toString(version));
     json(request, 204, "");
   }
 
   /** Closes the connection like a member that is killed before it responds. */
-  static void disconnect(HttpExchange request) {
+  public static void disconnect(HttpExchange request) {
     request.close();
   }
 
@@ -153,7 +155,7 @@ public final class ScriptedMember implements AutoCloseable {
   }
 
   /** Returns the method, target and body of each request received. */
-  List<String> requests() {
+  public List<String> requests() {
     return requests;
   }
 

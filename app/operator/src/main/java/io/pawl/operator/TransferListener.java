@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.client;
+package io.pawl.operator;
 
 /** Follows the transfer of a file. It is called on the thread that has started the transfer. */
 @FunctionalInterface

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.client;
+package io.pawl.operator;
 
 import static com.google.common.base.Preconditions.checkState;
 
@@ -10,8 +10,6 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.LogError;
-import io.pawl.secrets.api.OperatorWording;
-import io.pawl.secrets.api.Problems;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -37,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  * Sends requests to the cluster, failing over between members until one responds or the timeout
  * expires. Writes are safe to retry because all attempts carry the same idempotency key.
  */
-final class HttpTransport implements AutoCloseable {
+public final class HttpTransport implements AutoCloseable {
   /** Status codes after which a retry may succeed, later or on another member. */
-  static final Set<Integer> RETRYABLE = Set.of(429, 502, 503, 504);
+  public static final Set<Integer> RETRYABLE = Set.of(429, 502, 503, 504);
 
   /** Status codes that a member can return without checking for an earlier attempt's result. */
   private static final Set<Integer> INCONCLUSIVE = Set.of(401, 403, 500, 507);
@@ -65,9 +63,10 @@ final class HttpTransport implements AutoCloseable {
    */
   private static final long MAX_REVISION_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final ClientSettings settings;
+  private final Connection connection;
+  private final Responses responses;
   private final Endpoints endpoints;
-  private final Optional<Session> session;
+  private final Optional<TokenSource> tokens;
   private volatile @Nullable HttpClient http;
 
   /** The last confirmed revision, or a later one that a member has reported. Initially -1. */
@@ -76,16 +75,13 @@ final class HttpTransport implements AutoCloseable {
   /** When a quorum last confirmed the revision. That of a lagging member may have expired. */
   private volatile long confirmedAtNanos = System.nanoTime() - MAX_REVISION_AGE_NANOS;
 
-  HttpTransport(ClientSettings settings) {
-    this.settings = settings;
-    this.endpoints = new Endpoints(settings);
-    this.http = settings.httpClientBuilder().connectTimeout(CONNECT_TIMEOUT).build();
-    this.session =
-        settings
-            .login()
-            .map(
-                login ->
-                    new Session(login, call -> sendWithRetries(call, true), settings.timeout()));
+  /** Creates a transport. No connection is opened until the first request. */
+  public HttpTransport(Connection connection) {
+    this.connection = connection;
+    this.responses = connection.responses();
+    this.endpoints = new Endpoints(connection);
+    this.http = connection.httpClientBuilder().connectTimeout(CONNECT_TIMEOUT).build();
+    this.tokens = connection.tokens().map(source -> source.open(it -> sendWithRetries(it, true)));
   }
 
   /**
@@ -94,7 +90,7 @@ final class HttpTransport implements AutoCloseable {
    * @throws Fault if no member gave a definitive response; {@code OUTCOME_UNKNOWN} if the request
    *     may still have taken effect
    */
-  HttpResponse<byte[]> send(Call call) {
+  public HttpResponse<byte[]> send(Call call) {
     return call.isRead()
         ? sendQuery(call)
         : authenticated(
@@ -102,7 +98,7 @@ final class HttpTransport implements AutoCloseable {
   }
 
   /** Like {@link #send}, for a request of any method that is harmless to repeat or abandon. */
-  HttpResponse<byte[]> sendQuery(Call call) {
+  public HttpResponse<byte[]> sendQuery(Call call) {
     return authenticated(call, it -> sendWithRetries(it, true));
   }
 
@@ -111,8 +107,8 @@ final class HttpTransport implements AutoCloseable {
    * could be established. The JDK itself may still resend a {@code GET} once, if the connection
    * closes before the first byte of the response.
    */
-  HttpResponse<byte[]> sendOnce(Call call) {
-    long deadline = System.nanoTime() + settings.timeout().toNanos();
+  public HttpResponse<byte[]> sendOnce(Call call) {
+    long deadline = System.nanoTime() + connection.timeout().toNanos();
     for (int attempt = 0; ; attempt++) {
       URI member = endpoints.current();
       try {
@@ -132,16 +128,16 @@ final class HttpTransport implements AutoCloseable {
    * for the response. A write is retried only if no connection could be established. It carries no
    * idempotency key, so do not use this to modify replicated state.
    */
-  HttpResponse<byte[]> sendWithoutFailover(Call call) {
+  public HttpResponse<byte[]> sendWithoutFailover(Call call) {
     URI member = endpoints.current();
     return authenticated(call, it -> sendTo(member, it));
   }
 
   private HttpResponse<byte[]> sendTo(URI member, Call call) {
-    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    long deadline = System.nanoTime() + connection.timeout().toNanos();
     for (int attempt = 0; ; attempt++) {
       try {
-        return attempt(call, member, settings.bulkTimeout().toNanos());
+        return attempt(call, member, connection.bulkTimeout().toNanos());
       } catch (IOException e) {
         Fault failure = Failures.of(member, e, call.isRead());
         if (failure.sentinel() != LogError.NO_LEADER || !backOff(attempt, deadline)) {
@@ -157,12 +153,12 @@ final class HttpTransport implements AutoCloseable {
    * @throws Fault {@code OUTCOME_UNKNOWN} with this detail, if the condition still does not hold
    */
   void await(BooleanSupplier condition, String detail) {
-    poll(settings.timeout(), condition, detail);
+    poll(connection.timeout(), condition, detail);
   }
 
   /** Like {@link #await}, for work that copies the whole state. */
-  void awaitBulk(BooleanSupplier condition, String detail) {
-    poll(settings.bulkTimeout(), condition, detail);
+  public void awaitBulk(BooleanSupplier condition, String detail) {
+    poll(connection.bulkTimeout(), condition, detail);
   }
 
   private void poll(Duration timeout, BooleanSupplier condition, String detail) {
@@ -172,8 +168,8 @@ final class HttpTransport implements AutoCloseable {
   }
 
   /** Returns the first result of a query that is not transient, or the last before the timeout. */
-  <T> T repeatWhile(Supplier<T> query, Predicate<T> isTransient) {
-    return repeatWhile(settings.timeout(), query, isTransient);
+  public <T> T repeatWhile(Supplier<T> query, Predicate<T> isTransient) {
+    return repeatWhile(connection.timeout(), query, isTransient);
   }
 
   private <T> T repeatWhile(Duration timeout, Supplier<T> query, Predicate<T> isTransient) {
@@ -194,14 +190,14 @@ final class HttpTransport implements AutoCloseable {
     return latestRevision.get() + "-" + UUID.randomUUID();
   }
 
-  ClientSettings settings() {
-    return settings;
+  Connection connection() {
+    return connection;
   }
 
   /** Returns the latest revision of the cluster. */
-  long revision() {
+  public long revision() {
     HttpResponse<byte[]> response = sendQuery(Call.get("/v1/revision"));
-    return revisionOf(response).orElseThrow(() -> Problems.fromResponse(response));
+    return revisionOf(response).orElseThrow(() -> responses.faultOf(response));
   }
 
   private static Optional<Long> revisionOf(HttpResponse<?> response) {
@@ -209,7 +205,7 @@ final class HttpTransport implements AutoCloseable {
   }
 
   private HttpResponse<byte[]> sendWithRetries(Call call, boolean isRead) {
-    long deadline = System.nanoTime() + settings.timeout().toNanos();
+    long deadline = System.nanoTime() + connection.timeout().toNanos();
     long lastRetry = deadline;
     boolean mayHaveCommitted = false;
     int permanentFailures = 0;
@@ -228,14 +224,14 @@ final class HttpTransport implements AutoCloseable {
         }
         if (isSameCluster && mayHaveCommitted && INCONCLUSIVE.contains(response.statusCode())) {
           throw CoreError.OUTCOME_UNKNOWN.fault(
-              Problems.fromResponse(response), "The response was lost, and a retry was refused.");
+              responses.faultOf(response), "The response was lost, and a retry was refused.");
         }
         if (isSameCluster && !RETRYABLE.contains(response.statusCode())) {
           return response;
         }
         failure =
             isSameCluster
-                ? Problems.fromResponse(response)
+                ? responses.faultOf(response)
                 : OperatorWording.INSTANCE.applyTo(
                     LogError.NO_LEADER.fault("%s now belongs to a different cluster.", member));
         reported = Optional.of(failure);
@@ -275,17 +271,17 @@ final class HttpTransport implements AutoCloseable {
     if (!needsNewLogin(response.statusCode())) {
       return response;
     }
-    session.orElseThrow().discardTokenOf(first);
+    tokens.orElseThrow().discardTokenOf(first);
     return send.apply(withCurrentToken(call));
   }
 
   /** Returns whether a request that got this status may succeed after logging in again. */
-  boolean needsNewLogin(int status) {
-    return status == 401 && session.isPresent();
+  public boolean needsNewLogin(int status) {
+    return status == 401 && tokens.filter(TokenSource::canReplaceToken).isPresent();
   }
 
   private Call withCurrentToken(Call call) {
-    return session.map(Session::token).or(settings::token).map(call::withToken).orElse(call);
+    return tokens.map(TokenSource::token).map(call::withToken).orElse(call);
   }
 
   private HttpResponse<byte[]> attempt(Call call, URI member, long timeoutNanos)
@@ -324,7 +320,7 @@ final class HttpTransport implements AutoCloseable {
   }
 
   /** Opens a streaming response. Cancel the returned future to close the connection. */
-  CompletableFuture<?> openStream(String target, HttpResponse.BodyHandler<Void> handler) {
+  public CompletableFuture<?> openStream(String target, HttpResponse.BodyHandler<Void> handler) {
     HttpClient client = http;
     if (client == null) {
       return CompletableFuture.failedFuture(new IOException("The client is closed."));
@@ -336,7 +332,7 @@ final class HttpTransport implements AutoCloseable {
             call.toRequest(member).build(),
             info -> {
               if (needsNewLogin(info.statusCode())) {
-                session.orElseThrow().discardTokenOf(call);
+                tokens.orElseThrow().discardTokenOf(call);
               }
               return handler.apply(info);
             });
@@ -348,13 +344,13 @@ final class HttpTransport implements AutoCloseable {
    * Updates the endpoints from the headers of a streaming response. Returns false if it came from a
    * different cluster.
    */
-  boolean updateEndpoints(HttpHeaders headers) {
+  public boolean updateEndpoints(HttpHeaders headers) {
     return endpoints.update(headers);
   }
 
   @Override
   public void close() {
-    session.ifPresent(Session::close);
+    tokens.ifPresent(TokenSource::close);
     Object client = http;
     http = null;
     // HttpClient is AutoCloseable only since Java 21. Before that, it shuts down once unreferenced.
@@ -368,15 +364,15 @@ final class HttpTransport implements AutoCloseable {
   }
 
   /** Sends a request and parses its response. Throws the fault that an error response describes. */
-  <T extends Record> T read(Class<T> type, Call call) {
-    return Problems.bodyOrThrow(type, send(call));
+  public <T extends Record> T read(Class<T> type, Call call) {
+    return responses.bodyOrThrow(type, send(call));
   }
 
-  <T extends Record> T readWithoutFailover(Class<T> type, Call call) {
-    return Problems.bodyOrThrow(type, sendWithoutFailover(call));
+  public <T extends Record> T readWithoutFailover(Class<T> type, Call call) {
+    return responses.bodyOrThrow(type, sendWithoutFailover(call));
   }
 
-  void write(Call call) {
+  public void write(Call call) {
     var unused = read(Api.WriteResponse.class, call);
   }
 
@@ -385,7 +381,7 @@ final class HttpTransport implements AutoCloseable {
    *
    * @param target ends with the parameter that takes the token, such as {@code ?after=}
    */
-  <P extends Record> Stream<P> pages(
+  public <P extends Record> Stream<P> pages(
       Class<P> type, String target, Function<P, Optional<String>> next) {
     Function<String, P> page = after -> read(type, Call.get(target + Call.encodeQuery(after)));
     return Stream.iterate(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.client;
+package io.pawl.operator;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -11,7 +11,6 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Wording;
-import io.pawl.secrets.api.error.AdminError;
 import java.net.URI;
 import java.util.Collections;
 import java.util.Comparator;
@@ -104,7 +103,7 @@ public final class ClusterSurvey {
 
   private static void requireAtMostOne(List<SurveyedCluster> sides) {
     if (sides.size() > 1) {
-      throw new Fault(AdminError.CLUSTER_SPLIT, Joiner.on(' ').join(sides));
+      throw new Fault(OperatorError.CLUSTER_SPLIT, Joiner.on(' ').join(sides));
     }
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.client;
+package io.pawl.operator;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,9 +48,10 @@ class ClusterSurveyTest {
             down("n2-0", addressOf(majority)),
             down("n3-old", NOWHERE));
 
-    try (PawlClient pawl = connect(partitioned)) {
-      assertThat(pawl.cluster().membersAfterElection().leader()).contains("n2");
-      pawl.cluster().removeMember("n3");
+    try (HttpTransport transport = connect(partitioned)) {
+      OperatorClient operator = new OperatorClient(transport);
+      assertThat(operator.membersAfterElection().leader()).contains("n2");
+      operator.removeMember("n3");
     }
 
     assertThat(majority.requests()).contains("DELETE /v1/members/n3-new ");
@@ -63,8 +64,9 @@ class ClusterSurveyTest {
     ScriptedMember old = listing(up("n1-0", oldRole, CLUSTER), down("n2-0", NOWHERE));
     ScriptedMember recovered = listing(up("n2-1", "leader", new ClusterId(newDatabase, 2)));
 
-    try (PawlClient pawl = connect(old, recovered)) {
-      assertThat(pawl.cluster().survey().sides()).hasSize(sides);
+    try (HttpTransport transport = connect(old, recovered)) {
+      OperatorClient operator = new OperatorClient(transport);
+      assertThat(operator.survey().sides()).hasSize(sides);
     }
   }
 
@@ -73,9 +75,10 @@ class ClusterSurveyTest {
     ScriptedMember lost = listing();
     ScriptedMember survivor = listing(up("n2-0", "leader", CLUSTER), down("n3-0", addressOf(lost)));
 
-    try (PawlClient pawl =
-        PawlClient.connect(ClientSettings.of(survivor.address()).withToken("token"))) {
-      assertThat(pawl.cluster().survey().sides()).hasSize(1);
+    try (HttpTransport transport =
+        new HttpTransport(Connection.onLoopback(survivor.address()).withToken("token"))) {
+      OperatorClient operator = new OperatorClient(transport);
+      assertThat(operator.survey().sides()).hasSize(1);
     }
 
     assertThat(lost.requests()).isEmpty();
@@ -91,8 +94,9 @@ class ClusterSurveyTest {
               list(request, down("n2-0", addressOf(hidden)));
             });
 
-    try (PawlClient pawl = connect(plain)) {
-      assertThat(pawl.cluster().survey().sides()).hasSize(1);
+    try (HttpTransport transport = connect(plain)) {
+      OperatorClient operator = new OperatorClient(transport);
+      assertThat(operator.survey().sides()).hasSize(1);
     }
 
     assertThat(hidden.requests()).isEmpty();
@@ -110,12 +114,12 @@ class ClusterSurveyTest {
               list(request, up("n2-0", "leader", CLUSTER));
             });
 
-    try (PawlClient pawl = connect(slow, quick)) {
+    try (HttpTransport transport = connect(slow, quick)) {
+      OperatorClient operator = new OperatorClient(transport);
       CompletableFuture<ClusterSurvey> beforeRecovery =
-          CompletableFuture.supplyAsync(pawl.cluster()::surveyBeforeRecovery);
+          CompletableFuture.supplyAsync(operator::surveyBeforeRecovery);
       for (int i = 0; i < 2; i++) {
-        assertThat(pawl.cluster().survey().problems())
-            .containsExactly(slow.address() + ": Unreachable.");
+        assertThat(operator.survey().problems()).containsExactly(slow.address() + ": Unreachable.");
       }
       resumed.countDown();
 
@@ -129,9 +133,10 @@ class ClusterSurveyTest {
         start(request -> ScriptedMember.problem(request, 503, ClusterError.NOT_INITIALIZED));
     ScriptedMember second = listing(up("n2-0", "copied", CLUSTER));
 
-    try (PawlClient pawl = connect(first, second)) {
-      assertThat(pawl.cluster().members()).hasSize(1);
-      assertThatThrownBy(() -> pawl.cluster().recover(/* force= */ false, List.of("a:1", "b:2")))
+    try (HttpTransport transport = connect(first, second)) {
+      OperatorClient operator = new OperatorClient(transport);
+      assertThat(operator.members()).hasSize(1);
+      assertThatThrownBy(() -> operator.recover(/* force= */ false, List.of("a:1", "b:2")))
           .hasMessageContaining("NOT_INITIALIZED");
     }
 
@@ -160,9 +165,9 @@ class ClusterSurveyTest {
     ScriptedMember.json(request, 200, "{\"members\": [%s]}".formatted(String.join(", ", members)));
   }
 
-  private static PawlClient connect(ScriptedMember... nodes) {
+  private static HttpTransport connect(ScriptedMember... nodes) {
     String addresses = Stream.of(nodes).map(ScriptedMember::address).collect(joining(","));
-    return PawlClient.connect(ClientSettings.of(addresses).withTimeout(Duration.ofMinutes(2)));
+    return new HttpTransport(Connection.onLoopback(addresses).withTimeout(Duration.ofMinutes(2)));
   }
 
   private static String addressOf(ScriptedMember node) {

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.client;
+package io.pawl.operator;
 
 import com.google.common.base.Throwables;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.secrets.api.OperatorWording;
-import io.pawl.secrets.api.error.ApiError;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -49,7 +47,7 @@ final class Failures {
       Throwable reason = cause(failure, CertificateException.class).orElse(tls.get());
       return new Fault(
           tls.get() instanceof SSLHandshakeException
-              ? ApiError.TLS_FAILED
+              ? OperatorError.TLS_FAILED
               : RequestError.TLS_REQUIRED,
           "%s: %s".formatted(member, reason.getMessage()),
           failure);
@@ -95,7 +93,7 @@ final class Failures {
 
   /** Returns whether retrying is futile until someone fixes the certificates or addresses. */
   static boolean isPermanent(Fault failure) {
-    return failure.sentinel().isAnyOf(ApiError.TLS_FAILED, RequestError.TLS_REQUIRED);
+    return failure.sentinel().isAnyOf(OperatorError.TLS_FAILED, RequestError.TLS_REQUIRED);
   }
 
   /**

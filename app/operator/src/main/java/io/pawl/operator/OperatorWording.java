@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.api;
+package io.pawl.operator;
 
 import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.Wording;

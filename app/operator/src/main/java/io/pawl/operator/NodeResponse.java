@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.client;
+package io.pawl.operator;
 
 import io.pawl.core.internal.protocol.MemberApi.MemberList;
 import io.pawl.core.internal.protocol.MemberApi.MemberReport;
@@ -7,7 +7,6 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.LogPosition;
-import io.pawl.secrets.api.Problems;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -31,13 +30,13 @@ record NodeResponse(
     boolean allowsDiscovery) {
   private static final MemberList NO_MEMBERS = new MemberList(List.of());
 
-  static NodeResponse of(URI url, HttpResponse<byte[]> response) {
-    boolean isApplication = Problems.isFromApplication(response);
+  static NodeResponse of(URI url, HttpResponse<byte[]> response, Responses responses) {
+    boolean isApplication = Responses.isFromApplication(response);
     boolean allowsDiscovery = !Endpoints.omitsMembers(response.headers());
     // Only a running member sends the header.
     Optional<ClusterId> announced = Endpoints.clusterOf(response.headers());
     try {
-      MemberList list = Problems.bodyOrThrow(MemberList.class, response);
+      MemberList list = responses.bodyOrThrow(MemberList.class, response);
       Optional<ClusterId> listed =
           list.members().stream()
               .flatMap(it -> it.cluster().stream())

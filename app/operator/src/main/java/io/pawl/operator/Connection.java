@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.operator;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.RequestError;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/**
+ * The addresses, credentials and timeouts with which a client reaches a cluster.
+ *
+ * @param members the URLs of one or more members
+ * @param tls empty for plain HTTP
+ * @param tokens empty if the client has a certificate, or needs no credential
+ * @param timeout the time limit for each request, including its retries
+ * @param bulkTimeout how long to wait for a member that copies the whole state, as in a backup,
+ *     restore, recovery, snapshot or compaction. Connecting to it is limited by {@code timeout}
+ */
+public record Connection(
+    List<URI> members,
+    Optional<SSLContext> tls,
+    Optional<TokenSource.Factory> tokens,
+    Responses responses,
+    Duration timeout,
+    Duration bulkTimeout) {
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration DEFAULT_BULK_TIMEOUT = Duration.ofHours(1);
+
+  public Connection {
+    members = List.copyOf(members);
+    checkArgument(!members.isEmpty(), "At least one member address is required.");
+  }
+
+  /**
+   * Returns a connection over plain HTTP to members on this machine.
+   *
+   * @param addresses comma-separated URLs, such as {@code http://127.0.0.1:8001}
+   * @throws Fault {@code TLS_REQUIRED} if any of them is not a loopback address
+   */
+  public static Connection onLoopback(String addresses) {
+    Connection connection = insecure(addresses);
+    for (URI member : connection.members) {
+      checkTls(
+          Credentials.isLoopback(member.getHost()),
+          member,
+          "is not a loopback address, so it requires TLS");
+    }
+    return connection;
+  }
+
+  /** Returns a connection over plain HTTP, which anyone on the network can read and modify. */
+  public static Connection insecure(String addresses) {
+    return of(addresses, "http", Optional.empty());
+  }
+
+  /**
+   * Returns a connection over TLS.
+   *
+   * @param addresses comma-separated {@code https://} URLs
+   * @param tls a context from {@link Credentials}
+   */
+  public static Connection withTls(String addresses, SSLContext tls) {
+    return of(addresses, "https", Optional.of(tls));
+  }
+
+  private static Connection of(String addresses, String scheme, Optional<SSLContext> tls) {
+    List<URI> members =
+        Splitter.on(',')
+            .trimResults(CharMatcher.whitespace().or(CharMatcher.is('/')))
+            .omitEmptyStrings()
+            .splitToStream(addresses)
+            .map(Connection::parse)
+            .toList();
+    for (URI member : members) {
+      checkTls(
+          member.getScheme().equals(scheme),
+          member,
+          tls.isPresent()
+              ? "uses plain HTTP, but TLS is configured"
+              : "uses HTTPS, but TLS is not configured");
+    }
+    return new Connection(
+        members, tls, Optional.empty(), Responses.CORE, DEFAULT_TIMEOUT, DEFAULT_BULK_TIMEOUT);
+  }
+
+  private static URI parse(String address) {
+    // Without a scheme, 127.0.0.1:8001 is not even a URI.
+    URI member = URI.create(address.contains("://") ? address : "//" + address);
+    checkArgument(
+        List.of("http", "https").contains(String.valueOf(member.getScheme()))
+            && member.getHost() != null
+            && member.getPort() != 0
+            && member.getRawPath().isEmpty(),
+        "Invalid address '%s'. Use a URL without a path, such as http://127.0.0.1:8001.",
+        address);
+    int defaultPort = member.getScheme().equals("https") ? 443 : 80;
+    return member.getPort() > 0
+        ? member
+        : URI.create("%s://%s:%s".formatted(member.getScheme(), member.getHost(), defaultPort));
+  }
+
+  private static void checkTls(boolean condition, URI member, String problem) {
+    if (!condition) {
+      throw OperatorWording.INSTANCE.applyTo(
+          RequestError.TLS_REQUIRED.fault("%s %s.", member, problem));
+    }
+  }
+
+  /**
+   * Returns whether the client may use an address that the cluster advertises. Without TLS, a
+   * client that was given only loopback addresses never connects to a remote one.
+   */
+  boolean allows(URI member) {
+    return tls.isPresent()
+        || Credentials.isLoopback(member.getHost())
+        || !members.stream().allMatch(configured -> Credentials.isLoopback(configured.getHost()));
+  }
+
+  HttpClient.Builder httpClientBuilder() {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .sslContext(tls.orElseGet(DisabledSslContext::context));
+  }
+
+  /** Returns a copy that sends this bearer token with every request. */
+  public Connection withToken(String token) {
+    return new Connection(
+        members, tls, Optional.of(TokenSource.of(token)), responses, timeout, bulkTimeout);
+  }
+
+  /** Returns a copy for a server that has errors of its own. */
+  public Connection withResponses(Responses newResponses) {
+    return new Connection(members, tls, tokens, newResponses, timeout, bulkTimeout);
+  }
+
+  /** Returns a copy with the given timeout, which also limits bulk requests. */
+  public Connection withTimeout(Duration newTimeout) {
+    return new Connection(members, tls, tokens, responses, newTimeout, newTimeout);
+  }
+
+  Connection withMembers(List<URI> urls) {
+    return new Connection(urls, tls, tokens, responses, timeout, bulkTimeout);
+  }
+
+  Connection withBulkTimeout(Duration newTimeout) {
+    return new Connection(members, tls, tokens, responses, timeout, newTimeout);
+  }
+}

@@ -1,0 +1,341 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.operator;
+
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.base.Stopwatch;
+import com.google.errorprone.annotations.CheckReturnValue;
+import io.pawl.core.internal.protocol.KeyApi;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.OperatorApi;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Wording;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.machine.LogPosition;
+import io.pawl.domain.registry.DekId;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Manages a cluster's members, keys and backups, and recovers it. These routes belong to the core,
+ * so every node serves them. A client for a server with further routes extends this class.
+ *
+ * <pre>{@code
+ * try (HttpTransport transport = new HttpTransport(Connection.withTls(addresses, tls))) {
+ *   new OperatorClient(transport).rotateKey(Purpose.STORAGE);
+ * }
+ * }</pre>
+ */
+@CheckReturnValue
+public class OperatorClient {
+  private static final String KEYS = "/v1/keys";
+  private static final String WRITERS = "/v1/writers";
+
+  /** A restore's timeout can be hours, which is too long to hide that a peer is down. */
+  private static final Duration MAX_WAIT_FOR_PEERS = Duration.ofMinutes(2);
+
+  /** How long a survey waits for a node after the others have responded. */
+  private static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
+
+  /** Like {@link #GRACE_PERIOD}, for a survey on which a recovery depends. */
+  private static final Duration SLOW_NODE_GRACE_PERIOD = Duration.ofSeconds(30);
+
+  /** How long the recovering node may wait for the others, including its last requests. */
+  private static final Duration RECOVERY_GRACE_PERIOD = Duration.ofSeconds(45);
+
+  private final HttpTransport transport;
+
+  public OperatorClient(HttpTransport transport) {
+    this.transport = transport;
+  }
+
+  /** Returns the members that one node knows, each with the status that it reports. */
+  public List<MemberApi.MemberReport> members() {
+    return transport.read(MemberApi.MemberList.class, Call.get("/v1/members")).members();
+  }
+
+  /**
+   * Returns the members that a {@link #survey} finds.
+   *
+   * @throws Fault {@code CLUSTER_SPLIT} if the client's addresses belong to different clusters
+   */
+  public MemberApi.MemberList membersAfterElection() {
+    return addressedCluster().list();
+  }
+
+  private SurveyedCluster addressedCluster() {
+    return survey().sideAt(transport.connection().members());
+  }
+
+  /**
+   * Asks all of the client's addresses in parallel, and all members that they list. Waits for an
+   * election to end, for up to the timeout. An election is routine, and must not be mistaken for
+   * the loss of the quorum.
+   *
+   * @throws Fault if no node lists its members
+   */
+  public ClusterSurvey survey() {
+    return survey(GRACE_PERIOD);
+  }
+
+  private ClusterSurvey survey(Duration gracePeriod) {
+    try (Surveyor surveyor = new Surveyor(transport, gracePeriod)) {
+      ClusterSurvey survey = transport.repeatWhile(surveyor::survey, ClusterSurvey::isTransient);
+      Fault.throwIfPresent(survey.failure());
+      return survey;
+    }
+  }
+
+  /** Like {@link #survey}, but waits half a minute for a slow node. */
+  public ClusterSurvey surveyBeforeRecovery() {
+    return survey(SLOW_NODE_GRACE_PERIOD);
+  }
+
+  /** Whether a quorum confirms a read on any node of a cluster. Takes up to half a minute. */
+  public boolean hasQuorum(SurveyedCluster cluster) {
+    try (Surveyor surveyor = new Surveyor(transport, SLOW_NODE_GRACE_PERIOD)) {
+      return surveyor.anyHasQuorum(cluster.urls());
+    }
+  }
+
+  /** Returns the status of the member that serves the request. Works without a quorum. */
+  public MemberApi.MemberReport status() {
+    return transport.read(MemberApi.MemberReport.class, Call.get("/v1/status"));
+  }
+
+  /** Whether the cluster belongs to an application that embeds Pawl. */
+  public boolean isApplication() {
+    return Responses.isFromApplication(transport.send(Call.get("/v1/status?suspended=true")));
+  }
+
+  /** Takes a snapshot on the member that serves the request, and compacts its log. */
+  public LogPosition takeSnapshot() {
+    return transport.readWithoutFailover(LogPosition.class, Call.of("POST", "/v1/snapshot"));
+  }
+
+  /**
+   * Makes every member replace its log entries and snapshots with one new snapshot.
+   *
+   * @throws Fault {@code COMPACTION_INCOMPLETE}, which names the members that did not
+   */
+  public MemberApi.Compacted compact() {
+    findServingMember();
+    return transport.readWithoutFailover(
+        MemberApi.Compacted.class, Call.of("POST", "/v1/compaction"));
+  }
+
+  /**
+   * Raises the cluster version to the highest one that the members support. After that, they cannot
+   * be rolled back to an older release. Leaving version 5 includes a {@linkplain #compact
+   * compaction}.
+   *
+   * @throws Fault {@code UPGRADE_BLOCKED}, which names the members that are unreachable or run an
+   *     older release, or {@code COMPACTION_INCOMPLETE}. The call is safe to repeat
+   */
+  public OperatorApi.Upgraded upgrade() {
+    findServingMember();
+    return transport.readWithoutFailover(
+        OperatorApi.Upgraded.class, Call.of("POST", "/v1/cluster/upgrade"));
+  }
+
+  /**
+   * Removes a member, which may be down. Returns once the member has been removed.
+   *
+   * @param nameOrId an ID is safe to repeat, because a replacement has the same name but a new ID
+   * @throws Fault {@code MEMBER_UNKNOWN} if there is no such member, {@code MEMBERS_MISSING} if the
+   *     remaining members would not have a quorum, or {@code CLUSTER_SPLIT}
+   */
+  public void removeMember(String nameOrId) {
+    SurveyedCluster cluster = addressedCluster();
+    MemberApi.MemberReport removed =
+        cluster.list().members().stream()
+            .filter(member -> member.id().equals(nameOrId) || member.name().equals(nameOrId))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    OperatorError.MEMBER_UNKNOWN.fault(
+                        "No member has the name or ID %s.", nameOrId));
+    try (HttpTransport surveyed =
+        new HttpTransport(transport.connection().withMembers(cluster.urls()))) {
+      surveyed.write(Call.of("DELETE", "/v1/members/" + removed.id()));
+    }
+  }
+
+  /** Returns the writers that are registered under a key, sorted by slot. */
+  public List<KeyApi.Writer> writers(DekId key) {
+    return transport
+        .pages(
+            KeyApi.WriterList.class, WRITERS + "?key=" + key + "&after=", KeyApi.WriterList::next)
+        .flatMap(page -> page.writers().stream())
+        .toList();
+  }
+
+  /** Returns the cluster's data encryption keys and their usage, without key material. */
+  public KeyApi.KeyList keys() {
+    return transport.read(KeyApi.KeyList.class, Call.get(KEYS));
+  }
+
+  /** Generates a new key and makes it the active one for the given purpose. */
+  public KeyApi.RotateResponse rotateKey(Purpose purpose) {
+    return transport.read(
+        KeyApi.RotateResponse.class, Call.of("POST", KEYS, new KeyApi.RotateRequest(purpose)));
+  }
+
+  /**
+   * Makes the cluster rotate both active keys whenever they reach this age. Zero turns that off.
+   */
+  public void scheduleRotation(Duration period) {
+    transport.write(Call.of("PUT", KEYS + "/schedule", new KeyApi.Schedule(period.toSeconds())));
+  }
+
+  /**
+   * Removes keys from the cluster for good, and from every member's files.
+   *
+   * @throws Fault {@code KEY_ACTIVE}, {@code KEY_IN_USE} or {@code KEY_IN_LOG} if one is still
+   *     needed. Those before it may then remain in the files
+   */
+  public void retireKeys(List<DekId> keys) {
+    new KeyChanges(transport).retire(keys);
+  }
+
+  /** Rewraps all keys with the members' new KEK. Once this returns, no member needs the old one. */
+  public KeyApi.RewrapResponse rewrapKeys() {
+    return new KeyChanges(transport).rewrap();
+  }
+
+  /**
+   * Replaces every key of the cluster, and erases from the members' files what has been removed.
+   *
+   * @param listener receives the progress before each step
+   */
+  public void rekey(Consumer<KeyApi.RekeyProgress> listener) {
+    new KeyChanges(transport).rekey(listener);
+  }
+
+  /**
+   * Initializes a new cluster from the data of the node at the first address, after the old one has
+   * lost its quorum or was moved.
+   *
+   * @throws Fault {@code RECOVERY_UNSAFE} if that could lose an acknowledged write
+   */
+  public OperatorApi.InitResponse recover() {
+    return recover(/* force= */ false, List.of());
+  }
+
+  /**
+   * Like {@link #recover()} or {@link #forceRecovery}, for a cluster whose members may have moved.
+   *
+   * @param peers further addresses for the node to ask, as {@code HOST:PORT}
+   */
+  public OperatorApi.InitResponse recover(boolean force, List<String> peers) {
+    String peerParameters =
+        peers.stream().map(peer -> "&peer=" + Call.encodeQuery(peer)).collect(joining());
+    try (HttpTransport target = connectToRecoveryTarget()) {
+      return new OperatorClient(target)
+          .initialize((force ? "data&force=true" : "data") + peerParameters);
+    }
+  }
+
+  /**
+   * Like {@link #recover}, but accepts the loss of the writes that only unreachable or damaged
+   * members have. They may include revocations.
+   *
+   * @throws Fault {@code RECOVERY_UNSAFE}, which names a reachable node with a complete, newer log
+   */
+  public OperatorApi.InitResponse forceRecovery() {
+    return recover(/* force= */ true, List.of());
+  }
+
+  /** Returns the status of the member at the first address, whose data a recovery would use. */
+  public MemberApi.MemberReport recoveryTarget() {
+    try (HttpTransport target = connectToRecoveryTarget()) {
+      return target.readWithoutFailover(
+          MemberApi.MemberReport.class, Call.get("/v1/status?suspended=true"));
+    }
+  }
+
+  /**
+   * Connects to the first address alone, even if this client has failed over. The time that the
+   * node waits for unreachable members does not count toward the timeout.
+   */
+  private HttpTransport connectToRecoveryTarget() {
+    Connection connection = transport.connection();
+    return new HttpTransport(
+        connection
+            .withMembers(connection.members().subList(0, 1))
+            .withBulkTimeout(connection.bulkTimeout().plus(RECOVERY_GRACE_PERIOD)));
+  }
+
+  /** Has the node at the first address start a cluster from this source of data. */
+  protected final OperatorApi.InitResponse initialize(String source) {
+    return initialize(Call.of("POST", "/v1/cluster?from=" + source));
+  }
+
+  /** Sends a request that starts a cluster, and waits until that cluster has its own keys. */
+  protected final OperatorApi.InitResponse initialize(Call call) {
+    try {
+      OperatorApi.InitResponse response =
+          responses().bodyOrThrow(OperatorApi.InitResponse.class, sendUntilPeersRespond(call));
+      transport.await(
+          this::hasOwnKeys,
+          "Cluster %s was created, but its leader has not generated its keys yet."
+              .formatted(response.cluster()));
+      return response;
+    } catch (Fault fault) {
+      // The usual advice relies on an idempotency key, which this request does not have.
+      throw fault.sentinel() == CoreError.OUTCOME_UNKNOWN
+          ? Wording.withRemedy(
+              fault,
+              "The node may still be working. Check its log, and `pawl members list` on the"
+                  + " same node. Never retry on another, which could start a second cluster.")
+          : fault;
+    }
+  }
+
+  /** Repeats a request that the node refuses because its peers, which may be starting, are down. */
+  private HttpResponse<byte[]> sendUntilPeersRespond(Call call) {
+    Stopwatch waiting = Stopwatch.createStarted();
+    return transport.repeatWhile(
+        () -> transport.sendWithoutFailover(call),
+        response -> isNotReady(response) && waiting.elapsed().compareTo(MAX_WAIT_FOR_PEERS) < 0);
+  }
+
+  private boolean isNotReady(HttpResponse<byte[]> response) {
+    return HttpTransport.RETRYABLE.contains(response.statusCode())
+        && responses().faultOf(response).sentinel() == ClusterError.NODE_NOT_READY;
+  }
+
+  private Responses responses() {
+    return transport.connection().responses();
+  }
+
+  private boolean hasOwnKeys() {
+    return keys().keys().stream().anyMatch(key -> key.origin().isEmpty());
+  }
+
+  /**
+   * Writes a backup of the cluster to a new file with mode 0600. It contains all values with their
+   * history, the writer registry and the wrapped keys, and includes every write that was
+   * acknowledged before this call.
+   */
+  public OperatorApi.Backup backup(Path file) throws IOException {
+    return backup(file, (bytes, totalBytes) -> {});
+  }
+
+  /** Like {@link #backup(Path)}, and reports the progress of the download. */
+  public OperatorApi.Backup backup(Path file, TransferListener listener) throws IOException {
+    findServingMember();
+    return new BackupTransfer(transport).download(file, listener);
+  }
+
+  /** Fails over, if need be, before a request that stays with one member. */
+  private void findServingMember() {
+    var unused = transport.revision();
+  }
+}
