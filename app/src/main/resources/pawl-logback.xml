@@ -1,16 +1,21 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The server log. PAWL_LOG sets one level for Pawl and all its libraries. -->
+<!-- The log of the demo, and of other commands if PAWL_LOG sets a level for Pawl and its libraries. -->
 <configuration>
-  <appender name="server" class="io.pawl.app.logging.ServerLog"/>
+  <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder>
+      <!-- Messages quote names that peers choose, which must not control the terminal. -->
+      <pattern>%d{ISO8601, UTC} %-5level %logger{0} %replace(%msg %ex{1}){'[\p{Cc}\p{Cf}]+', ' '}%nopex%n</pattern>
+    </encoder>
+  </appender>
 
-  <logger name="io.pawl" level="${PAWL_LOG:-${pawl.log.level:-INFO}}"/>
-  <logger name="io.pawl.core.internal.node.monitor.NodeObserver" level="${PAWL_LOG:-${pawl.log.observer.level:-INFO}}"/>
   <!-- Ratis logs routine events as warnings and errors. Pawl reports those that matter itself. -->
   <logger name="org.apache.ratis" level="${PAWL_LOG:-OFF}"/>
   <!-- The AWS SDK's debug output includes session tokens. -->
   <logger name="software.amazon.awssdk" level="WARN"/>
 
-  <root level="${PAWL_LOG:-WARN}">
-    <appender-ref ref="server"/>
+  <!-- The demo stops members on purpose, so their warnings are no news. -->
+  <root level="${PAWL_LOG:-ERROR}">
+    <appender-ref ref="console"/>
   </root>
 </configuration>

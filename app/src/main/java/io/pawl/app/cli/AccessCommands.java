@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Joiner;
 import com.google.common.collect.Streams;
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.secrets.api.AccessApi;
 import io.pawl.secrets.client.AccessControl;
@@ -43,7 +43,7 @@ final class AccessCommands extends PawlCommand {
       name = "list",
       description = "List the people, applications and roles, with their access and last login.",
       footer = "pawl access list billing")
-  static final class ListAccess extends ClusterCommand {
+  static final class ListAccess extends SecretStoreCommand {
     @Parameters(arity = "0..1", paramLabel = "PRINCIPAL", description = "Show only this principal.")
     private @Nullable String principal;
 
@@ -92,7 +92,7 @@ final class AccessCommands extends PawlCommand {
         "PRINCIPAL may also be the ID of a token, which has its own list of policies."
       },
       footer = "pawl access explain billing secret/billing/db")
-  static final class Explain extends ClusterCommand {
+  static final class Explain extends SecretStoreCommand {
     @Parameters(
         index = "0",
         paramLabel = "PRINCIPAL",

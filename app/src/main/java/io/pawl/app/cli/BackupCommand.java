@@ -1,38 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.Progress;
-import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.app.cli.offline.BackupCheck;
 import io.pawl.app.cli.offline.BackupTables;
-import io.pawl.app.cli.offline.BackupValues;
-import io.pawl.app.cli.values.ValueReference;
 import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
-import io.pawl.domain.fault.ClusterError;
-import io.pawl.domain.fault.Wording;
-import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.operator.OperatorClient;
 import io.pawl.ports.kek.Kek;
-import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.server.state.mount.ValueOwner.StoredVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes backups, and reads them offline. */
@@ -42,21 +30,20 @@ import picocli.CommandLine.Parameters;
     subcommands = {
       BackupCommand.Create.class,
       BackupCommand.Check.class,
-      BackupCommand.ListVersions.class,
-      BackupCommand.Get.class
+      BackupCommand.ListContents.class
     })
-final class BackupCommand extends PawlCommand {
+public final class BackupCommand extends PawlCommand {
 
+  /** Downloads a backup. */
   @Command(
       name = "create",
       description = {
         "Back up a running cluster to a file.",
-        "Restore it with `pawl restore`, or for an application, with `pawl database restore`.",
-        "The backup contains all retained versions of every value. The whole file is encrypted, so"
-            + " restoring also requires the key encryption key (KEK)."
+        "Restore it with `pawl database restore`. The whole file is encrypted, so restoring also"
+            + " requires the key encryption key (KEK)."
       },
       footer = "pawl backup create pawl.backup")
-  static final class Create extends ClusterCommand {
+  public static class Create extends ClusterCommand {
     @Parameters(paramLabel = "FILE", description = "File to create. Must not already exist.")
     private Path file = Path.of("");
 
@@ -69,32 +56,32 @@ final class BackupCommand extends PawlCommand {
     }
 
     @Override
-    protected Stream<Written> run(PawlClient pawl, Console console) throws IOException {
+    protected final Stream<? extends Record> run(OperatorClient operator, Console console)
+        throws IOException {
       if (Files.exists(file)) {
         throw usageError("%s already exists. Choose a different file name.".formatted(file));
       }
       try (Progress progress = new Progress(console)) {
         progress.show("Waiting for the member to write the backup");
         OperatorApi.Backup backup =
-            pawl.cluster()
-                .backup(file, (bytes, total) -> progress.show("Downloading", bytes, total));
+            operator.backup(file, (bytes, total) -> progress.show("Downloading", bytes, total));
         return Stream.of(new Written(file.toString(), backup.length()));
       }
     }
   }
 
-  private static SnapshotFile authenticate(Path file, Kek kek) {
-    return SnapshotFile.verify(file, kek::unwrap).requireSupported();
-  }
-
   /** A command that reads a backup with the KEK, and needs no cluster. */
-  abstract static class OfflineCommand extends PawlCommand {
+  public abstract static class OfflineCommand extends PawlCommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "Backup file to read.")
     private Path file = Path.of("");
 
     @Mixin private final KekOptions options = new KekOptions();
 
-    abstract Stream<? extends Record> read(Path backup, Kek kek, Console console);
+    protected abstract Stream<? extends Record> read(Path backup, Kek kek, Console console);
+
+    protected static SnapshotFile authenticate(Path file, Kek kek) {
+      return SnapshotFile.verify(file, kek::unwrap).requireSupported();
+    }
 
     @Override
     protected final Stream<? extends Record> run(Console console) {
@@ -107,62 +94,40 @@ final class BackupCommand extends PawlCommand {
     }
   }
 
+  /** Verifies a backup. */
   @Command(
       name = "check",
       description = "Verify offline that a backup is authentic and that every ciphertext decrypts.",
       footer = "pawl backup check pawl.backup --kek kek")
-  static final class Check extends OfflineCommand {
+  public static class Check extends OfflineCommand {
     @Override
-    Stream<BackupCheck> read(Path backup, Kek kek, Console console) {
+    protected final Stream<BackupCheck> read(Path backup, Kek kek, Console console) {
       try (Progress progress = new Progress(console)) {
         long length = backup.toFile().length();
         return Stream.of(
-            BackupCheck.of(backup, kek, (step, bytes) -> progress.show(step, bytes, length)));
+            BackupCheck.of(
+                backup, kek, valueTable(), (step, bytes) -> progress.show(step, bytes, length)));
       }
+    }
+
+    /** The table of a plug-in whose rows are reported as the backup's values. */
+    protected Optional<String> valueTable() {
+      return Optional.empty();
     }
   }
 
+  /** Lists the tables of an application's backup. */
   @Command(
       name = "list",
-      description = {
-        "List the values in a backup offline, including earlier and deleted versions.",
-        "Each line shows the version, size in bytes, modification time and path. For an application's backup, it lists the tables, with their rows and bytes."
-      },
-      footer = "pawl backup list pawl.backup secret/app/ --kek kek")
-  static final class ListVersions extends OfflineCommand {
+      description = "List the tables in a backup offline, with their rows and bytes.",
+      footer = "pawl backup list pawl.backup --kek kek")
+  public static class ListContents extends OfflineCommand {
     @Parameters(
         index = "1",
         arity = "0..1",
         paramLabel = "PREFIX",
-        description = "Include only the paths or the tables that start with PREFIX. Default: all.")
+        description = "Include only the names that start with PREFIX. Default: all.")
     private String prefix = "";
-
-    private record Version(
-        String name,
-        long version,
-        int bytes,
-        String type,
-        Instant stored,
-        boolean deleted,
-        boolean destroyed) {
-      static Version of(String path, StoredVersion version) {
-        Instant stored = Instant.ofEpochMilli(version.storedAt()).truncatedTo(ChronoUnit.SECONDS);
-        return new Version(
-            path,
-            version.number(),
-            version.length(),
-            version.type(),
-            stored,
-            version.deleted(),
-            version.destroyed());
-      }
-
-      @Override
-      public String toString() {
-        String deletion = destroyed ? "destroyed" : "deleted";
-        return "%-4s  %9s  %s  %s".formatted(version, deleted ? deletion : bytes, stored, name);
-      }
-    }
 
     private record Tables(List<BackupTables.Size> tables) {
       @Override
@@ -172,101 +137,21 @@ final class BackupCommand extends PawlCommand {
     }
 
     @Override
-    Stream<Tables> read(Path file, Kek kek, Console console) {
+    protected final Stream<? extends Record> read(Path file, Kek kek, Console console) {
       SnapshotFile backup = authenticate(file, kek);
       Optional<List<BackupTables.Size>> tables = BackupTables.of(backup);
-      if (tables.isPresent()) {
-        return Stream.of(
-            new Tables(tables.get().stream().filter(it -> it.table().startsWith(prefix)).toList()));
+      if (tables.isEmpty()) {
+        return listWithoutTables(backup, kek, prefix, console);
       }
-      BackupValues values = new BackupValues(backup, kek);
-      if (!prefix.isEmpty()) {
-        values.requireMount(prefix);
-      }
-      values.forEach(
-          path -> path.startsWith(prefix),
-          version -> print(console, Version.of(values.pathOf(version), version)));
-      return Stream.empty();
-    }
-  }
-
-  @Command(
-      name = "get",
-      description = {
-        "Print a value from a backup offline, exactly as it was stored.",
-        "PATH//FIELD prints one field of a JSON object."
-      },
-      footer = "pawl backup get pawl.backup secret/app/db/password --kek kek --out password")
-  static final class Get extends OfflineCommand {
-    @Parameters(
-        index = "1",
-        paramLabel = "PATH",
-        description = "Path of the value, starting with its mount, such as secret/app/db.")
-    private String path = "";
-
-    @Option(
-        names = "--version",
-        paramLabel = "VERSION",
-        description = "Version to read, even if it is deleted. Default: the current version.")
-    private @Nullable Long version;
-
-    @Mixin private final ValueOutput output = new ValueOutput();
-
-    private record Recovered(String name, long version, int bytes, String type) {
-      @Override
-      public String toString() {
-        return "%s, version %s: %s bytes of %s".formatted(name, version, bytes, type);
-      }
+      return Stream.of(
+          new Tables(tables.get().stream().filter(it -> it.table().startsWith(prefix)).toList()));
     }
 
-    @Override
-    Stream<Recovered> read(Path file, Kek kek, Console console) {
-      requireOutFileForJson(output);
-      ValueReference reference = ValueReference.parse(path);
-      SnapshotFile backup = authenticate(file, kek);
-      if (BackupTables.of(backup).isPresent()) {
-        throw Wording.withRemedy(
-            ClusterError.WRONG_DATABASE_KIND.fault(
-                "%s is an application's backup, whose rows only that application can decode.",
-                file),
-            "Restore it with `pawl database restore`, and read it with the application.");
-      }
-      BackupValues values = new BackupValues(backup, kek);
-      StoredVersion found = select(values.history(reference.path()));
-      if (found.deleted()) {
-        console.warn(
-            "Warning: version %s of %s is deleted or has expired.".formatted(found.number(), path));
-      }
-      Bytes plaintext = values.decrypt(found);
-      Bytes content =
-          reference.select(
-              new PawlClient.Value(plaintext, found.type(), found.number(), found.revision()));
-      output.write(console, content.toArray());
-      String type = reference.field().isEmpty() ? found.type() : "text/plain";
-      return output.isFile()
-          ? Stream.of(new Recovered(reference.path(), found.number(), content.length(), type))
-          : Stream.empty();
-    }
-
-    /**
-     * Selects the requested version, or else the latest. A deleted version must be requested
-     * explicitly, because it may have been deleted after a leak.
-     */
-    private StoredVersion select(NavigableMap<Long, StoredVersion> history) {
-      long number = version == null ? history.lastKey() : version;
-      StoredVersion found = history.get(number);
-      if (found == null) {
-        throw CliError.NOT_IN_BACKUP.fault("The backup has no version %s of %s.", number, path);
-      }
-      if (found.destroyed()) {
-        throw CliError.NOT_IN_BACKUP.fault(
-            "Version %s of %s was destroyed before the backup.", number, path);
-      }
-      if (found.deleted() && version == null) {
-        throw CliError.NOT_IN_BACKUP.fault(
-            "%s is deleted or has expired. To read it anyway, pass --version %s.", path, number);
-      }
-      return found;
+    /** Lists a backup that has no rows of an application: an empty one, or a plug-in's. */
+    protected Stream<? extends Record> listWithoutTables(
+        SnapshotFile backup, Kek kek, String prefix, Console console) {
+      backup.forEachRow((key, row) -> CommitSlice.CATALOG.slices().requireTableOf(key));
+      return Stream.of(new Tables(List.of()));
     }
   }
 }

@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.app.Release;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.EngineOption;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.core.internal.kek.KekLocation;
@@ -62,8 +63,8 @@ final class DatabaseCommand extends PawlCommand {
     @Option(
         names = "--store",
         required = true,
-        converter = ServeOptions.InstalledEngine.class,
-        completionCandidates = ServeOptions.EngineNames.class,
+        converter = EngineOption.InstalledEngine.class,
+        completionCandidates = EngineOption.EngineNames.class,
         paramLabel = "ENGINE",
         description = "Storage engine of the application: ${COMPLETION-CANDIDATES}.")
     private String store = "";

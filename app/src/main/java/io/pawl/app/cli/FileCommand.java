@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.Progress;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.secrets.client.FileCipher;
 import io.pawl.secrets.client.PawlClient;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Base class for the commands that encrypt and decrypt files under a transit key. */
-abstract class FileCommand extends ClusterCommand {
+abstract class FileCommand extends SecretStoreCommand {
   @Option(names = "--key", required = true, paramLabel = "NAME", description = "Transit key.")
   private String key = "";
 
@@ -47,7 +47,7 @@ abstract class FileCommand extends ClusterCommand {
 
   @Override
   protected final Stream<Record> run(PawlClient pawl, Console console) throws IOException {
-    requireOutFileForJson(output);
+    parseArgument(() -> output.requireFileFor(this));
     FileCipher cipher = pawl.fileCipher(mount, key);
     boolean showsProgress = progress == null ? console.terminals().err() : progress;
     try (Progress display = new Progress(console, showsProgress);

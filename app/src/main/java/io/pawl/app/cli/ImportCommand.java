@@ -9,11 +9,12 @@ import com.google.common.base.Strings;
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
 import io.pawl.app.cli.command.CliError;
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.cli.command.SecretCliError;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.app.cli.migrate.Finding;
 import io.pawl.app.cli.migrate.Finding.Status;
 import io.pawl.app.cli.migrate.MountImport;
@@ -52,7 +53,7 @@ final class ImportCommand extends PawlCommand {
             + " never changes Vault, and is safe to run again."
       },
       footer = "pawl import vault --mount secret --dry-run")
-  static final class FromVault extends ClusterCommand {
+  static final class FromVault extends SecretStoreCommand {
     private static final int PROGRESS_INTERVAL = 1000;
 
     @Option(names = "--mount", paramLabel = "PATH", description = "KV mount. Default: secret.")
@@ -140,7 +141,7 @@ final class ImportCommand extends PawlCommand {
       } catch (Fault e) {
         throw e.sentinel() == CliError.OUTPUT_FAILED
             ? e
-            : new Fault(CliError.IMPORT_INTERRUPTED, e.detail(), e);
+            : new Fault(SecretCliError.IMPORT_INTERRUPTED, e.detail(), e);
       }
       return found;
     }

@@ -10,9 +10,9 @@ import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.operator.OperatorClient;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.support.SystemEntropy;
-import io.pawl.secrets.client.PawlClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,14 +108,15 @@ final class KekCommand extends PawlCommand {
     }
 
     @Override
-    protected Stream<Needed> run(PawlClient pawl, Console console) {
-      KeyApi.Keks keks = keksOf(pawl);
+    protected Stream<Needed> run(OperatorClient operator, Console console) {
+      KeyApi.Keks keks = keksOf(operator);
       return Stream.of(new Needed(keks.current(), keks.stillNeeded(), keks.released()));
     }
   }
 
-  private static KeyApi.Keks keksOf(PawlClient pawl) {
-    return pawl.keys()
+  private static KeyApi.Keks keksOf(OperatorClient operator) {
+    return operator
+        .keys()
         .kek()
         .orElseThrow(
             () ->
@@ -152,15 +153,15 @@ final class KekCommand extends PawlCommand {
     }
 
     @Override
-    protected Stream<Replaced> run(PawlClient pawl, Console console) {
-      KeyApi.RewrapResponse rewrapped = pawl.rewrapKeys();
+    protected Stream<Replaced> run(OperatorClient operator, Console console) {
+      KeyApi.RewrapResponse rewrapped = operator.rewrapKeys();
       return Stream.of(
           new Replaced(
               rewrapped.keys() == 0 ? "unchanged" : "accepted",
               rewrapped.revision(),
               rewrapped.keys(),
-              keksOf(pawl).current(),
-              pawl.cluster().members().stream().map(MemberApi.MemberReport::name).toList()));
+              keksOf(operator).current(),
+              operator.members().stream().map(MemberApi.MemberReport::name).toList()));
     }
   }
 }

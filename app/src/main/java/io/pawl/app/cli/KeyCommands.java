@@ -13,7 +13,7 @@ import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.registry.DekId;
-import io.pawl.secrets.client.PawlClient;
+import io.pawl.operator.OperatorClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -109,8 +109,8 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<KeyList> run(PawlClient pawl, Console console) {
-      return Stream.of(KeyList.of(pawl.keys()));
+    protected Stream<KeyList> run(OperatorClient operator, Console console) {
+      return Stream.of(KeyList.of(operator.keys()));
     }
   }
 
@@ -147,10 +147,9 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<Retired> run(PawlClient pawl, Console console) {
-      pawl.retireKey(parseArgument(() -> ids.stream().map(DekId::new).toArray(DekId[]::new)));
-      List<String> members =
-          pawl.cluster().members().stream().map(MemberApi.MemberReport::name).toList();
+    protected Stream<Retired> run(OperatorClient operator, Console console) {
+      operator.retireKeys(parseArgument(() -> ids.stream().map(DekId::new).toList()));
+      List<String> members = operator.members().stream().map(MemberApi.MemberReport::name).toList();
       return ids.stream().map(id -> new Retired(id, members));
     }
   }
@@ -178,10 +177,10 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<Rekeyed> run(PawlClient pawl, Console console) {
+    protected Stream<Rekeyed> run(OperatorClient operator, Console console) {
       AtomicLong since = new AtomicLong();
       try (Progress display = new Progress(console, /* isVisible= */ true)) {
-        pawl.rekey(
+        operator.rekey(
             progress -> {
               since.set(progress.since());
               show(progress, display);
@@ -216,8 +215,8 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<Compacted> run(PawlClient pawl, Console console) {
-      return Stream.of(new Compacted(pawl.cluster().compact().members()));
+    protected Stream<Compacted> run(OperatorClient operator, Console console) {
+      return Stream.of(new Compacted(operator.compact().members()));
     }
   }
 
@@ -258,21 +257,21 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<? extends Record> run(PawlClient pawl, Console console) {
+    protected Stream<? extends Record> run(OperatorClient operator, Console console) {
       if (purpose == null) {
-        return Stream.of(schedule(pawl, requireNonNull(every)));
+        return Stream.of(schedule(operator, requireNonNull(every)));
       }
-      KeyApi.RotateResponse rotated = pawl.rotateKey(purpose);
+      KeyApi.RotateResponse rotated = operator.rotateKey(purpose);
       return Stream.of(
           new Rotated("accepted", rotated.revision(), List.of(new NewKey(rotated.key(), purpose))));
     }
 
-    private Schedule schedule(PawlClient pawl, String text) {
+    private Schedule schedule(OperatorClient operator, String text) {
       Duration period =
           text.equals("off")
               ? Duration.ZERO
               : parseArgument(() -> TimeArguments.parseDuration(text));
-      pawl.scheduleRotation(period);
+      operator.scheduleRotation(period);
       return new Schedule(period.toSeconds());
     }
   }
@@ -335,14 +334,13 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<WriterList> run(PawlClient pawl, Console console) {
+    protected Stream<WriterList> run(OperatorClient operator, Console console) {
       Long keyId = dek;
       List<DekId> keys =
           keyId == null
-              ? pawl.keys().keys().stream().map(key -> new DekId(key.id())).toList()
+              ? operator.keys().keys().stream().map(key -> new DekId(key.id())).toList()
               : List.of(parseArgument(() -> new DekId(keyId)));
-      Stream<KeyApi.Writer> writers =
-          keys.stream().flatMap(key -> pawl.cluster().writers(key).stream());
+      Stream<KeyApi.Writer> writers = keys.stream().flatMap(key -> operator.writers(key).stream());
       return Stream.of(new WriterList(writers.map(Writer::of).toList()));
     }
   }

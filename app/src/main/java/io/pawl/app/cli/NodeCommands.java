@@ -114,8 +114,8 @@ final class NodeCommands {
           () -> {
             node.start();
             try (PawlClient pawl = PawlClient.connect(node.addresses())) {
-              String token = MemberCommands.createOperatorToken(pawl).token();
-              // Pawl.configureJvm has hidden the observer's warnings for the start.
+              String token = InitCommand.createOperatorToken(pawl).token();
+              // SecretStorePlugin.configureJvm has hidden the observer's warnings for the start.
               ServerLog.resetLevel(NodeObserver.class);
               print(console, new Ready(node.addresses(), token));
             }

@@ -4,30 +4,18 @@ package io.pawl.app.cli;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
-import com.google.common.collect.ImmutableTable;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
 import io.pawl.app.Release;
-import io.pawl.app.cli.admin.ApiCommand;
-import io.pawl.app.cli.admin.AuthCommands;
-import io.pawl.app.cli.admin.GroupCommands;
-import io.pawl.app.cli.admin.MountCommands;
-import io.pawl.app.cli.admin.PolicyCommands;
-import io.pawl.app.cli.admin.RoleCommands;
-import io.pawl.app.cli.admin.TransitCommands;
-import io.pawl.app.cli.certs.CertsCommand;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.OptionHints;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.app.cli.login.LoginCommand;
-import io.pawl.app.cli.login.LogoutCommand;
-import io.pawl.app.cli.login.StatusCommand;
-import io.pawl.app.cli.offline.CheckNoncesCommand;
-import io.pawl.app.cli.offline.InspectCommand;
-import io.pawl.app.cli.values.ExecCommand;
-import io.pawl.app.cli.values.PatchCommand;
-import io.pawl.app.cli.values.ValueCommands;
+import io.pawl.app.cli.command.Plugin;
+import io.pawl.app.cli.command.Subcommand;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
@@ -37,14 +25,11 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.security.Security;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.bridge.SLF4JBridgeHandler;
-import org.slf4j.helpers.NOP_FallbackServiceProvider;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -61,87 +46,24 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "pawl",
     description = {
-      "A replicated store for secrets and configuration that encrypts every value and keeps"
-          + " AES-GCM nonces unique.",
-      "Commands connect to the cluster at --addr or $PAWL_ADDR. They authenticate with a client"
-          + " certificate (--tls-cert), the token in $PAWL_TOKEN, or the one that `pawl login` saved.",
-      "The commands for the cluster and its keys also operate an application that embeds Pawl. They then need a certificate from the members' CA: see --application-operator in `pawl certs generate`.",
+      "Operates the cluster of an application that embeds Pawl: its members, keys and backups.",
+      "Commands connect to the cluster at --addr or $PAWL_ADDR. They authenticate with a certificate"
+          + " from the members' CA (--tls-cert): see --application-operator in `pawl certs generate`.",
       "Run `pawl help COMMAND` for a command's options."
     },
-    footer = "pawl dev")
+    footer = "pawl demo")
 public final class Pawl extends PawlCommand {
-  private static final String LOGIN = "Your login";
-  private static final String SECRETS = "Secrets";
-  private static final String ENCRYPTION = "Encryption for applications";
-  private static final String ACCESS = "Access control";
-  private static final String CLUSTER = "Cluster";
-  private static final String KEYS = "The cluster's keys";
-  private static final String LOCAL = "Nodes and tools";
+  private static final Plugin PLUGIN = Plugin.installed();
 
-  /** All subcommands by heading and name, in the order in which {@code --help} lists them. */
-  static final ImmutableTable<String, String, Class<? extends PawlCommand>> COMMANDS =
-      ImmutableTable.<String, String, Class<? extends PawlCommand>>builder()
-          .put(LOGIN, "login", LoginCommand.class)
-          .put(LOGIN, "logout", LogoutCommand.class)
-          .put(LOGIN, "status", StatusCommand.class)
-          .put(SECRETS, "put", ValueCommands.Put.class)
-          .put(SECRETS, "patch", PatchCommand.class)
-          .put(SECRETS, "get", ValueCommands.Get.class)
-          .put(SECRETS, "delete", ValueCommands.Delete.class)
-          .put(SECRETS, "undo", ValueCommands.Undo.class)
-          .put(SECRETS, "list", ValueCommands.ListValues.class)
-          .put(SECRETS, "history", ValueCommands.History.class)
-          .put(SECRETS, "apply", ValueCommands.Apply.class)
-          .put(SECRETS, "watch", ValueCommands.Watch.class)
-          .put(SECRETS, "exec", ExecCommand.class)
-          .put(SECRETS, "mount", MountCommands.class)
-          .put(ENCRYPTION, "transit", TransitCommands.class)
-          .put(ENCRYPTION, "encrypt", FileCommand.Encrypt.class)
-          .put(ENCRYPTION, "decrypt", FileCommand.Decrypt.class)
-          .put(ACCESS, "policy", PolicyCommands.class)
-          .put(ACCESS, "auth", AuthCommands.class)
-          .put(ACCESS, "role", RoleCommands.class)
-          .put(ACCESS, "group", GroupCommands.class)
-          .put(ACCESS, "token", TokenCommands.class)
-          .put(ACCESS, "allow", PrincipalCommands.Allow.class)
-          .put(ACCESS, "disallow", PrincipalCommands.Disallow.class)
-          .put(ACCESS, "deny", PrincipalCommands.Deny.class)
-          .put(ACCESS, "readmit", PrincipalCommands.Readmit.class)
-          .put(ACCESS, "access", AccessCommands.class)
-          .put(ACCESS, "audit", AuditCommand.class)
-          .put(CLUSTER, "init", MemberCommands.Init.class)
-          .put(CLUSTER, "members", MemberCommands.Members.class)
-          .put(CLUSTER, "upgrade", UpgradeCommand.class)
-          .put(CLUSTER, "backup", BackupCommand.class)
-          .put(CLUSTER, "restore", RestoreCommand.class)
-          .put(CLUSTER, "import", ImportCommand.class)
-          .put(CLUSTER, "snapshot", MemberCommands.Snapshot.class)
-          .put(CLUSTER, "recover", RecoverCommand.class)
-          .put(KEYS, "keys", KeyCommands.Keys.class)
-          .put(KEYS, "rotate", KeyCommands.Rotate.class)
-          .put(KEYS, "rekey", KeyCommands.Rekey.class)
-          .put(KEYS, "compact", KeyCommands.Compact.class)
-          .put(KEYS, "writers", KeyCommands.Writers.class)
-          .put(LOCAL, "demo", DemoCommand.class)
-          .put(LOCAL, "dev", NodeCommands.Dev.class)
-          .put(LOCAL, "serve", ServeCommand.class)
-          .put(LOCAL, "database", DatabaseCommand.class)
-          .put(LOCAL, "certs", CertsCommand.class)
-          .put(LOCAL, "kek", KekCommand.class)
-          .put(LOCAL, "api", ApiCommand.class)
-          .put(LOCAL, "check-nonces", CheckNoncesCommand.class)
-          .put(LOCAL, "inspect", InspectCommand.class)
-          .put(LOCAL, "generate-completion", Completion.class)
-          .put(LOCAL, "help", HelpCommand.class)
+  /** All subcommands by name, in the order in which {@code --help} lists them. */
+  private static final ImmutableMap<String, Subcommand> COMMANDS =
+      withPlugin(CoreCommands.ALL, PLUGIN.subcommands());
+
+  private static final ImmutableMap<String, String> ALIASES =
+      ImmutableMap.<String, String>builder()
+          .put("version", "--version")
+          .putAll(PLUGIN.aliases())
           .buildOrThrow();
-
-  private static final Map<String, String> ALIASES = Map.of("ls", "list", "version", "--version");
-
-  private static final Set<String> NODE_COMMANDS = Set.of("serve", "dev", "demo");
-
-  /** Options that default to an environment variable, such as PAWL_TLS_CERT for --tls-cert. */
-  private static final Set<String> OPTIONS_FROM_ENVIRONMENT =
-      Set.of("--addr", "--join", "--members-ca", "--tls-ca", "--tls-cert", "--tls-key");
 
   private static final int HELP_WIDTH = 120;
 
@@ -156,45 +78,27 @@ public final class Pawl extends PawlCommand {
 
   public static void main(String[] args) {
     String command = args.length == 0 ? "" : args[0];
-    configureJvm(command);
+    PLUGIN.configureJvm(command);
+    Logging logging = Logging.start(command, PLUGIN);
     int exitCode = run(Console.system(), args);
-    if (isLogging(command)) {
-      NodeCommands.closeLog();
-    }
+    logging.stop();
     System.exit(exitCode);
   }
 
-  private static boolean isLogging(String command) {
-    return NODE_COMMANDS.contains(command) || System.getenv("PAWL_LOG") != null;
-  }
-
-  /** Configures JVM-wide settings that are read only once, so it must run first. */
-  private static void configureJvm(String command) {
-    if (NODE_COMMANDS.contains(command)) {
-      // A restarted member may have a new IP address. The defaults are 30 and 10 seconds.
-      Security.setProperty("networkaddress.cache.ttl", "1");
-      Security.setProperty("networkaddress.cache.negative.ttl", "1");
+  private static ImmutableMap<String, Subcommand> withPlugin(
+      List<Subcommand> core, List<Subcommand> plugin) {
+    Map<String, Subcommand> commands = new LinkedHashMap<>();
+    for (Subcommand command : Iterables.concat(core, plugin)) {
+      commands.merge(
+          command.name(),
+          command,
+          (replaced, own) -> new Subcommand(replaced.heading(), own.name(), own.type()));
     }
-    if (command.equals("demo") || command.equals("dev")) {
-      // Log less: these commands share the user's terminal, and the demo stops members on purpose.
-      System.setProperty("pawl.log.level", command.equals("demo") ? "ERROR" : "WARN");
-      // They wait for their own nodes, so a slow start is no reason to warn that one is not ready.
-      System.setProperty("pawl.log.observer.level", "ERROR");
-    }
-    if (isLogging(command)) {
-      // Not named logback.xml, which would clash with that of an application embedding Pawl.
-      System.setProperty("logback.configurationFile", "pawl-logback.xml");
-      SLF4JBridgeHandler.removeHandlersForRootLogger();
-      SLF4JBridgeHandler.install();
-    } else {
-      // Loading a logging backend would take longer than running most commands.
-      System.setProperty("slf4j.internal.verbosity", "ERROR");
-      System.setProperty("slf4j.provider", NOP_FallbackServiceProvider.class.getName());
-    }
+    return ImmutableMap.copyOf(commands);
   }
 
   /** Runs a command and returns its exit code. */
-  static int run(Console console, String... args) {
+  public static int run(Console console, String... args) {
     try {
       return execute(console, expandShorthand(args));
     } catch (Fault outputFailure) {
@@ -280,23 +184,27 @@ public final class Pawl extends PawlCommand {
    * selects none. Reflecting over every subcommand's options would take longer than running most
    * commands.
    */
-  static CommandLine commandLine(String... args) {
+  public static CommandLine commandLine(String... args) {
     CommandLine commandLine = new CommandLine(new Pawl());
     String first = args.length == 0 ? "" : args[0];
-    for (var command : COMMANDS.cellSet()) {
-      if (first.equals(command.getColumnKey()) || !COMMANDS.containsColumn(first)) {
-        commandLine.addSubcommand(command.getColumnKey(), command.getValue());
+    for (Subcommand command : COMMANDS.values()) {
+      if (first.equals(command.name()) || !COMMANDS.containsKey(first)) {
+        commandLine.addSubcommand(command.name(), command.type());
       }
     }
     return withConverters(commandLine).setDefaultValueProvider(Pawl::environmentDefault);
   }
 
+  /** An option defaults to the variable that its description names, such as $PAWL_TLS_CERT. */
   private static @Nullable String environmentDefault(ArgSpec argument) {
-    return argument instanceof OptionSpec option
-            && OPTIONS_FROM_ENVIRONMENT.contains(option.longestName())
-        ? Strings.emptyToNull(
-            System.getenv(
-                "PAWL" + Ascii.toUpperCase(option.longestName().substring(1)).replace('-', '_')))
+    if (!(argument instanceof OptionSpec option)) {
+      return null;
+    }
+    String variable =
+        "PAWL" + Ascii.toUpperCase(option.longestName().substring(1)).replace('-', '_');
+    String value = Strings.emptyToNull(System.getenv(variable));
+    return value != null && String.join(" ", option.description()).contains("Default: $" + variable)
+        ? value
         : null;
   }
 
@@ -304,6 +212,10 @@ public final class Pawl extends PawlCommand {
     commandLine.setUsageHelpWidth(HELP_WIDTH);
     commandLine.getCommandSpec().usageMessage().footerHeading("%nExample:%n  ");
     if (commandLine.getParent() == null) {
+      UsageMessageSpec usage = commandLine.getCommandSpec().usageMessage();
+      usage.description(
+          Stream.concat(Stream.of(usage.description()), PLUGIN.description().stream())
+              .toArray(String[]::new));
       commandLine.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
       commandLine
           .getHelpSectionMap()
@@ -314,12 +226,14 @@ public final class Pawl extends PawlCommand {
 
   private static String commandsByHeading(Help help) {
     StringBuilder text = new StringBuilder();
-    for (String heading : COMMANDS.rowKeySet()) {
-      text.append(help.createHeading("%n%s:%n", heading));
-      text.append(
-          help.commandList(
-              Maps.filterKeys(help.subcommands(), COMMANDS.row(heading)::containsKey)));
-    }
+    Multimaps.index(COMMANDS.values(), Subcommand::heading)
+        .asMap()
+        .forEach(
+            (heading, commands) -> {
+              List<String> names = commands.stream().map(Subcommand::name).toList();
+              text.append(help.createHeading("%n%s:%n", heading));
+              text.append(help.commandList(Maps.filterKeys(help.subcommands(), names::contains)));
+            });
     return text.toString();
   }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.ExitCode;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.secrets.api.AccessApi;
 import io.pawl.secrets.api.Level;
 import io.pawl.secrets.client.PawlClient;
@@ -59,7 +59,7 @@ final class PrincipalCommands {
     }
   }
 
-  abstract static class PrincipalCommand extends ClusterCommand {
+  abstract static class PrincipalCommand extends SecretStoreCommand {
     @Parameters(
         index = "0",
         paramLabel = "PRINCIPAL",

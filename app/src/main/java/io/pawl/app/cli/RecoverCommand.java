@@ -7,10 +7,10 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Wording;
-import io.pawl.ports.peers.MemberStatus;
-import io.pawl.secrets.client.ClusterAdmin;
 import io.pawl.operator.ClusterSurvey;
-import io.pawl.secrets.client.PawlClient;
+import io.pawl.operator.OperatorClient;
+import io.pawl.operator.SurveyedCluster;
+import io.pawl.ports.peers.MemberStatus;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
       "List every node in --addr. The command asks them all, and refuses if any member has a quorum, even with --force."
     },
     footer = "pawl recover --addr http://127.0.0.1:8001 --yes")
-final class RecoverCommand extends ClusterCommand {
+public class RecoverCommand extends ClusterCommand {
   private static final long PROGRESS_INTERVAL_SECONDS = 5;
 
   @Option(
@@ -75,24 +75,23 @@ final class RecoverCommand extends ClusterCommand {
 
   /** Sends no token, because without a quorum no node can tell whether it was revoked. */
   @Override
-  protected boolean usesToken() {
+  protected final boolean usesToken() {
     return false;
   }
 
   @Override
-  protected Stream<? extends Record> run(PawlClient pawl, Console console) {
+  protected final Stream<? extends Record> run(OperatorClient operator, Console console) {
     if (force) {
       // The node may finish the recovery even if this command fails or is interrupted.
       console.warn("A forced recovery may lose acknowledged writes, including revocations.");
     }
-    return Stream.of(
-        yes || force ? recover(pawl.cluster(), console) : dryRun(pawl.cluster(), console));
+    return Stream.of(yes || force ? recover(operator, console) : dryRun(operator, console));
   }
 
-  private static Record dryRun(ClusterAdmin admin, Console console) {
-    ClusterSurvey survey = askEveryAddress(admin, console);
+  private static Record dryRun(OperatorClient operator, Console console) {
+    ClusterSurvey survey = askEveryAddress(operator, console);
     RecoveryCheck check = new RecoveryCheck(survey, survey.clusters().get(0));
-    Optional<String> leader = check.leader(admin);
+    Optional<String> leader = check.leader(operator);
     if (leader.isEmpty() && check.runningMajority().isEmpty()) {
       return RecoveryPlan.of(check);
     }
@@ -100,12 +99,12 @@ final class RecoverCommand extends ClusterCommand {
     return new NothingToRecover(leader);
   }
 
-  private Recovered recover(ClusterAdmin admin, Console console) {
-    MemberStatus target = admin.recoveryTarget().toStatus();
+  private Recovered recover(OperatorClient operator, Console console) {
+    MemberStatus target = operator.recoveryTarget().toStatus();
     String name = target.member().node();
-    ClusterSurvey survey = askEveryAddress(admin, console);
+    ClusterSurvey survey = askEveryAddress(operator, console);
     RecoveryCheck check = new RecoveryCheck(survey, survey.clusterAtFirstAddress());
-    requireRecoverable(check, target, admin);
+    requireRecoverable(check, target, operator);
 
     console.warn(
         "Asking %s to recover the cluster. Interrupting this command does not cancel the recovery."
@@ -119,16 +118,15 @@ final class RecoverCommand extends ClusterCommand {
       activity += " to recover without " + missing;
     }
     String cluster =
-        withProgress(console, activity, () -> admin.recover(force, check.peersOf(target)))
+        withProgress(console, activity, () -> operator.recover(force, check.peersOf(target)))
             .cluster();
-    if (!check.cluster().isApplication()) {
-      warnOfSecrets(console);
-    }
+    warnAfterRecovery(check.cluster(), force, console);
     return new Recovered(cluster, MemberCommands.databaseOf(cluster), name, force);
   }
 
-  private void requireRecoverable(RecoveryCheck check, MemberStatus target, ClusterAdmin admin) {
-    Optional<String> leader = check.leader(admin);
+  private void requireRecoverable(
+      RecoveryCheck check, MemberStatus target, OperatorClient operator) {
+    Optional<String> leader = check.leader(operator);
     if (leader.isPresent()) {
       throw Wording.withRemedy(
           ClusterError.RECOVERY_REFUSED.fault(
@@ -143,9 +141,9 @@ final class RecoverCommand extends ClusterCommand {
     }
   }
 
-  private static ClusterSurvey askEveryAddress(ClusterAdmin admin, Console console) {
+  private static ClusterSurvey askEveryAddress(OperatorClient operator, Console console) {
     return withProgress(
-        console, "Waiting for every address to respond", admin::surveyBeforeRecovery);
+        console, "Waiting for every address to respond", operator::surveyBeforeRecovery);
   }
 
   /** Prints the elapsed time while a step runs, in whole lines that also suit a log. */
@@ -165,11 +163,6 @@ final class RecoverCommand extends ClusterCommand {
     }
   }
 
-  private void warnOfSecrets(Console console) {
-    console.warn("Existing tokens remain valid. " + RestoreCommand.TRANSIT_WARNING);
-    if (force) {
-      console.warn(
-          "Revoked access may be back. Review `pawl token list` and `pawl access list`, and repeat any recent revocation or denial. Set --database to the new ID.");
-    }
-  }
+  /** Lets a plug-in say what a recovery means for its server's data. */
+  protected void warnAfterRecovery(SurveyedCluster cluster, boolean wasForced, Console console) {}
 }

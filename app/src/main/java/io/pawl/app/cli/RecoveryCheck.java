@@ -8,11 +8,11 @@ import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.operator.ClusterSurvey;
+import io.pawl.operator.OperatorClient;
+import io.pawl.operator.SurveyedCluster;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
-import io.pawl.secrets.client.ClusterAdmin;
-import io.pawl.operator.ClusterSurvey;
-import io.pawl.operator.SurveyedCluster;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -27,11 +27,11 @@ import java.util.stream.Stream;
 record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
 
   /** Returns the leader, if the cluster has a quorum. */
-  Optional<String> leader(ClusterAdmin admin) {
+  Optional<String> leader(OperatorClient operator) {
     // Members briefly remember a dead leader, so confirm a minority's claim with a read.
     Optional<String> claimed =
         cluster.reachable().stream().flatMap(it -> it.leader().stream()).findFirst();
-    return cluster.list().leader().or(() -> claimed.filter(any -> admin.hasQuorum(cluster)));
+    return cluster.list().leader().or(() -> claimed.filter(any -> operator.hasQuorum(cluster)));
   }
 
   /** Returns a refusal if enough members are running to elect a leader. */

@@ -9,6 +9,7 @@ import io.pawl.app.SecretStore;
 import io.pawl.app.Security;
 import io.pawl.app.cli.command.ConfigFile;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.EngineOption;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TlsOptions;
@@ -142,8 +143,8 @@ final class ServeCommand extends PawlCommand {
 
   @Option(
       names = "--store",
-      converter = ServeOptions.InstalledEngine.class,
-      completionCandidates = ServeOptions.EngineNames.class,
+      converter = EngineOption.InstalledEngine.class,
+      completionCandidates = EngineOption.EngineNames.class,
       paramLabel = "ENGINE",
       description = "Storage engine. Installed: ${COMPLETION-CANDIDATES}. Default: rocksdb.")
   private String store = "rocksdb";

@@ -3,11 +3,8 @@ package io.pawl.app.cli;
 
 import com.google.common.base.Ascii;
 import io.pawl.app.cli.command.TimeArguments;
-import io.pawl.core.internal.node.directory.Engines;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DatabaseId;
 import java.time.Duration;
-import java.util.Iterator;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -37,26 +34,6 @@ final class ServeOptions {
       } catch (IllegalArgumentException e) {
         throw new TypeConversionException(e.getMessage());
       }
-    }
-  }
-
-  /** Accepts the name of an installed storage engine. */
-  static final class InstalledEngine implements ITypeConverter<String> {
-    @Override
-    public String convert(String name) {
-      try {
-        return Engines.named(name).name();
-      } catch (Fault unknown) {
-        throw new TypeConversionException(unknown.detail());
-      }
-    }
-  }
-
-  /** Lists the installed storage engines in the help. */
-  static final class EngineNames implements Iterable<String> {
-    @Override
-    public Iterator<String> iterator() {
-      return Engines.names().iterator();
     }
   }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.secrets.api.AccessApi;
@@ -48,7 +48,7 @@ final class TokenCommands extends PawlCommand {
       name = "create",
       description = "Create a token and print it. The token cannot be retrieved later.",
       footer = "pawl token create billing --ttl 30d")
-  static final class Create extends ClusterCommand {
+  static final class Create extends SecretStoreCommand {
     @Parameters(
         paramLabel = "APPLICATION",
         description = "Name of the application, which is created if it does not exist.")
@@ -97,7 +97,7 @@ final class TokenCommands extends PawlCommand {
       name = "list",
       description = "List the valid tokens, without their secrets.",
       footer = "pawl token list dana")
-  static final class ListTokens extends ClusterCommand {
+  static final class ListTokens extends SecretStoreCommand {
 
     @Parameters(
         arity = "0..1",
@@ -159,7 +159,7 @@ final class TokenCommands extends PawlCommand {
       description =
           "Revoke a token and its child tokens. Takes effect immediately, even on open connections.",
       footer = "pawl token revoke 5f1c09ab3e7d2046c1b98a5f")
-  static final class Revoke extends ClusterCommand {
+  static final class Revoke extends SecretStoreCommand {
     @Parameters(paramLabel = "ID", description = "Token ID, as shown by `pawl token list`.")
     private String id = "";
 

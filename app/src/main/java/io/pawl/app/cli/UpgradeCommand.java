@@ -4,7 +4,7 @@ package io.pawl.app.cli;
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.core.internal.protocol.OperatorApi;
-import io.pawl.secrets.client.PawlClient;
+import io.pawl.operator.OperatorClient;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
@@ -27,8 +27,8 @@ final class UpgradeCommand extends ClusterCommand {
   }
 
   @Override
-  protected Stream<Upgraded> run(PawlClient pawl, Console console) {
-    OperatorApi.Upgraded upgraded = pawl.cluster().upgrade();
+  protected Stream<Upgraded> run(OperatorClient operator, Console console) {
+    OperatorApi.Upgraded upgraded = operator.upgrade();
     return Stream.of(new Upgraded(upgraded.clusterVersion(), upgraded.raised()));
   }
 }

@@ -4,7 +4,7 @@
  * one, and prints its results or its error.
  *
  * <p>To add a command, extend {@link io.pawl.app.cli.command.PawlCommand} and add the class to
- * {@code Pawl.COMMANDS}:
+ * {@code CoreCommands}, or to a {@link io.pawl.app.cli.command.Plugin}'s subcommands:
  *
  * <pre>{@code
  * @Command(description = "Greet someone.", footer = "pawl greet Ada")

@@ -30,7 +30,7 @@ import org.slf4j.Marker;
 public final class ServerLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
   static final int MAX_QUEUED_LINES = 1024;
 
-  /** The name in {@code pawl-logback.xml}. */
+  /** The name in {@code pawl-server-logback.xml}. */
   private static final String NAME = "server";
 
   private static final Duration PERIOD = Duration.ofMinutes(1);

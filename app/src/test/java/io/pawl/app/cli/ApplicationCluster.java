@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.harness.TestNode;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
@@ -46,7 +45,8 @@ final class ApplicationCluster implements AutoCloseable {
   /** Creates the database with the command line, and starts no node. */
   ApplicationCluster(Path home, int size) {
     this.home = home;
-    this.kek = TestNode.newKek(home.resolve("kek"));
+    this.kek = home.resolve("kek");
+    KekSource.generate(kek);
     this.ca = new TestCa(home, "members");
     this.operator = ca.issueForOperator("alice");
     this.raft = new ArrayList<>(addresses(size));

@@ -30,7 +30,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -147,31 +146,6 @@ final class ApplicationOperatorTest {
 
       succeed(cluster, "backup", "create", home.resolve("backup").toString());
       succeed(cluster, "compact");
-    }
-  }
-
-  @Test
-  void the_commands_of_the_secret_store_say_that_they_do_not_apply() throws IOException {
-    try (ApplicationCluster cluster = start(1)) {
-      String large = Files.write(home.resolve("large"), new byte[1 << 20]).toString();
-      List<List<String>> commands =
-          List.of(
-              List.of("init"),
-              List.of("init", "--from=" + large),
-              List.of("restore", large, "--yes", "--force", "--save=" + home.resolve("undo")),
-              List.of("get", "secret/a"),
-              List.of("list", "secret/"),
-              List.of("delete", "secret/a"),
-              List.of("token", "create", "app:a"),
-              List.of("policy", "list"));
-
-      for (List<String> command : commands) {
-        assertThat(cluster.run(command.toArray(String[]::new)).err())
-            .as("%s", command)
-            .contains("WRONG_DATABASE_KIND", "pawl database restore");
-      }
-      assertThat(logged()).doesNotContain("Operator alice");
-      assertThat(join(Ledger.get(cluster.node(0).database(), KEY))).contains(VALUE);
     }
   }
 

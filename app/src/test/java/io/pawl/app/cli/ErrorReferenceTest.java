@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ExitCode;
+import io.pawl.app.cli.command.SecretCliError;
 import io.pawl.core.Wordings;
 import io.pawl.domain.fault.Recommendations;
 import io.pawl.domain.fault.Sentinel;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.Test;
 
 class ErrorReferenceTest {
   private static final Path PAGE = Path.of("..", "docs", "reference", "errors.md");
-  private static final Sentinels ALL = Problems.SENTINELS.with(CliError.values());
+  private static final Sentinels ALL =
+      Problems.SENTINELS.with(CliError.values()).with(SecretCliError.values());
 
   /** Clients depend on the names and scripts on the exit codes, so changing either breaks them. */
   @Test

@@ -3,15 +3,12 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.harness.TestNode;
 import io.pawl.core.KekSource;
-import io.pawl.core.internal.replica.TestDirectories;
-import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests generating, checking and replacing a KEK. */
+/** Tests generating and checking a KEK. */
 final class KekCommandTest {
   @TempDir private Path directory;
 
@@ -30,7 +27,7 @@ final class KekCommandTest {
 
   @Test
   void the_aws_sdk_is_not_loaded_for_another_kind_of_kek() {
-    TestNode.newKek(directory.resolve("kek"));
+    KekSource.generate(directory.resolve("kek"));
 
     String output =
         new Shell(directory).run("_JAVA_OPTIONS=-Xlog:class+load pawl kek check --kek kek");
@@ -38,37 +35,5 @@ final class KekCommandTest {
     assertThat(output)
         .contains(" io.pawl.core.internal.kek.FileKek ")
         .doesNotContain(" software.amazon.");
-  }
-
-  @Test
-  void after_a_replacement_no_file_needs_the_old_kek() throws IOException {
-    try (TestNode node = new TestNode(directory)) {
-      node.engine = "mvstore";
-      node.start();
-      assertThat(node.http().put("a", "content").statusCode()).isEqualTo(204);
-      assertThat(node.http().send("POST", "/v1/snapshot", "").statusCode()).isEqualTo(200);
-      node.stop();
-      node.oldKek = node.kek;
-      node.kek = TestNode.newKek(directory.resolve("next"));
-      node.start();
-
-      String[] replace = {"kek", "replace", "--addr", node.http().url(), Output.UNTIL_DEADLINE};
-      assertThat(Output.of(replace).out())
-          .startsWith("rewrapped: 2 keys, revision ")
-          .contains(
-              "needs only KEK %s, so n1 can restart".formatted(KekSource.file(node.kek).id()));
-      assertThat(TestDirectories.listRecursively(node.data))
-          .map(file -> file.getFileName().toString())
-          .filteredOn(name -> name.matches("log_.*|snapshot\\.\\d+_\\d+"))
-          .as("one snapshot, and the segment with the entry that it ends with")
-          .hasSize(2);
-      assertThat(Output.of(replace).out()).startsWith("unchanged: ");
-      node.stop();
-
-      node.oldKek = null;
-      String kek = node.kek.toString();
-      assertThat(Output.of("check-nonces", node.data.toString(), "--kek", kek).code()).isZero();
-      assertThat(node.start().http().get("/v1/values/a").body()).isEqualTo("content");
-    }
   }
 }

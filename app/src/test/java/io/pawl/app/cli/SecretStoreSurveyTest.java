@@ -82,7 +82,7 @@ final class SecretStoreSurveyTest {
   void an_empty_node_gives_its_reason_although_it_cannot_verify_a_token() throws IOException {
     try (TestCluster cluster = new TestCluster(home, TestCluster.Kind.AUDITED, "mvstore");
         PawlClient operator = cluster.client(0)) {
-      String token = MemberCommands.createOperatorToken(operator).token();
+      String token = InitCommand.createOperatorToken(operator).token();
       TestNode empty = cluster.node(cluster.add("mvstore"));
       empty.database = new DatabaseId(1);
       empty.launch();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.app.cli.command.ValueInput;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.secrets.client.PawlClient;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
       "The input of post is a JSON object."
     },
     footer = "pawl api get secret/metadata/app/db")
-public final class ApiCommand extends ClusterCommand {
+public final class ApiCommand extends SecretStoreCommand {
   private enum Verb {
     GET,
     LIST,

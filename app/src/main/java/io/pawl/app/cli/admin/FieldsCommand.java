@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.admin;
 
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.app.cli.command.ValueInput;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,7 +11,7 @@ import java.util.Map;
 import picocli.CommandLine.Parameters;
 
 /** A command that takes {@code FIELD=VALUE} after a name. The server validates the fields. */
-abstract class FieldsCommand extends ClusterCommand {
+abstract class FieldsCommand extends SecretStoreCommand {
   @Parameters(
       index = "1..*",
       paramLabel = "FIELD=VALUE",

@@ -2,9 +2,9 @@
 package io.pawl.app.cli.admin;
 
 import io.pawl.app.cli.admin.Results.Changed;
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.secrets.api.error.AccessError;
@@ -59,7 +59,7 @@ public final class GroupCommands extends Noun {
       name = "list",
       description = "List the groups, with their policies and aliases.",
       footer = "pawl group list")
-  static final class ListAll extends ClusterCommand {
+  static final class ListAll extends SecretStoreCommand {
     private record Row(String name, List<String> policies, String method, String alias) {
       static Row of(Data group) {
         Data alias = group.object("alias");
@@ -95,7 +95,7 @@ public final class GroupCommands extends Noun {
       name = "put",
       description = "Create or change a group and its alias. Whatever you omit stays as it is.",
       footer = "pawl group put billing --policy billing --alias billing-developers")
-  static final class Put extends ClusterCommand {
+  static final class Put extends SecretStoreCommand {
     @Mixin private final NamedGroup group = new NamedGroup();
 
     @Option(

@@ -2,8 +2,8 @@
 package io.pawl.app.cli.admin;
 
 import io.pawl.app.cli.admin.Results.Changed;
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 final class MountVerbs {
   private MountVerbs() {}
 
-  static final class ListAll extends ClusterCommand {
+  static final class ListAll extends SecretStoreCommand {
     private final String table;
     private final String visibleSection;
 

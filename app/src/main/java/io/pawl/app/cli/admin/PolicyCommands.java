@@ -4,8 +4,8 @@ package io.pawl.app.cli.admin;
 import io.pawl.app.cli.admin.Results.Changed;
 import io.pawl.app.cli.admin.Results.Names;
 import io.pawl.app.cli.admin.Results.Text;
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.app.cli.command.ValueInput;
 import io.pawl.secrets.api.error.AccessError;
 import io.pawl.secrets.client.PawlClient;
@@ -49,7 +49,7 @@ public final class PolicyCommands extends Noun {
   }
 
   @Command(name = "list", description = "List the policies.", footer = "pawl policy list")
-  static final class ListAll extends ClusterCommand {
+  static final class ListAll extends SecretStoreCommand {
     @Override
     protected Stream<Names> run(PawlClient pawl, Console console) {
       return Stream.of(new Names(pawl.vaultApi().list(POLICIES)));
@@ -57,7 +57,7 @@ public final class PolicyCommands extends Noun {
   }
 
   @Command(name = "get", description = "Print a policy.", footer = "pawl policy get billing")
-  static final class Get extends ClusterCommand {
+  static final class Get extends SecretStoreCommand {
     @Mixin private final NamedPolicy policy = new NamedPolicy();
 
     @Override
@@ -71,7 +71,7 @@ public final class PolicyCommands extends Noun {
       description =
           "Create or replace a policy, in HCL or JSON. It applies to existing tokens too.",
       footer = "pawl policy put billing --in billing.hcl")
-  static final class Put extends ClusterCommand {
+  static final class Put extends SecretStoreCommand {
     @Mixin private final NamedPolicy policy = new NamedPolicy();
     @Mixin private final ValueInput input = new ValueInput();
 

@@ -3,9 +3,9 @@ package io.pawl.app.cli.admin;
 
 import io.pawl.app.cli.admin.Results.Names;
 import io.pawl.app.cli.admin.Results.Text;
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.secrets.api.error.LoginError;
 import io.pawl.secrets.client.PawlClient;
@@ -66,7 +66,7 @@ public final class RoleCommands extends Noun {
       name = "list",
       description = "List the roles of a login method.",
       footer = "pawl role list approle")
-  static final class ListAll extends ClusterCommand {
+  static final class ListAll extends SecretStoreCommand {
     @Parameters(paramLabel = "METHOD", description = "Path of the login method.")
     private String method = "";
 
@@ -81,7 +81,7 @@ public final class RoleCommands extends Noun {
       name = "id",
       description = "Print an AppRole's role ID.",
       footer = "pawl role id approle/billing")
-  static final class PrintRoleId extends ClusterCommand {
+  static final class PrintRoleId extends SecretStoreCommand {
     @Mixin private final NamedRole role = new NamedRole();
 
     @Override

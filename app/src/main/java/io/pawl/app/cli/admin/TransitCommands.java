@@ -3,9 +3,9 @@ package io.pawl.app.cli.admin;
 
 import io.pawl.app.cli.admin.Results.Names;
 import io.pawl.app.cli.admin.Results.Text;
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.app.cli.command.ValueInput;
 import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.domain.wire.Bytes;
@@ -118,7 +118,7 @@ public final class TransitCommands extends Noun {
       name = "list",
       description = "List the keys of a transit mount.",
       footer = "pawl transit list")
-  static final class ListAll extends ClusterCommand {
+  static final class ListAll extends SecretStoreCommand {
     @Mixin private final MountOption mount = new MountOption();
 
     @Override
@@ -150,7 +150,7 @@ public final class TransitCommands extends Noun {
 
     @Override
     protected Stream<Record> run(PawlClient pawl, Console console) {
-      requireOutFileForJson(output);
+      parseArgument(() -> output.requireFileFor(this));
       Data decrypted = send(pawl, console, "decrypt", ciphertext(console));
       output.write(console, Base64.getDecoder().decode(decrypted.string("plaintext")));
       return Stream.empty();

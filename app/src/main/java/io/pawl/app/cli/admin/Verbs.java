@@ -3,8 +3,8 @@ package io.pawl.app.cli.admin;
 
 import io.pawl.app.cli.admin.Results.Changed;
 import io.pawl.app.cli.admin.Results.Description;
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.secrets.api.error.ApiError;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 final class Verbs {
   private Verbs() {}
 
-  static final class Get extends ClusterCommand {
+  static final class Get extends SecretStoreCommand {
     @Mixin private final Resource resource;
 
     Get(Resource resource) {
@@ -77,7 +77,7 @@ final class Verbs {
     }
   }
 
-  static class Delete extends ClusterCommand {
+  static class Delete extends SecretStoreCommand {
     @Mixin private final Resource resource;
 
     Delete(Resource resource) {

@@ -6,40 +6,15 @@ import io.pawl.domain.fault.Sentinel;
 
 /** The errors of the command line itself, which no node reports. */
 public enum CliError implements Sentinel {
-  FILE_EXISTS(
-      Kind.CONFLICT,
-      "The output file already exists.",
-      "Choose another name, or delete the file first."),
-  INPUT_EMPTY(
-      Kind.INVALID,
-      "The input for a secret is empty.",
-      "Check the command or the file that provides it. To store it anyway, pass --allow-empty."),
-  PROMPT_FAILED(
-      Kind.INVALID,
-      "The secret could not be read from the terminal.",
-      "Pass the secret in a file or through a pipe."),
-  IMPORT_INTERRUPTED(
-      Kind.ENVIRONMENT,
-      "The import stopped, because Vault or Pawl could not serve a request.",
-      "Check that both are reachable and that Vault is unsealed. Then run `pawl import vault`"
-          + " again, which resumes where it stopped."),
   OUTPUT_FAILED(
       Kind.ENVIRONMENT,
       "The command's output could not be written completely.",
       "Free up disk space or redirect the output. The command's changes remain in effect, so check"
           + " `pawl keys list` before you retry a rotation."),
-  NOT_IN_BACKUP(
-      Kind.NOT_FOUND,
-      "The backup has no such mount, value or version.",
-      "List the backup's contents with `pawl backup list`, or try another backup."),
   CLUSTER_UNREACHABLE(
       Kind.ENVIRONMENT,
       "No member could report the cluster's state.",
       "Check the address and the network. Then start the members that are down, and read their logs."),
-  FIELD_UNKNOWN(
-      Kind.NOT_FOUND,
-      "The value has no such field.",
-      "Print the whole value with `pawl get PATH`."),
   NONCE_REPEATED(
       Kind.CORRUPT,
       "Different ciphertexts have the same key and nonce. Their salts kept the keystreams"

@@ -22,7 +22,7 @@ public final class EmptyInput {
   /** Fails with {@code INPUT_EMPTY} unless the option was passed. */
   public void requireAllowed(String problem) {
     if (!isAllowed) {
-      throw CliError.INPUT_EMPTY.fault("%s, so nothing was stored.", problem);
+      throw SecretCliError.INPUT_EMPTY.fault("%s, so nothing was stored.", problem);
     }
   }
 }

@@ -10,19 +10,13 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
-import io.pawl.secrets.api.error.AdminError;
-import io.pawl.secrets.api.error.ApiError;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The exit codes of commands, each with the errors that cause it. Scripts depend on both. */
 public enum ExitCode {
   OK(0),
-  USAGE(
-      2,
-      RequestError.FILE_UNREADABLE,
-      CliError.FILE_EXISTS,
-      CliError.INPUT_EMPTY,
-      CliError.PROMPT_FAILED),
+  USAGE(2, RequestError.FILE_UNREADABLE),
 
   /** The code of a JVM that runs with {@code -XX:+ExitOnOutOfMemoryError}. */
   OUT_OF_MEMORY(3, CoreError.OUT_OF_MEMORY),
@@ -35,8 +29,7 @@ public enum ExitCode {
       ClusterError.NODE_NOT_READY,
       LogError.MEMBERS_CHANGING,
       LogError.MEMBERS_MISSING,
-      ClusterError.MEMBER_SUSPENDED,
-      AdminError.RESTORE_IN_PROGRESS),
+      ClusterError.MEMBER_SUSPENDED),
 
   /** The default for an error that no other code lists. */
   REFUSED(11),
@@ -55,17 +48,12 @@ public enum ExitCode {
   INTEGRITY(
       14,
       RequestError.REQUEST_MALFORMED,
-      ApiError.METHOD_UNKNOWN,
       CoreError.INPUT_MALFORMED,
       StoreError.STORE_CORRUPTED,
       CoreError.STORED_VALUE_MALFORMED),
 
   UNKNOWN_OUTCOME(
-      15,
-      CoreError.OUTCOME_UNKNOWN,
-      CoreError.REQUEST_FORGOTTEN,
-      CliError.IMPORT_INTERRUPTED,
-      CliError.OUTPUT_FAILED),
+      15, CoreError.OUTCOME_UNKNOWN, CoreError.REQUEST_FORGOTTEN, CliError.OUTPUT_FAILED),
   HALTED(16, ClusterError.HISTORY_DIVERGED, LogError.MEMBER_REMOVED, ClusterError.MEMBER_LOST_DATA),
 
   /** An I/O error, such as a full disk. Unlike after a halt, a later start may succeed. */
@@ -95,10 +83,12 @@ public enum ExitCode {
     this.causes = ImmutableSet.copyOf(causes);
   }
 
+  /** Returns the exit code for an error of the core or of the plug-in. */
   public static ExitCode of(Sentinel error) {
     return Stream.of(values())
         .filter(exit -> exit.causes.contains(error))
         .findFirst()
+        .or(() -> Optional.ofNullable(Plugin.installed().exitCodes().get(error)))
         .orElse(error.kind() == Kind.CORRUPT ? INTEGRITY : REFUSED);
   }
 

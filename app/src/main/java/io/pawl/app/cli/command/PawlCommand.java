@@ -59,14 +59,6 @@ public abstract class PawlCommand {
     return new ParameterException(spec.commandLine(), message);
   }
 
-  /** Fails with a usage error if JSON and a value's raw bytes would share standard output. */
-  protected final void requireOutFileForJson(ValueOutput output) {
-    if (isJson() && !output.isFile()) {
-      throw usageError(
-          "--json requires --out, because the value would also go to standard output.");
-    }
-  }
-
   /**
    * Fails with a usage error if a {@code FIELD=VALUE} has taken the place of a name. Its value
    * would be sent as part of a path, which errors and the audit log show.
@@ -81,7 +73,7 @@ public abstract class PawlCommand {
   }
 
   /** Returns those of these options that the user has passed, as arguments for another command. */
-  protected final List<String> passedOptions(Set<String> names) {
+  final List<String> passedOptions(Set<String> names) {
     return spec.commandLine().getParseResult().matchedOptions().stream()
         .filter(option -> names.contains(option.longestName()))
         .map(PawlCommand::asArgument)

@@ -27,20 +27,22 @@ final class SecretPrompt {
       console.err().write((label + " (hidden): ").getBytes(UTF_8));
       return readOnlyLine(console.in(), terminal);
     } catch (IOException e) {
-      throw CliError.PROMPT_FAILED.fault(e, "Cannot prompt without echo: %s", e.getMessage());
+      throw SecretCliError.PROMPT_FAILED.fault(e, "Cannot prompt without echo: %s", e.getMessage());
     }
   }
 
   private static byte[] readOnlyLine(InputStream in, TerminalSettings terminal) throws IOException {
     byte[] line = readLine(in);
     if (!readRestOfPaste(in, terminal).isBlank()) {
-      throw CliError.PROMPT_FAILED.fault("The input has several lines, but the prompt takes one.");
+      throw SecretCliError.PROMPT_FAILED.fault(
+          "The input has several lines, but the prompt takes one.");
     }
     if (line.length >= TRUNCATED_LENGTH) {
-      throw CliError.PROMPT_FAILED.fault("The line is too long for a terminal.");
+      throw SecretCliError.PROMPT_FAILED.fault("The line is too long for a terminal.");
     }
     if (new String(line, UTF_8).chars().anyMatch(Character::isISOControl)) {
-      throw CliError.PROMPT_FAILED.fault("The line has a control character, as from an arrow key.");
+      throw SecretCliError.PROMPT_FAILED.fault(
+          "The line has a control character, as from an arrow key.");
     }
     return line;
   }
@@ -49,7 +51,7 @@ final class SecretPrompt {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     for (int next = in.read(); next != '\n'; next = in.read()) {
       if (next < 0) {
-        throw CliError.PROMPT_FAILED.fault("The input ended before you pressed Enter.");
+        throw SecretCliError.PROMPT_FAILED.fault("The input ended before you pressed Enter.");
       }
       line.write(next);
     }

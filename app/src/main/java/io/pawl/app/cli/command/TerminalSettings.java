@@ -37,7 +37,7 @@ final class TerminalSettings implements AutoCloseable {
 
   synchronized void change(String... sttyArguments) throws IOException {
     if (isRestored) {
-      throw CliError.PROMPT_FAILED.fault(INTERRUPTED);
+      throw SecretCliError.PROMPT_FAILED.fault(INTERRUPTED);
     }
     stty(sttyArguments);
   }
@@ -49,7 +49,7 @@ final class TerminalSettings implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(restoreOnExit);
     } catch (IllegalStateException exiting) {
-      throw new Fault(CliError.PROMPT_FAILED, INTERRUPTED, exiting);
+      throw new Fault(SecretCliError.PROMPT_FAILED, INTERRUPTED, exiting);
     }
   }
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.command;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,6 +30,19 @@ public final class ValueOutput {
   private @Nullable Path file;
 
   /** Returns whether the bytes go to a file, leaving standard output free for a summary. */
+  /**
+   * Checks that JSON and a value's raw bytes would not share standard output.
+   *
+   * @throws IllegalArgumentException if they would
+   */
+  @CanIgnoreReturnValue
+  public ValueOutput requireFileFor(PawlCommand command) {
+    checkArgument(
+        isFile() || !command.isJson(),
+        "--json requires --out, because the value would also go to standard output.");
+    return this;
+  }
+
   public boolean isFile() {
     return file != null && !file.equals(STANDARD_OUTPUT);
   }
@@ -60,7 +76,7 @@ public final class ValueOutput {
         writeAtomically(
             Files.exists(file) ? file.toRealPath() : file, content, StandardCopyOption.ATOMIC_MOVE);
       } else if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-        throw CliError.FILE_EXISTS.fault("%s already exists.", file);
+        throw SecretCliError.FILE_EXISTS.fault("%s already exists.", file);
       } else {
         writeAtomically(file, content);
       }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.login;
 
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.MountPaths;
 import io.pawl.app.cli.command.SavedToken;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.app.cli.command.ValueInput;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
       "OIDC opens a browser. The other methods read a token, a secret ID or a JWT from the input."
     },
     footer = "pawl login")
-public final class LoginCommand extends ClusterCommand {
+public final class LoginCommand extends SecretStoreCommand {
   private static final Duration BROWSER_TIMEOUT = Duration.ofMinutes(5);
 
   @Parameters(

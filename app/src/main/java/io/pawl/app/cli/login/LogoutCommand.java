@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.login;
 
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.SavedToken;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 @Command(
     description = "Revoke the token that `pawl login` saved, and delete it.",
     footer = "pawl logout")
-public final class LogoutCommand extends ClusterCommand {
+public final class LogoutCommand extends SecretStoreCommand {
 
   private record LoggedOut(boolean revoked) {
     @Override

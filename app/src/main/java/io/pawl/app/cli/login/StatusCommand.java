@@ -1,18 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.login;
 
-import static java.util.stream.Collectors.joining;
-
-import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.ClusterStatus;
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.cli.command.ExitCode;
-import io.pawl.app.cli.command.MemberWarnings;
-import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.operator.ClusterSurvey;
-import io.pawl.secrets.client.PawlClient;
 import io.pawl.operator.SurveyedCluster;
+import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.client.VaultApiClient.Data;
 import java.io.IOException;
 import java.time.Instant;
@@ -31,7 +27,7 @@ import picocli.CommandLine.Command;
           + " For the secret store, it also shows who you are, and your policies."
     },
     footer = "pawl status")
-public final class StatusCommand extends ClusterCommand {
+public final class StatusCommand extends SecretStoreCommand {
 
   /** The token's ID is empty for a caller without a token. */
   private record Status(
@@ -69,93 +65,13 @@ public final class StatusCommand extends ClusterCommand {
           Token:     %s%s%s\
           """
           .formatted(
-              serving(writesRefused),
+              ClusterStatus.serving(writesRefused),
               displayName,
               String.join(", ", all),
               tokenId.map(id -> id + ", " + expiry).orElse("none"),
-              labeled("Problem:", problems),
-              labeled("Warning:", warnings));
+              ClusterStatus.labeled("Problem:", problems),
+              ClusterStatus.labeled("Warning:", warnings));
     }
-  }
-
-  /**
-   * The state of a cluster, as its members report it.
-   *
-   * @param leader empty without a quorum
-   * @param problems why nodes are not ready
-   */
-  private record ClusterStatus(
-      boolean quorum,
-      String database,
-      boolean application,
-      Optional<String> leader,
-      int members,
-      List<String> problems,
-      Optional<String> writesRefused,
-      List<String> warnings)
-      implements ExitCode.Source {
-
-    static ClusterStatus of(SurveyedCluster cluster, ClusterSurvey survey) {
-      List<MemberApi.MemberReport> members = cluster.list().members();
-      Optional<String> leader = cluster.list().leader();
-      return new ClusterStatus(
-          leader.isPresent(),
-          cluster.id().database().toString(),
-          cluster.isApplication(),
-          leader,
-          members.size(),
-          Stream.concat(
-                  members.stream().flatMap(it -> problemOf(it).stream()),
-                  survey.problems().stream())
-              .toList(),
-          members.stream().flatMap(it -> it.writesRefused().stream()).findFirst(),
-          MemberWarnings.lines(members));
-    }
-
-    private static Optional<String> problemOf(MemberApi.MemberReport member) {
-      return member
-          .detail()
-          .or(member::waiting)
-          .filter(it -> !it.isEmpty())
-          .map(it -> member.name() + ": " + it);
-    }
-
-    @Override
-    public int getExitCode() {
-      return (quorum ? ExitCode.OK : ExitCode.NO_QUORUM).code();
-    }
-
-    @Override
-    public String toString() {
-      if (members == 0) {
-        return "Cluster:   unknown, because no node has listed its members"
-            + labeled("Problem:", problems);
-      }
-      return """
-          Cluster:   %s
-          Database:  %s, of %s
-          Leader:    %s
-          Members:   %s%s%s\
-          """
-          .formatted(
-              quorum
-                  ? serving(writesRefused)
-                  : "no quorum. This is what the reachable nodes last knew, and may be out of date.",
-              database,
-              application ? "an application" : "a secret store",
-              leader.orElse("none"),
-              members,
-              labeled("Problem:", problems),
-              labeled("Warning:", warnings));
-    }
-  }
-
-  private static String serving(Optional<String> writesRefused) {
-    return writesRefused.map(reason -> "serving reads. " + reason).orElse("serving");
-  }
-
-  private static String labeled(String label, List<String> lines) {
-    return lines.stream().map(line -> "\n%-11s%s".formatted(label, line)).collect(joining());
   }
 
   @Override
@@ -166,7 +82,7 @@ public final class StatusCommand extends ClusterCommand {
       console.warn("Only one node was asked, because the token has a limited number of uses.");
       return Stream.of(Status.of(token.get(), Optional.empty()));
     }
-    ClusterSurvey survey = survey(pawl);
+    ClusterSurvey survey = survey(pawl.cluster());
     SurveyedCluster cluster = onlySide(survey, console, side -> ClusterStatus.of(side, survey));
     ClusterStatus status = ClusterStatus.of(cluster, survey);
     if (cluster.isApplication() || !status.quorum()) {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.migrate;
-import io.pawl.operator.OperatorError;
 
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.migrate.Finding.Status;
@@ -9,7 +8,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.secrets.api.error.ApiError;
+import io.pawl.operator.OperatorError;
 import io.pawl.secrets.client.VaultApiClient;
 import io.pawl.secrets.client.VaultApiClient.Data;
 import java.util.Optional;

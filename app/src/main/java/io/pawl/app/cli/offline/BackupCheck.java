@@ -24,8 +24,7 @@ import java.util.function.ObjLongConsumer;
 /**
  * A summary of a backup that is authentic, and whose every ciphertext decrypts.
  *
- * @param values the number of the secret store's values, including deleted ones. Empty for an
- *     application
+ * @param values the number of a plug-in's values, including deleted ones. Empty for an application
  * @param tables present only for an application
  * @param ciphertexts the number of ciphertexts, in all tables
  * @param keks the IDs of the KEKs that it needs. Only a backup that an earlier release took during
@@ -45,9 +44,11 @@ public record BackupCheck(
   /**
    * Verifies a backup, and reports the current step and how many bytes it has read.
    *
+   * @param valueTable the table whose rows count as {@link #values}
    * @throws Fault if the backup is corrupt, has been modified, or needs another KEK
    */
-  public static BackupCheck of(Path file, Kek kek, ObjLongConsumer<String> progress) {
+  public static BackupCheck of(
+      Path file, Kek kek, Optional<String> valueTable, ObjLongConsumer<String> progress) {
     SnapshotFile backup =
         SnapshotFile.verify(file, kek::unwrap, bytes -> progress.accept("Authenticating", bytes))
             .requireSupported();
@@ -63,7 +64,7 @@ public record BackupCheck(
           visitor.revision,
           tables.isPresent()
               ? Optional.empty()
-              : Optional.of((long) visitor.rowsByTable.count("!value")),
+              : valueTable.map(table -> (long) visitor.rowsByTable.count(table)),
           tables,
           visitor.ciphertexts,
           backup.ring().keys().size(),
@@ -91,7 +92,8 @@ public record BackupCheck(
                 it ->
                     "an application's %s rows"
                         .formatted(it.stream().mapToLong(BackupTables.Size::rows).sum()))
-            .orElseGet(() -> values.orElseThrow() + " values");
+            .or(() -> values.map(count -> count + " values"))
+            .orElse("no rows");
     return """
     %s: revision %s of database %s, %s, %s ciphertexts, %s keys. \
     The backup is authentic, and all ciphertexts were decrypted successfully. \
@@ -120,7 +122,6 @@ public record BackupCheck(
     }
 
     void row(Bytes key, Bytes row) {
-      OfflineKeys.CATALOG.slices().requireTableOf(key);
       StoredFile.Part part = StoredFile.row(key, row);
       rowsByTable.add(part.location());
       tables.add(key, row);

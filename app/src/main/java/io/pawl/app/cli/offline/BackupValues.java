@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableMap.toImmutableMap;
 
 import com.google.common.collect.ImmutableMap;
 import io.pawl.app.Features;
-import io.pawl.app.cli.command.CliError;
+import io.pawl.app.cli.command.SecretCliError;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.fault.CoreError;
@@ -56,7 +56,7 @@ public final class BackupValues {
   public void requireMount(String path) {
     SecretPath parsed = new SecretPath(path);
     if (parsed.mountAmong(mountsById.values()).isEmpty()) {
-      throw CliError.NOT_IN_BACKUP.fault(
+      throw SecretCliError.NOT_IN_BACKUP.fault(
           "The backup has no KV mount for %s. %s",
           path, parsed.missingMountHint(mountsById.values()));
     }
@@ -88,7 +88,7 @@ public final class BackupValues {
     NavigableMap<Long, StoredVersion> history = new TreeMap<>();
     forEach(path::equals, version -> history.put(version.number(), version));
     if (history.isEmpty()) {
-      throw CliError.NOT_IN_BACKUP.fault("The backup has no value %s.", path);
+      throw SecretCliError.NOT_IN_BACKUP.fault("The backup has no value %s.", path);
     }
     return history;
   }

@@ -6,12 +6,11 @@ import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.adapters.ratis.disk.LogVisitor;
 import io.pawl.adapters.ratis.disk.StoredEntry;
 import io.pawl.adapters.ratis.disk.StoredLog;
-import io.pawl.app.Features;
+import io.pawl.app.cli.command.Plugin;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
-import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.RequestError;
@@ -35,8 +34,8 @@ import java.util.function.Supplier;
 
 /** The keys of an offline command. It opens the KEK only when a file needs it. */
 final class OfflineKeys implements AutoCloseable {
-  /** Decodes the files of the secret store, and those of an application on the core. */
-  static final Catalog CATALOG = Features.CATALOG.with(new CommitSlice());
+  /** Decodes the files of an application, and those of the plug-in's server. */
+  static final Catalog CATALOG = Plugin.installed().catalog();
 
   /** The path of a log segment, below the directory that Ratis names after the cluster. */
   private static final String SEGMENT_PATH =

@@ -90,13 +90,15 @@ final class StoredFile {
     return Envelope.decode(bytes).orElseThrow();
   }
 
-  /** Decodes a row with the table that claims it. */
+  /**
+   * Decodes a row with the table that claims it.
+   *
+   * @throws Fault {@code TABLE_UNKNOWN}, because skipping a row could hide a ciphertext
+   */
   static Part row(Bytes key, Bytes row) {
-    return OfflineKeys.CATALOG
-        .slices()
-        .tableOf(key)
-        .map(table -> Part.of(table.name(), table.decode(key, row), envelopesIn(key, row)))
-        .orElseGet(() -> Part.of("unknown table", row, List.of()));
+    OfflineKeys.CATALOG.slices().requireTableOf(key);
+    var table = OfflineKeys.CATALOG.slices().tableOf(key).orElseThrow();
+    return Part.of(table.name(), table.decode(key, row), envelopesIn(key, row));
   }
 
   static List<BoundEnvelope> envelopesIn(Bytes key, Bytes row) {

@@ -11,8 +11,8 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import com.google.common.collect.TreeMultimap;
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.ValueApi;
@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
       "With --env-fields and --env-prefix, you must trust whoever can write the values: they choose the names, and Pawl refuses only well-known ones that load code, such as LD_PRELOAD."
     },
     footer = "pawl exec --env PGPASSWORD=secret/billing/db//password -- psql")
-public final class ExecCommand extends ClusterCommand {
+public final class ExecCommand extends SecretStoreCommand {
   private static final CharMatcher VARIABLE_NAME_CHARS =
       CharMatcher.inRange('A', 'Z').or(CharMatcher.inRange('0', '9'));
 

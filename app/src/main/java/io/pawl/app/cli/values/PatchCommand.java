@@ -3,9 +3,9 @@ package io.pawl.app.cli.values;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.EmptyInput;
+import io.pawl.app.cli.command.SecretCliError;
 import io.pawl.app.cli.command.ValueInput;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
@@ -56,7 +56,7 @@ public final class PatchCommand extends ValueCommands.WriteCommand {
     for (String field : removed) {
       if (!object.keySet().remove(field)) {
         // What follows a mistaken "=" is probably a secret.
-        throw CliError.FIELD_UNKNOWN.fault(
+        throw SecretCliError.FIELD_UNKNOWN.fault(
             "%s has no field %s, so nothing changed.", path, field.replaceFirst("(?s)=.*", "=..."));
       }
     }
@@ -65,7 +65,7 @@ public final class PatchCommand extends ValueCommands.WriteCommand {
   }
 
   private Fault notAnObject() {
-    return CliError.FIELD_UNKNOWN.fault(
+    return SecretCliError.FIELD_UNKNOWN.fault(
         "%s is not a JSON object. Replace it with `pawl put`.", path);
   }
 }

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.collect.Streams;
-import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.EmptyInput;
+import io.pawl.app.cli.command.SecretStoreCommand;
 import io.pawl.app.cli.command.ValueInput;
 import io.pawl.app.cli.command.ValueOutput;
 import io.pawl.core.internal.protocol.json.Json;
@@ -39,7 +39,7 @@ public final class ValueCommands {
   private ValueCommands() {}
 
   /** A command that operates on a single value. */
-  abstract static class SingleValueCommand extends ClusterCommand {
+  abstract static class SingleValueCommand extends SecretStoreCommand {
     @Parameters(
         index = "0",
         paramLabel = "PATH",
@@ -53,7 +53,7 @@ public final class ValueCommands {
   }
 
   /** A command that operates on all values under a prefix. */
-  abstract static class PrefixCommand extends ClusterCommand {
+  abstract static class PrefixCommand extends SecretStoreCommand {
     @Parameters(
         paramLabel = "PREFIX",
         description =
@@ -216,7 +216,7 @@ public final class ValueCommands {
 
     @Override
     protected Stream<Written> run(PawlClient pawl, Console console) {
-      requireOutFileForJson(output);
+      parseArgument(() -> output.requireFileFor(this));
       ValueReference reference = ValueReference.parse(path);
       if (dotenv && !reference.field().isEmpty()) {
         throw usageError("--dotenv prints all fields, so omit //FIELD.");
@@ -314,7 +314,7 @@ public final class ValueCommands {
             + " \"secret/app/db/old\"}]}"
       },
       footer = "pawl apply changes.json")
-  public static final class Apply extends ClusterCommand {
+  public static final class Apply extends SecretStoreCommand {
     @Parameters(
         arity = "0..1",
         paramLabel = "FILE",

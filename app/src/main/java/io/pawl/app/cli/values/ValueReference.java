@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.values;
 
-import io.pawl.app.cli.command.CliError;
+import io.pawl.app.cli.command.SecretCliError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.KvError;
@@ -37,7 +37,7 @@ public record ValueReference(String path, String field) {
   Map<String, String> fieldsOf(PawlClient.Value value) {
     Map<String, String> fields = value.fields();
     if (fields.isEmpty()) {
-      throw CliError.FIELD_UNKNOWN.fault("%s is not a JSON object with fields.", path);
+      throw SecretCliError.FIELD_UNKNOWN.fault("%s is not a JSON object with fields.", path);
     }
     return fields;
   }
@@ -49,6 +49,7 @@ public record ValueReference(String path, String field) {
   }
 
   private Fault noSuchField() {
-    return CliError.FIELD_UNKNOWN.fault("%s is not a JSON object with the field %s.", path, field);
+    return SecretCliError.FIELD_UNKNOWN.fault(
+        "%s is not a JSON object with the field %s.", path, field);
   }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An operator downloads backups, while the members write theirs on a schedule. Every file that
@@ -71,7 +72,8 @@ public record Backup(Testbed cluster, Machine source) implements Transition {
 
   private void verify(Path file) {
     try (Kek kek = new KekLocation.InFile(cluster.kek()).open()) {
-      assertThat(BackupCheck.of(file, kek, (step, bytes) -> {}).keys()).isPositive();
+      assertThat(BackupCheck.of(file, kek, Optional.empty(), (step, bytes) -> {}).keys())
+          .isPositive();
     }
   }
 

@@ -113,7 +113,8 @@ class SnapshotTamperingProperties {
   void a_backup_can_be_replaced_with_an_earlier_one() throws IOException {
     Files.write(file, earlier.toArray());
 
-    assertThat(BackupCheck.of(file, KEK, (step, bytes) -> {}).revision()).isEqualTo(1);
+    assertThat(BackupCheck.of(file, KEK, Optional.empty(), (step, bytes) -> {}).revision())
+        .isEqualTo(1);
   }
 
   private static void assertRejected(Bytes content) throws IOException {
@@ -126,7 +127,7 @@ class SnapshotTamperingProperties {
             () -> applier.readSnapshot(file),
             () ->
                 applier.restore(file, tx -> {}, Optional.<KeyChange.Bootstrap>empty()::orElseThrow),
-            () -> BackupCheck.of(file, KEK, (step, bytes) -> {}));
+            () -> BackupCheck.of(file, KEK, Optional.empty(), (step, bytes) -> {}));
 
     for (ThrowingCallable reader : readers) {
       assertThat(catchThrowableOfType(Fault.class, reader))

@@ -16,34 +16,26 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** Tests behavior shared by all commands: help, error reporting and output failures. */
-final class PawlTest {
-  private static Stream<CommandLine> withSubcommands(CommandLine commandLine) {
+/**
+ * The behavior that all commands share, with or without a plug-in: help, error reporting and output
+ * failures.
+ */
+public abstract class CommandLineContract {
+  protected static Stream<CommandLine> withSubcommands(CommandLine commandLine) {
     return Stream.concat(
         Stream.of(commandLine),
         commandLine.getSubcommands().values().stream()
             .distinct()
-            .flatMap(PawlTest::withSubcommands));
+            .flatMap(CommandLineContract::withSubcommands));
   }
 
-  private static String example(CommandLine commandLine) {
+  protected static String example(CommandLine commandLine) {
     return String.join(" ", commandLine.getCommandSpec().usageMessage().footer());
-  }
-
-  @Test
-  void the_help_lists_the_commands_under_headings() {
-    assertThat(Output.of("--help").out())
-        .containsSubsequence(
-            "\nSecrets:\n  put ", "\nAccess control:\n", "\n  deny ", "\nCluster:\n  init ")
-        .containsOnlyOnce("\n  deny ");
   }
 
   @Test
@@ -53,16 +45,11 @@ final class PawlTest {
   }
 
   @Test
-  void an_alias_has_the_help_of_its_command() {
-    assertThat(Output.of("help", "ls")).isEqualTo(Output.of("help", "list"));
-  }
-
-  @Test
   void an_argument_that_starts_with_an_at_sign_is_not_a_file(@TempDir Path directory)
       throws IOException {
     String name = "@" + Files.writeString(directory.resolve("token"), "s3cret");
 
-    assertThat(Pawl.commandLine().parseArgs("get", "--", name).expandedArgs()).endsWith(name);
+    assertThat(Pawl.commandLine().parseArgs("inspect", "--", name).expandedArgs()).endsWith(name);
   }
 
   @Test
@@ -87,29 +74,6 @@ final class PawlTest {
         .filteredOn(argument -> argument.arity().max() > 0)
         .isNotEmpty()
         .noneMatch(argument -> argument.paramLabel().startsWith("<"));
-  }
-
-  @Test
-  void the_cli_reference_matches_the_help_of_every_command() throws IOException {
-    Path page =
-        Stream.of("docs/reference/cli.md", "../docs/reference/cli.md")
-            .map(Path::of)
-            .filter(Files::exists)
-            .findFirst()
-            .orElseThrow();
-    String rows =
-        withSubcommands(Pawl.commandLine())
-            .skip(1)
-            .filter(commandLine -> commandLine.getSubcommands().isEmpty())
-            .map(
-                commandLine ->
-                    "| `%s` | %s |\n"
-                        .formatted(
-                            example(commandLine),
-                            commandLine.getCommandSpec().usageMessage().description()[0]))
-            .collect(Collectors.joining());
-
-    assertThat(Files.readString(page)).contains(rows);
   }
 
   @Test
@@ -150,26 +114,6 @@ final class PawlTest {
             "Missing subcommand. Available: generate, check, status, replace. See pawl kek --help.\n");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "put password=hunter2, Expected PATH",
-    "put password=hunter2/x secret/db, Expected PATH",
-    "patch password=hunter2 user=a, Expected PATH",
-    "auth config oidc_client_secret=hunter2, Expected METHOD",
-    "get password=hunter2, Expected PATH",
-    "api post password=hunter2, Expected PATH",
-    "get secret/db password=hunter2, password=...",
-    "putt secret/db user=a password=hunter2, password=...",
-    "put secret/db --password=hunter2, --password=...",
-    "put secret/db --if-version password=hunter2, password=..."
-  })
-  void a_misplaced_field_is_neither_sent_nor_shown(String arguments, String problem) {
-    Output output = Output.of(arguments.split(" ", -1));
-
-    assertThat(output.code()).isEqualTo(ExitCode.USAGE.code());
-    assertThat(output.err()).contains(problem).doesNotContain("hunter2");
-  }
-
   @Test
   void members_list_does_not_advise_running_itself() {
     Output output = Output.of("members", "list", "--addr=http://127.0.0.1:1", "--timeout=0.1");
@@ -182,9 +126,7 @@ final class PawlTest {
 
   @Test
   void an_error_prints_one_line_of_text_or_json_and_sets_the_exit_code() {
-    String[] command = {
-      "get", "a", "--addr", "http://127.0.0.1:1", "--timeout", "0.1", "--out", "a"
-    };
+    String[] command = {"keys", "list", "--addr", "http://127.0.0.1:1", "--timeout", "0.1"};
 
     Output text = Output.of(command);
     assertThat(text.err()).startsWith("NO_LEADER: ").hasLineCount(1);
@@ -197,13 +139,6 @@ final class PawlTest {
     assertThat(json.err()).isEmpty();
 
     assertThat(List.of(text.code(), json.code())).containsOnly(ExitCode.NO_QUORUM.code());
-  }
-
-  @Test
-  void a_secret_is_not_sent_to_a_remote_host_without_tls() {
-    assertThat(Output.withInput("s3cret", "put", "a", "--addr", "http://192.0.2.1:8200").err())
-        .startsWith("TLS_REQUIRED: ")
-        .contains("--insecure");
   }
 
   @Test

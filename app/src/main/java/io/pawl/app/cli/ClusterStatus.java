@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import static java.util.stream.Collectors.joining;
+
+import io.pawl.app.cli.command.ExitCode;
+import io.pawl.app.cli.command.MemberWarnings;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.operator.ClusterSurvey;
+import io.pawl.operator.SurveyedCluster;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The state of a cluster, as its members report it.
+ *
+ * @param leader empty without a quorum
+ * @param problems why nodes are not ready
+ */
+public record ClusterStatus(
+    boolean quorum,
+    String database,
+    boolean application,
+    Optional<String> leader,
+    int members,
+    List<String> problems,
+    Optional<String> writesRefused,
+    List<String> warnings)
+    implements ExitCode.Source {
+
+  public static ClusterStatus of(SurveyedCluster cluster, ClusterSurvey survey) {
+    List<MemberApi.MemberReport> members = cluster.list().members();
+    Optional<String> leader = cluster.list().leader();
+    return new ClusterStatus(
+        leader.isPresent(),
+        cluster.id().database().toString(),
+        cluster.isApplication(),
+        leader,
+        members.size(),
+        Stream.concat(
+                members.stream().flatMap(it -> problemOf(it).stream()), survey.problems().stream())
+            .toList(),
+        members.stream().flatMap(it -> it.writesRefused().stream()).findFirst(),
+        MemberWarnings.lines(members));
+  }
+
+  private static Optional<String> problemOf(MemberApi.MemberReport member) {
+    return member
+        .detail()
+        .or(member::waiting)
+        .filter(it -> !it.isEmpty())
+        .map(it -> member.name() + ": " + it);
+  }
+
+  @Override
+  public int getExitCode() {
+    return (quorum ? ExitCode.OK : ExitCode.NO_QUORUM).code();
+  }
+
+  @Override
+  public String toString() {
+    if (members == 0) {
+      return "Cluster:   unknown, because no node has listed its members"
+          + labeled("Problem:", problems);
+    }
+    return """
+          Cluster:   %s
+          Database:  %s, of %s
+          Leader:    %s
+          Members:   %s%s%s\
+          """
+        .formatted(
+            quorum
+                ? serving(writesRefused)
+                : "no quorum. This is what the reachable nodes last knew, and may be out of date.",
+            database,
+            application ? "an application" : "a secret store",
+            leader.orElse("none"),
+            members,
+            labeled("Problem:", problems),
+            labeled("Warning:", warnings));
+  }
+
+  /** Describes a cluster that has a quorum. */
+  public static String serving(Optional<String> writesRefused) {
+    return writesRefused.map(reason -> "serving reads. " + reason).orElse("serving");
+  }
+
+  /** Formats lines that continue a status, each under the same label. */
+  public static String labeled(String label, List<String> lines) {
+    return lines.stream().map(line -> "\n%-11s%s".formatted(label, line)).collect(joining());
+  }
+}

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.command.Console;
+import io.pawl.operator.ClusterSurvey;
+import io.pawl.operator.OperatorClient;
+import io.pawl.operator.SurveyedCluster;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+
+@Command(
+    description = {
+      "Show whether the cluster serves requests, and its warnings.",
+      "Asks every address. Exits with code 10 without a quorum, and with code 11 if the addresses belong to different clusters."
+    },
+    footer = "pawl status")
+final class ClusterStatusCommand extends ClusterCommand {
+  @Override
+  protected Stream<ClusterStatus> run(OperatorClient operator, Console console) {
+    ClusterSurvey survey = survey(operator);
+    SurveyedCluster cluster = onlySide(survey, console, side -> ClusterStatus.of(side, survey));
+    return Stream.of(ClusterStatus.of(cluster, survey));
+  }
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import io.pawl.app.cli.certs.CertsCommand;
+import io.pawl.app.cli.command.Subcommand;
+import io.pawl.app.cli.offline.CheckNoncesCommand;
+import io.pawl.app.cli.offline.InspectCommand;
+import java.util.List;
+
+/** The commands that {@code pawl} has without a plug-in. */
+final class CoreCommands {
+  private static final String CLUSTER = "Cluster";
+  private static final String KEYS = "The cluster's keys";
+  private static final String TOOLS = "Tools";
+
+  /** In the order in which {@code --help} lists them. */
+  static final List<Subcommand> ALL =
+      List.of(
+          new Subcommand(CLUSTER, "status", ClusterStatusCommand.class),
+          new Subcommand(CLUSTER, "members", MemberCommands.Members.class),
+          new Subcommand(CLUSTER, "upgrade", UpgradeCommand.class),
+          new Subcommand(CLUSTER, "backup", BackupCommand.class),
+          new Subcommand(CLUSTER, "snapshot", MemberCommands.Snapshot.class),
+          new Subcommand(CLUSTER, "recover", RecoverCommand.class),
+          new Subcommand(KEYS, "keys", KeyCommands.Keys.class),
+          new Subcommand(KEYS, "rotate", KeyCommands.Rotate.class),
+          new Subcommand(KEYS, "rekey", KeyCommands.Rekey.class),
+          new Subcommand(KEYS, "compact", KeyCommands.Compact.class),
+          new Subcommand(KEYS, "writers", KeyCommands.Writers.class),
+          new Subcommand(TOOLS, "database", DatabaseCommand.class),
+          new Subcommand(TOOLS, "certs", CertsCommand.class),
+          new Subcommand(TOOLS, "kek", KekCommand.class),
+          new Subcommand(TOOLS, "check-nonces", CheckNoncesCommand.class),
+          new Subcommand(TOOLS, "inspect", InspectCommand.class),
+          new Subcommand(TOOLS, "generate-completion", Pawl.Completion.class),
+          new Subcommand(TOOLS, "help", Pawl.HelpCommand.class));
+
+  private CoreCommands() {}
+}

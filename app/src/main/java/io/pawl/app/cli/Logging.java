@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import ch.qos.logback.classic.LoggerContext;
+import io.pawl.app.cli.command.Plugin;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+import org.slf4j.bridge.SLF4JBridgeHandler;
+import org.slf4j.helpers.NOP_FallbackServiceProvider;
+
+/** The log of this process. Most commands have none, unless the user sets {@code PAWL_LOG}. */
+enum Logging {
+  OFF,
+  ON;
+
+  /** Not named logback.xml, which would clash with that of an application embedding Pawl. */
+  private static final String CONFIGURATION = "pawl-logback.xml";
+
+  /** Configures the log for a command. SLF4J reads its settings once, so this must run first. */
+  static Logging start(String command, Plugin plugin) {
+    Optional<String> own = plugin.logConfiguration(command);
+    if (own.isEmpty() && !command.equals("demo") && System.getenv("PAWL_LOG") == null) {
+      // Loading a logging backend would take longer than running most commands.
+      System.setProperty("slf4j.internal.verbosity", "ERROR");
+      System.setProperty("slf4j.provider", NOP_FallbackServiceProvider.class.getName());
+      return OFF;
+    }
+    System.setProperty("logback.configurationFile", own.orElse(CONFIGURATION));
+    SLF4JBridgeHandler.removeHandlersForRootLogger();
+    SLF4JBridgeHandler.install();
+    return ON;
+  }
+
+  /** Writes the lines that are still queued, which would be lost when the process exits. */
+  void stop() {
+    if (this == ON && LoggerFactory.getILoggerFactory() instanceof LoggerContext logback) {
+      logback.stop();
+    }
+  }
+}

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.command;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
+import io.pawl.operator.ClusterSurvey;
+import io.pawl.operator.Connection;
+import io.pawl.operator.OperatorClient;
+import io.pawl.operator.SurveyedCluster;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Base class for commands that connect to a cluster, whatever their client. */
+public abstract class ConnectingCommand extends PawlCommand {
+  private static final Set<String> CONNECTION_OPTIONS =
+      Set.of("--addr", "--timeout", "--insecure", "--tls-cert", "--tls-key", "--tls-ca");
+
+  @Option(
+      names = "--addr",
+      paramLabel = "URL,...",
+      description = "Member URLs, such as http://127.0.0.1:8200. Default: $PAWL_ADDR.")
+  private @Nullable String urls;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "DURATION",
+      description =
+          "Request timeout including retries, such as 30s or 2m. Default: 10s, and 1h for work that"
+              + " copies the whole state.")
+  private @Nullable String timeout;
+
+  @Mixin private final TlsOptions tls = new TlsOptions();
+
+  @Option(
+      names = "--insecure",
+      description =
+          "Allow unencrypted connections to other hosts, exposing secrets on the network.")
+  private boolean insecure;
+
+  /** Rejects arguments that picocli cannot check, before any connection setting is read. */
+  protected void checkUsage() {}
+
+  /** Surveys the cluster for a command that reports its state. */
+  protected static ClusterSurvey survey(OperatorClient operator) {
+    try {
+      return operator.survey();
+    } catch (Fault e) {
+      // The remedy for NO_LEADER is to run such a command.
+      throw e.sentinel() == LogError.NO_LEADER
+          ? new Fault(CliError.CLUSTER_UNREACHABLE, e.detail(), e)
+          : e;
+    }
+  }
+
+  /**
+   * Returns the surveyed cluster. If there are several, prints each of them and fails.
+   *
+   * @throws Fault {@code CLUSTER_SPLIT}
+   */
+  protected final SurveyedCluster onlySide(
+      ClusterSurvey survey, Console console, Function<SurveyedCluster, Record> describe) {
+    if (survey.sides().size() > 1) {
+      for (SurveyedCluster side : survey.sides()) {
+        if (!isJson()) {
+          console.print("\n" + side);
+        }
+        print(console, describe.apply(side));
+      }
+    }
+    survey.requireOneSide();
+    return survey.sides().get(0);
+  }
+
+  /** Returns the connection options that this command was given, as arguments for another. */
+  protected final List<String> connectionArguments() {
+    return passedOptions(CONNECTION_OPTIONS);
+  }
+
+  /** Whether the command authenticates with the {@linkplain Plugin#token plug-in's token}. */
+  protected boolean usesToken() {
+    return true;
+  }
+
+  /** Returns the token that the user has provided, if any. */
+  protected final Optional<String> token(Console console) throws IOException {
+    return Plugin.installed().token(console, connection().members(), hasCertificate());
+  }
+
+  protected final boolean hasCertificate() {
+    return tls.hasCertificate();
+  }
+
+  /** Returns the connection that the options describe. It has no token. */
+  protected final Connection connection() {
+    return parseArgument(this::parseConnection);
+  }
+
+  private Connection parseConnection() {
+    checkArgument(
+        urls != null,
+        "No cluster address. Pass --addr or set PAWL_ADDR, for example to http://127.0.0.1:8200.");
+
+    Connection connection = connectionTo(urls).withResponses(Plugin.installed().responses());
+    return timeout == null
+        ? connection
+        : connection.withTimeout(TimeArguments.parseTimeout(timeout));
+  }
+
+  private Connection connectionTo(String members) {
+    SSLContext context = tls.context(members);
+    if (context != null) {
+      return Connection.withTls(members, context);
+    }
+    return insecure ? Connection.insecure(members) : Connection.onLoopback(members);
+  }
+}
