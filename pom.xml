@@ -34,11 +34,7 @@
     <module>app/core/simulation</module>
     <module>app/core</module>
     <module>app/operator</module>
-    <module>app/secrets/api</module>
-    <module>app/secrets/server</module>
-    <module>app/secrets/features</module>
-    <module>app/secrets/console</module>
-    <module>app/secrets/client</module>
+    <module>app/command</module>
     <module>app</module>
   </modules>
 
@@ -252,6 +248,17 @@
       </dependency>
       <dependency>
         <groupId>io.pawl</groupId>
+        <artifactId>pawl-command</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-command</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
         <artifactId>pawl-core</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -340,6 +347,11 @@
       <dependency>
         <groupId>io.pawl</groupId>
         <artifactId>pawl-replica</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-secrets-plugin</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -606,7 +618,7 @@
             <includes>
               <include>*/src/*/java/**/*.java</include>
               <include>app/*/*/src/*/java/**/*.java</include>
-              <include>app/core/src/*/java/**/*.java</include>
+              <include>app/*/src/*/java/**/*.java</include>
               <include>app/secrets/console/*/src/*/java/**/*.java</include>
               <include>docs/core/notebook/src/*/java/**/*.java</include>
               <include>docs/core/card-service/src/*/java/**/*.java</include>
@@ -679,6 +691,9 @@
             <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
             <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
             <jqwik.tries.default>${pawl.jqwik.tries}</jqwik.tries.default>
+            <pawl.bouncycastle>${settings.localRepository}/org/bouncycastle/%1$s/${bouncycastle.version}/%1$s-${bouncycastle.version}.jar</pawl.bouncycastle>
+            <pawl.fork>0${surefire.forkNumber}</pawl.fork>
+            <pawl.startup.cache>${pawl.startup.cache}</pawl.startup.cache>
             <!-- Parallel tests log while SLF4J is still starting, which it handles but warns about. -->
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             <!-- Otherwise, each response of the JDK's HTTP server waits 40 ms for a delayed ACK. -->
@@ -721,6 +736,24 @@
   </build>
 
   <profiles>
+    <!-- Adds the secret store, if it is in the checkout. To leave it out anyway, pass -P'!secrets'. -->
+    <profile>
+      <id>secrets</id>
+      <activation>
+        <file>
+          <exists>app/secrets/plugin/pom.xml</exists>
+        </file>
+      </activation>
+      <modules>
+        <module>app/secrets/api</module>
+        <module>app/secrets/server</module>
+        <module>app/secrets/features</module>
+        <module>app/secrets/console</module>
+        <module>app/secrets/client</module>
+        <module>app/secrets/plugin</module>
+      </modules>
+    </profile>
+
     <!-- The formatter version for JDK 17 does not run on JDK 25. Both produce the same output here. -->
     <profile>
       <id>jdk-25</id>
@@ -951,7 +984,7 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>campaign</pawl.included.tags>
-        <pawl.test.packages>io/pawl/app/campaign/**</pawl.test.packages>
+        <pawl.test.packages>io/pawl/secrets/plugin/campaign/**</pawl.test.packages>
         <pawl.startup.cache>true</pawl.startup.cache>
         <pawl.test.timeout>7d</pawl.test.timeout>
       </properties>
@@ -985,7 +1018,7 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>deployment</pawl.included.tags>
-        <pawl.test.packages>io/pawl/app/deployment/**</pawl.test.packages>
+        <pawl.test.packages>io/pawl/app/secrets/deployment/**</pawl.test.packages>
         <pawl.test.timeout>30m</pawl.test.timeout>
       </properties>
     </profile>
@@ -1021,7 +1054,7 @@
       <properties>
         <pawl.excluded.tags>long</pawl.excluded.tags>
         <pawl.included.tags>browser</pawl.included.tags>
-        <pawl.test.packages>io/pawl/app/browser/**</pawl.test.packages>
+        <pawl.test.packages>io/pawl/secrets/browser/**</pawl.test.packages>
       </properties>
     </profile>
 

@@ -9,126 +9,20 @@
   </parent>
 
   <artifactId>pawl-app</artifactId>
+  <packaging>pom</packaging>
 
-  <name>Pawl :: app</name>
-  <description>Assembles the secret store, and its command-line interface.</description>
-
-  <properties>
-    <pawl.module>io.pawl.app</pawl.module>
-  </properties>
+  <name>Pawl :: distribution</name>
+  <description>Assembles the installation of the pawl command in target/pawl.</description>
 
   <dependencies>
     <dependency>
-      <groupId>com.google.guava</groupId>
-      <artifactId>guava</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-adapters-mvstore</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-adapters-ratis</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-adapters-rocksdb</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-console</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-domain</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-features</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-kek</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-kek-aws</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-node</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-operator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-ports</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-protocol</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-replica</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-server</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pawl</groupId>
-      <artifactId>pawl-support</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>jul-to-slf4j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
+      <artifactId>pawl-command</artifactId>
     </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- These tests spend most of their time waiting for elections and shutdowns, so they run in parallel JVMs. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <forkCount>${pawl.app.forks}</forkCount>
-          <systemPropertyVariables>
-            <!-- With two cores, the default would start a thread for every HTTP response. -->
-            <java.util.concurrent.ForkJoinPool.common.parallelism>4</java.util.concurrent.ForkJoinPool.common.parallelism>
-            <pawl.bouncycastle>${settings.localRepository}/org/bouncycastle/%1$s/${bouncycastle.version}/%1$s-${bouncycastle.version}.jar</pawl.bouncycastle>
-            <pawl.fork>0${surefire.forkNumber}</pawl.fork>
-            <pawl.startup.cache>${pawl.startup.cache}</pawl.startup.cache>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
       <!-- The assembly plugin only adds files, so it would ship old jars and class data archives. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -185,112 +79,32 @@
   </build>
 
   <profiles>
-    <!--
-      A build without test sources has no test jars, so it must not resolve these dependencies. Also
-      list the module of each test jar above, or the order of the SBOM would depend on this profile.
-    -->
+    <!-- Adds the secret store's jars and files to the installation. -->
     <profile>
-      <id>test-dependencies</id>
+      <id>secrets</id>
       <activation>
-        <property>
-          <name>maven.test.skip</name>
-          <value>!true</value>
-        </property>
+        <file>
+          <exists>secrets/plugin/pom.xml</exists>
+        </file>
       </activation>
       <dependencies>
         <dependency>
-          <groupId>com.networknt</groupId>
-          <artifactId>json-schema-validator</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <groupId>io.pawl</groupId>
-          <artifactId>pawl-core</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.pawl</groupId>
-          <artifactId>pawl-core</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.pawl</groupId>
-          <artifactId>pawl-protocol</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.pawl</groupId>
-          <artifactId>pawl-replica</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.pawl</groupId>
-          <artifactId>pawl-server</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.pawl</groupId>
-          <artifactId>pawl-features</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.pawl</groupId>
-          <artifactId>pawl-domain</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.pawl</groupId>
-          <artifactId>pawl-simulation</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.pawl</groupId>
-          <artifactId>pawl-testkit</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.swagger.parser.v3</groupId>
-          <artifactId>swagger-parser-v3</artifactId>
-          <scope>test</scope>
+          <artifactId>pawl-secrets-plugin</artifactId>
         </dependency>
       </dependencies>
-    </profile>
-
-    <!-- A test that is tagged "exclusive" saturates the machine, so it runs after the others. -->
-    <profile>
-      <id>faults</id>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
+            <artifactId>maven-assembly-plugin</artifactId>
             <executions>
               <execution>
-                <id>default-test</id>
+                <id>distribution</id>
                 <configuration>
-                  <excludedGroups>exclusive</excludedGroups>
-                </configuration>
-              </execution>
-              <execution>
-                <id>exclusive</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <forkCount>1</forkCount>
-                  <groups>exclusive &amp; ${pawl.included.tags}</groups>
-                  <reportNameSuffix>exclusive</reportNameSuffix>
+                  <descriptors combine.children="append">
+                    <descriptor>secrets/plugin/src/assembly/files.xml</descriptor>
+                  </descriptors>
                 </configuration>
               </execution>
             </executions>
@@ -382,75 +196,6 @@
                 </configuration>
               </execution>
             </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-
-    <!-- Reports the coverage of all modules in target/site/jacoco-aggregate. -->
-    <profile>
-      <id>coverage</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>report</id>
-                <goals>
-                  <goal>report-aggregate</goal>
-                </goals>
-                <phase>verify</phase>
-                <configuration>
-                  <includeCurrentProject>true</includeCurrentProject>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-
-    <!-- Shares TestCluster with the browser tests. -->
-    <profile>
-      <id>browser</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>test-cluster</id>
-                <goals>
-                  <goal>test-jar</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-
-    <!-- Mutates the state packages of the server and the features, whose golden histories are in this module. -->
-    <profile>
-      <id>mutation</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.pitest</groupId>
-            <artifactId>pitest-maven</artifactId>
-            <configuration>
-              <crossModule>true</crossModule>
-              <targetClasses>io.pawl.secrets.*.state.*</targetClasses>
-              <targetTests>io.pawl.app.state.*,io.pawl.secrets.*.state.*</targetTests>
-              <excludedTestClasses>*.StateMachineProperties</excludedTestClasses>
-              <additionalClasspathElements>
-                <element>${project.basedir}/secrets/server/target/test-classes</element>
-                <element>${project.basedir}/secrets/features/target/test-classes</element>
-              </additionalClasspathElements>
-            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-app</artifactId>
+      <artifactId>pawl-secrets-plugin</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

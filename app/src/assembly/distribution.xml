@@ -21,18 +21,11 @@
       <directory>src/main/package/licenses</directory>
       <outputDirectory>licenses</outputDirectory>
     </fileSet>
-    <fileSet>
-      <directory>deploy</directory>
-      <outputDirectory/>
-      <includes>
-        <include>monitoring/</include>
-        <include>systemd/</include>
-      </includes>
-    </fileSet>
   </fileSets>
   <dependencySets>
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
       <excludes>
         <exclude>org.bouncycastle:*</exclude>
       </excludes>

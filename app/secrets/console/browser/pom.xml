@@ -30,13 +30,18 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-app</artifactId>
-      <version>${project.version}</version>
+      <artifactId>pawl-command</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-app</artifactId>
+      <artifactId>pawl-secrets-plugin</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-secrets-plugin</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -110,9 +115,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>2</forkCount>
-          <systemPropertyVariables>
-            <pawl.fork>0${surefire.forkNumber}</pawl.fork>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

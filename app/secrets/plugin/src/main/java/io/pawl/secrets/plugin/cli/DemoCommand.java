@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.plugin.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.pawl.app.cli.Pawl;
+import io.pawl.app.cli.command.Console;
+import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.secrets.plugin.demo.Demo;
+import io.pawl.secrets.plugin.demo.Line;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Help.Ansi.Style;
+
+/** Runs the demo, which in turn runs commands as a user would. */
+@Command(
+    description =
+        "Show an attack on a repeated nonce, how the registry prevents it, and what a temporary cluster survives.",
+    footer = "pawl demo")
+final class DemoCommand extends PawlCommand {
+  @Override
+  protected Stream<Line> run(Console console) throws IOException {
+    Demo.play(DemoCommand::capture, line -> show(console, line));
+    return Stream.empty();
+  }
+
+  private void show(Console console, Line line) {
+    if (isJson()) {
+      print(console, line);
+    } else {
+      console.print(Ansi.AUTO.enabled() ? colored(line) : line.text());
+    }
+  }
+
+  private static String colored(Line line) {
+    Style style =
+        switch (line.tone()) {
+          case HEADING -> Style.bold;
+          case PLAIN -> Style.reset;
+          case UNSAFE -> Style.fg_red;
+          case SAFE -> Style.fg_green;
+        };
+    return style.on() + line.text() + Style.reset.on();
+  }
+
+  private static String capture(String input, List<String> arguments) {
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    Console console = new Console(new ByteArrayInputStream(input.getBytes(UTF_8)), output, output);
+    Pawl.run(console, arguments.toArray(String[]::new));
+    return output.toString(UTF_8);
+  }
+}

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.plugin;
+
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Streams;
+import com.google.common.graph.Traverser;
+import io.pawl.core.internal.node.NodeViolations;
+import io.pawl.domain.visibility.Api;
+import io.pawl.domain.visibility.Internal;
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Keeps the core's internal types package-private unless another package needs them. It reads the
+ * sources, because no class path has the tests and benchmarks of all modules.
+ */
+final class VisibilityTest {
+  /** H2 and Ratis create these by reflection. */
+  private static final Set<String> CREATED_BY_A_LIBRARY =
+      Set.of(
+          "io.pawl.adapters.mvstore.MvFilePath",
+          "io.pawl.adapters.ratis.PatchedRpc",
+          "io.pawl.adapters.ratis.StandaloneRpc");
+
+  private static final Pattern CORE_SOURCE =
+      Pattern.compile(
+          ".*\\.src\\.main\\.java\\.(io\\.pawl\\.(?:domain|ports|adapters|core)\\.[\\w.]+)\\.java");
+
+  /** A string literal is no use, because it can name a package-private class too. */
+  private static final Pattern CLASS_NAME =
+      Pattern.compile("(?<!\")(io\\.pawl(?:\\.[a-z]\\w*)+)\\.[A-Z]\\w*");
+
+  private static final List<Class<?>> core = new ArrayList<>();
+  private static final Set<String> namedByOtherPackages = new HashSet<>();
+
+  @BeforeAll
+  static void readSources() throws IOException, ClassNotFoundException {
+    for (File file : Traverser.forTree(VisibilityTest::children).breadthFirst(new File(".."))) {
+      String path = file.getPath().replace(File.separatorChar, '.');
+      if (file.isFile() && (path.endsWith(".java") || path.contains("META-INF.services"))) {
+        String source = Files.readString(file.toPath());
+        CLASS_NAME
+            .matcher(source)
+            .results()
+            .filter(name -> !source.contains("\npackage " + name.group(1) + ";"))
+            .forEach(name -> namedByOtherPackages.add(name.group()));
+      }
+      var name = CORE_SOURCE.matcher(path);
+      if (name.matches()) {
+        core.add(Class.forName(name.group(1), false, VisibilityTest.class.getClassLoader()));
+      }
+    }
+  }
+
+  /** Skips build output, which other tests are changing, and Git's files. */
+  private static List<File> children(File file) {
+    File[] children = file.listFiles((directory, name) -> !name.matches("target|\\.git"));
+    return children == null ? List.of() : List.of(children);
+  }
+
+  @Test
+  void an_internal_type_is_public_only_if_another_package_needs_it() {
+    assertThat(needlesslyPublic(core, namedByOtherPackages))
+        .as("Types that can be package-private")
+        .containsExactlyInAnyOrderElementsOf(CREATED_BY_A_LIBRARY);
+  }
+
+  @Test
+  void a_needlessly_public_type_is_detected() {
+    assertThat(needlesslyPublic(List.of(Allowlist.class, NodeViolations.class), Set.of()))
+        .containsExactly(NodeViolations.class.getName());
+  }
+
+  /** A caller can use a type without naming it, so one in a public signature counts as needed. */
+  private static Set<String> needlesslyPublic(List<Class<?>> types, Set<String> named) {
+    Set<String> inSignatures = types.stream().flatMap(VisibilityTest::exposedBy).collect(toSet());
+    return types.stream()
+        .filter(type -> Modifier.isPublic(type.getModifiers()) && !isApi(type))
+        .map(Class::getName)
+        .filter(name -> !named.contains(name) && !inSignatures.contains(name))
+        .collect(toSet());
+  }
+
+  /** Returns the other top-level types that a type's public and protected signatures name. */
+  private static Stream<String> exposedBy(Class<?> type) {
+    return signatures(type)
+        .flatMap(signature -> CLASS_NAME.matcher(signature).results())
+        .map(MatchResult::group)
+        .filter(name -> !name.equals(type.getName()));
+  }
+
+  private static Stream<String> signatures(Class<?> type) {
+    if (!Modifier.isPublic(type.getModifiers())) {
+      return Stream.of();
+    }
+    Stream<String> members =
+        Streams.concat(
+                Stream.of(type.getDeclaredFields()).map(Field::toGenericString),
+                Stream.of(type.getDeclaredConstructors()).map(Executable::toGenericString),
+                Stream.of(type.getDeclaredMethods()).map(Executable::toGenericString))
+            .filter(member -> member.startsWith("public ") || member.startsWith("protected "));
+    return Streams.concat(
+        members,
+        Stream.ofNullable(type.getGenericSuperclass()).map(Objects::toString),
+        Stream.of(type.getGenericInterfaces()).map(Objects::toString),
+        Stream.of(type.getDeclaredClasses()).flatMap(VisibilityTest::signatures));
+  }
+
+  private static boolean isApi(Class<?> type) {
+    return type.isAnnotationPresent(Api.class)
+        || (type.getPackage().isAnnotationPresent(Api.class)
+            && !type.isAnnotationPresent(Internal.class));
+  }
+}

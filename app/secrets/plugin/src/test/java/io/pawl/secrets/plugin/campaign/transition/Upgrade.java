@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.plugin.campaign.transition;
+
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.plugin.campaign.cluster.Testbed;
+import io.pawl.secrets.plugin.harness.TestHttpClient;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The cluster version is raised from the lowest to the highest that this build supports. */
+public record Upgrade(Testbed cluster) implements Transition {
+
+  @Override
+  public void prepare() {
+    awaitVersion(ClusterVersion.MINIMUM);
+  }
+
+  @Override
+  public void perform(Trigger trigger) {
+    trigger.fireWithin(Duration.ofMillis(100));
+    cluster.operator().run("POST", "/v1/cluster/upgrade", "");
+  }
+
+  @Override
+  public void conclude() {
+    awaitVersion(ClusterVersion.SUPPORTED);
+  }
+
+  private void awaitVersion(ClusterVersion version) {
+    Optional<Integer> expected = Optional.of(version.value());
+    for (TestHttpClient member : cluster.clients()) {
+      Deadline.await(
+          () -> "%s is at cluster version %s".formatted(member, version.value()),
+          () ->
+              member
+                  .statusIfAvailable()
+                  .flatMap(MemberApi.MemberReport::clusterVersion)
+                  .equals(expected));
+    }
+  }
+}

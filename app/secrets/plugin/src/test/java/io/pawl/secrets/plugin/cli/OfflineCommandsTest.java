@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.plugin.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ObjectArrays;
+import io.pawl.app.cli.Output;
+import io.pawl.core.internal.kek.KekLocation;
+import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.testkit.InMemoryStore;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.plugin.Features;
+import io.pawl.secrets.plugin.harness.TestNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the offline commands on a node's data directory. */
+final class OfflineCommandsTest {
+  private static final String SECRET = "distinctive-plaintext";
+
+  @TempDir private static Path home;
+  private static Path data;
+  private static Path kek;
+  private static Output whileRunning;
+
+  @TempDir private Path directory;
+
+  /**
+   * Leaves three ciphertexts in a snapshot, and the same three plus a fourth in the log. The four
+   * writes and their registration are in five encrypted entries.
+   */
+  @BeforeAll
+  static void populateDataDirectory() throws IOException {
+    try (TestNode node = new TestNode(home).start();
+        PawlClient pawl = node.http().pawlClient()) {
+      data = node.data;
+      kek = node.kek;
+      pawl.put("secret/app/a", SECRET);
+      pawl.put("secret/app/a", SECRET + 2);
+      pawl.put("secret/app/b", SECRET);
+      assertThat(pawl.cluster().takeSnapshot().index()).isPositive();
+      pawl.put("secret/app/c", SECRET);
+      whileRunning = withKek("check-nonces", data.toString());
+    }
+  }
+
+  @Test
+  void the_nonce_check_counts_each_ciphertext_once_and_modifies_no_files() throws IOException {
+    Map<Path, String> before = contents();
+
+    Output check = withKek("check-nonces", data.toString(), "--json");
+
+    assertThat(check.out()).startsWith("{\"schema\":\"pawl.check-nonces/1\",\"envelopes\":9,");
+    assertThat(check.out())
+        .endsWith("\"repeated\":0,\"repeated_keystreams\":0,\"repetitions\":[],\"problems\":[]}\n");
+    assertThat(check.code()).isZero();
+    assertThat(withKek("check-nonces", snapshot().toString()).out()).matches("(?s).*\\d+ +3\n");
+    assertThat(contents()).isEqualTo(before);
+  }
+
+  @Test
+  void the_nonce_check_refuses_to_scan_a_running_node() {
+    assertThat(whileRunning.code()).isEqualTo(11);
+    assertThat(whileRunning.out()).contains("STORE_LOCKED: ");
+  }
+
+  @Test
+  void the_nonce_check_reports_a_corrupt_file_and_scans_the_rest() throws IOException {
+    TestDirectories.copy(data, directory.resolve("copy"));
+    TestDirectories.corrupt(directory.resolve("copy").resolve(data.relativize(snapshot())));
+
+    Output check = withKek("check-nonces", directory.toString());
+
+    assertThat(check.code()).isEqualTo(14);
+    assertThat(check.out()).contains(" 4\n", "SNAPSHOT_MALFORMED: ");
+  }
+
+  @Test
+  void inspect_decodes_snapshots_and_logs_without_revealing_plaintext() throws IOException {
+    Output snapshot = withKek("inspect", snapshot().toString());
+    Output log = withKek("inspect", segment().toString());
+
+    assertThat(snapshot.out().lines().map(line -> line.replaceFirst(":.*", "")).distinct())
+        .containsExactly(
+            "!applied",
+            "!change",
+            "!cluster-version",
+            "!count",
+            "!encryption",
+            "!envelope",
+            "!result",
+            "!revision",
+            "!value",
+            "!writers");
+    assertThat(Output.of("inspect", "no-file").code()).isEqualTo(2);
+    assertThat(log.out()).contains("entry ", "Bootstrap", "name=app/a");
+    for (Output each : List.of(snapshot, log)) {
+      assertThat(each.code()).isZero();
+      assertThat(each.out()).doesNotContain(SECRET).doesNotContain(": Bytes[");
+    }
+  }
+
+  /** The row is added by hand, because a node writes it only once it evicts results. */
+  @Test
+  void inspect_decodes_the_last_evicted_result() {
+    String id = "0123456789abcdef".repeat(3);
+    InMemoryStore store = new InMemoryStore();
+    Path snapshot = directory.resolve("snapshot");
+    try (Kek opened = new KekLocation.InFile(kek).open()) {
+      StoreApplier applier = TestStates.bootstrap(Features.CATALOG, store, opened);
+      store.commit(
+          Map.of(
+              Bytes.utf8("!forgotten"),
+              Optional.of(Bytes.utf8("!result|").concat(Bytes.ofHex(id)))));
+      applier.writeSnapshot(snapshot);
+    }
+
+    assertThat(withKek("inspect", snapshot.toString()).out())
+        .contains("!forgotten: last evicted result " + id + "\n");
+  }
+
+  @Test
+  void a_snapshot_cannot_be_read_without_its_kek() throws IOException {
+    String snapshot = snapshot().toString();
+    String other = TestNode.newKek(directory.resolve("other")).toString();
+
+    for (String command : List.of("check-nonces", "inspect", "backup check")) {
+      Output without = Output.of((command + " " + snapshot).split(" "));
+      Output wrong = Output.of((command + " " + snapshot + " --kek " + other).split(" "));
+
+      assertThat(List.of(without.code(), wrong.code())).as(command).containsOnly(12);
+      assertThat(without.out() + without.err()).contains("KEK_REQUIRED: ");
+      assertThat(wrong.out() + wrong.err()).contains("KEK_MISMATCH: ", snapshot);
+    }
+  }
+
+  @Test
+  void the_nonce_check_reports_a_missing_kek_once() {
+    Output check = Output.of("check-nonces", data.toString());
+
+    assertThat(check.out() + check.err())
+        .containsOnlyOnce("KEK_REQUIRED")
+        .doesNotContain("generate");
+  }
+
+  @Test
+  void the_nonce_check_fails_if_it_finds_no_ciphertexts(@TempDir Path empty) {
+    assertFails(withKek("check-nonces", empty.toString()), "No ciphertexts were found");
+  }
+
+  @Test
+  void the_log_contains_no_names() throws IOException {
+    assertThat(Files.readString(segment(), StandardCharsets.ISO_8859_1)).doesNotContain("app/");
+  }
+
+  @Test
+  void a_segment_that_cannot_be_decrypted_is_an_error_wherever_it_is() throws IOException {
+    String segment = segment().toString();
+    String other = TestNode.newKek(directory.resolve("other")).toString();
+    String moved = Files.copy(segment(), directory.resolve(segment().getFileName())).toString();
+
+    for (String command : List.of("check-nonces", "inspect")) {
+      assertFails(Output.of(command, segment), "KEK_REQUIRED: ");
+      assertFails(Output.of(command, segment, "--kek", other), "KEK_MISMATCH: ");
+      assertFails(withKek(command, moved), "FILE_UNREADABLE: ");
+    }
+  }
+
+  private static void assertFails(Output output, String sentinel) {
+    assertThat(output.code()).isNotZero();
+    assertThat(output.out() + output.err()).contains(sentinel);
+  }
+
+  @Test
+  void the_nonce_check_does_not_skip_a_file_with_a_damaged_magic_number() throws IOException {
+    Path copy = directory.resolve("copy");
+    Path backup = Files.copy(snapshot(), directory.resolve("backup"));
+    TestDirectories.copy(data, copy);
+    List<Path> damaged =
+        List.of(
+            copy.resolve(data.relativize(snapshot())),
+            copy.resolve(data.relativize(segment())),
+            backup);
+    for (Path file : damaged) {
+      Files.writeString(file, "?", StandardOpenOption.WRITE);
+    }
+
+    Output check = withKek("check-nonces", copy.toString(), backup.toString());
+
+    assertThat(check.code()).isEqualTo(14);
+    assertThat(damaged).allSatisfy(file -> assertThat(check.out()).contains(file.toString()));
+  }
+
+  private static Output withKek(String... arguments) {
+    return Output.of(
+        ObjectArrays.concat(arguments, new String[] {"--kek", kek.toString()}, String.class));
+  }
+
+  private static Path snapshot() throws IOException {
+    return find("snapshot\\.\\d+_\\d+");
+  }
+
+  private static Path segment() throws IOException {
+    return find("log_(inprogress_)?\\d.*");
+  }
+
+  private static Path find(String name) throws IOException {
+    return TestDirectories.listRecursively(data).stream()
+        .filter(file -> file.getFileName().toString().matches(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Map<Path, String> contents() throws IOException {
+    Map<Path, String> contents = new TreeMap<>();
+    for (Path file : TestDirectories.listRecursively(data)) {
+      if (Files.isRegularFile(file)) {
+        int hash = Arrays.hashCode(Files.readAllBytes(file));
+        contents.put(file, Files.getLastModifiedTime(file) + " " + hash);
+      }
+    }
+    return contents;
+  }
+}

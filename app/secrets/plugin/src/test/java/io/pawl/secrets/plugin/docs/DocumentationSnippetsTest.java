@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.plugin.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The code snippets in the documentation are quoted verbatim from programs that are tested. */
+final class DocumentationSnippetsTest {
+  private static final Path ROOT = Path.of("../../..");
+  private static final Path NOTEBOOK =
+      ROOT.resolve("docs/core/notebook/src/main/java/example/notebook");
+  private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```(?:java|xml)\\n(.*?)```");
+
+  @ParameterizedTest
+  @CsvSource({
+    "docs/secrets/encrypt-files.md, docs/secrets/example/pom.xml, docs/secrets/example/src/main/java/example/Example.java",
+    "docs/secrets/clients.md, docs/secrets/example/pom.xml, docs/secrets/example/src/main/java/example/Payments.java",
+    "docs/core/card-service.md, docs/core/card-service/pom.xml, docs/core/card-service/src/main/java/example/cards/Cards.java",
+    "docs/core/property-test-an-application.md, docs/core/notebook/pom.xml, docs/core/notebook/src/test/java/example/notebook/NotebookTest.java",
+  })
+  void every_snippet_appears_in_its_source_file(Path page, Path first, Path second)
+      throws IOException {
+    String sources = Files.readString(ROOT.resolve(first)) + Files.readString(ROOT.resolve(second));
+
+    assertThat(CODE_BLOCK.matcher(Files.readString(ROOT.resolve(page))).results())
+        .hasSize(2)
+        .allSatisfy(block -> assertThat(sources).contains(block.group(1)));
+  }
+
+  /** The tutorial compiles and runs this program. */
+  @Test
+  void the_readme_shows_a_whole_program() throws IOException {
+    String program = Files.readString(NOTEBOOK.resolve("Visits.java"));
+
+    assertThat(ROOT.resolve("README.md"))
+        .content()
+        .contains("```java\n" + program.substring(program.indexOf("import ")) + "```");
+  }
+
+  /** The earlier snippets are from Pawl 3.0. */
+  @Test
+  void the_last_snippet_of_the_upgrade_guide_quotes_the_notebook() throws IOException {
+    String page = Files.readString(ROOT.resolve("docs/core/upgrade-an-application.md"));
+    List<String> snippets = CODE_BLOCK.matcher(page).results().map(it -> it.group(1)).toList();
+
+    assertThat(NOTEBOOK.resolve("Notebook.java"))
+        .content()
+        .contains(snippets.get(snippets.size() - 1).split("\n\n", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "build-on-the-core, Shop",
+    "read-and-watch, Shop",
+    "run-a-job-on-one-instance, JobLease"
+  })
+  void a_guide_to_the_core_quotes_its_application(String guide, String application)
+      throws IOException {
+    String page = Files.readString(ROOT.resolve("docs/core/" + guide + ".md"));
+    Path source =
+        ROOT.resolve(
+            "app/core/simulation/src/test/java/io/pawl/core/simulation/" + application + ".java");
+
+    assertThat(CODE_BLOCK.matcher(page).results())
+        .flatMap(block -> List.of(block.group(1).split("\n\n", -1)))
+        .isNotEmpty()
+        .allSatisfy(declaration -> assertThat(source).content().contains(declaration));
+  }
+}

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.plugin.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.testkit.InMemoryStore;
+import io.pawl.secrets.plugin.Features;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Snapshots and backups, which share a format. One that is accepted must have the original rows.
+ */
+final class SnapshotTarget implements FuzzTarget {
+  /** Unwraps anything, so that only the file's own authentication protects its header. */
+  private static final KeyUnwrapper KEYS =
+      (binding, wrapped) -> Optional.of(SecretBytes.filledBy(new FixedEntropy()::fill));
+
+  private final InMemoryStore original = Samples.store();
+  private final Path file;
+
+  SnapshotTarget(Path scratch) {
+    file = scratch.resolve("snapshot");
+  }
+
+  @Override
+  public List<Bytes> seeds() throws IOException {
+    var unused =
+        new StoreApplier(Features.CATALOG, Samples.CLUSTER, original, KEYS).writeSnapshot(file);
+    return List.of(Bytes.wrap(Files.readAllBytes(file)));
+  }
+
+  @Override
+  public void test(Bytes input) throws IOException {
+    Files.write(file, input.toArray());
+    Errors.unlessRejected(() -> SnapshotFile.verify(file, KEYS)).ifPresent(this::assertOriginal);
+  }
+
+  private void assertOriginal(SnapshotFile snapshot) {
+    Map<Bytes, Bytes> rows = new TreeMap<>();
+    snapshot.forEachRow(rows::put);
+    assertThat(rows).isEqualTo(Samples.rows(original));
+    assertThat(snapshot.cluster()).isEqualTo(Samples.CLUSTER);
+  }
+}

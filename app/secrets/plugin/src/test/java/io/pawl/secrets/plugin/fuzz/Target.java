@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.plugin.fuzz;
+
+import com.google.common.base.Ascii;
+import io.pawl.adapters.ratis.relay.RelayTarget;
+import io.pawl.adapters.ratis.sealed.SegmentTarget;
+import io.pawl.secrets.plugin.cli.AuditTarget;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Every {@link FuzzTarget}. */
+enum Target {
+  HTTP(scratch -> new HttpTarget()),
+  JSON(scratch -> new JsonTarget()),
+  POLICY(scratch -> new PolicyTarget()),
+  ENTRY(scratch -> new EntryTarget()),
+  ROW(scratch -> new RowTarget()),
+  ENVELOPE(scratch -> new EnvelopeTarget()),
+  RELAY(scratch -> new RelayTarget()),
+  SEGMENT(SegmentTarget::new),
+  SNAPSHOT(SnapshotTarget::new),
+  IDENTITY(IdentityTarget::new),
+  PEM(PemTarget::new),
+  AUDIT(AuditTarget::new);
+
+  private interface Factory {
+    FuzzTarget create(Path scratch) throws IOException;
+  }
+
+  @SuppressWarnings("ImmutableEnumChecker") // The factories capture nothing.
+  private final Factory factory;
+
+  Target(Factory factory) {
+    this.factory = factory;
+  }
+
+  /**
+   * Creates the target.
+   *
+   * @param scratch an empty directory for its files
+   */
+  FuzzTarget create(Path scratch) throws IOException {
+    return factory.create(scratch);
+  }
+
+  @Override
+  public String toString() {
+    return Ascii.toLowerCase(name());
+  }
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.plugin.serve.tampering;
+
+import static io.pawl.secrets.plugin.harness.TestCluster.SECRET;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.testkit.Deadline;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.plugin.harness.LogFiles;
+import io.pawl.secrets.plugin.harness.TestCluster;
+import io.pawl.secrets.plugin.harness.TestHttpClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** The encrypted log in a real cluster. */
+@Tag("faults")
+@Execution(ExecutionMode.CONCURRENT)
+final class EncryptedLogTest {
+  private static final String PREFIX = "distinctive-name/";
+  private static final int ROTATIONS = 3;
+
+  @TempDir Path directory;
+
+  @Test
+  void the_raft_key_rotates_under_load_and_leader_changes_and_a_new_member_catches_up()
+      throws IOException {
+    try (TestCluster cluster = threeMembers();
+        PawlClient pawl = cluster.client(0)) {
+      AtomicInteger written = new AtomicInteger();
+      AtomicBoolean isDone = new AtomicBoolean();
+      Runnable load =
+          () -> {
+            while (!isDone.get()) {
+              pawl.put("secret/" + PREFIX + written.get(), SECRET);
+              written.incrementAndGet();
+            }
+          };
+      CompletableFuture<Void> writer =
+          CompletableFuture.runAsync(load, task -> new Thread(task, "writer").start());
+      for (int round = 0; round < ROTATIONS; round++) {
+        assertThat(pawl.rotateKey(Purpose.RAFT).key()).isPositive();
+        int leader = cluster.leader();
+        cluster.stop(leader);
+        cluster.start(leader);
+        cluster.awaitReady();
+        int target = written.get() + 10;
+        Deadline.await(() -> "writes continue", () -> written.get() > target);
+      }
+      isDone.set(true);
+      writer.join();
+
+      int joiner = cluster.add("mvstore");
+      cluster.start(joiner);
+      cluster.awaitMembers(0, 1, 2, joiner);
+      assertThat(pawl.list("secret/" + PREFIX)).hasSize(written.get());
+      assertThat(cluster.member(joiner).get("/v1/values/" + PREFIX + 0).body()).isEqualTo(SECRET);
+
+      cluster.stopAll();
+      Set<Envelope> entries = new HashSet<>();
+      for (int i = 0; i < cluster.size(); i++) {
+        Path log = cluster.node(i).memberDirectory().resolve("log");
+        assertThat(TestDirectories.filesContaining(PREFIX, log)).isEmpty();
+        LogFiles.read(log).forEach(entry -> addEnvelope(entry, entries));
+      }
+      // Without the salts, which would hide a reused epoch.
+      assertThat(entries).map(it -> List.of(it.dek(), it.nonce())).doesNotHaveDuplicates();
+      assertThat(entries.stream().map(Envelope::dek).distinct())
+          .hasSizeGreaterThanOrEqualTo(ROTATIONS);
+    }
+  }
+
+  @Test
+  void a_follower_with_a_token_planted_in_its_log_rejoins_as_a_new_member() throws IOException {
+    try (TestCluster cluster = threeMembers()) {
+      int victim = (cluster.leader() + 1) % cluster.size();
+      assertThat(cluster.member(victim).put("a", SECRET).statusCode()).isEqualTo(204);
+      String oldId = cluster.member(victim).status().id();
+      cluster.stop(victim);
+      Path log = cluster.node(victim).memberDirectory().resolve("log");
+      List<LogEntryProto> entries = LogFiles.read(log);
+      long term = entries.get(entries.size() - 1).getTerm();
+      entries.add(LogFiles.plantedToken("pawl_evil", term, entries.size()));
+      LogFiles.write(log, entries.stream().map(LogEntryProto::toByteArray).toList(), 0);
+
+      cluster.start(victim);
+      cluster.awaitMembers(0, 1, 2);
+
+      TestHttpClient member = cluster.member(victim);
+      assertThat(member.status().id()).isNotEqualTo(oldId);
+      assertThat(member.get("/v1/values/a").body()).isEqualTo(SECRET);
+      assertThat(member.send("GET", "/v1/values/a", "", "Authorization", "Bearer pawl_evil").body())
+          .contains("TOKEN_UNKNOWN");
+    }
+  }
+
+  private static void addEnvelope(LogEntryProto entry, Set<Envelope> envelopes) {
+    Bytes data = Bytes.wrap(entry.getStateMachineLogEntry().getLogData().toByteArray());
+    if (Envelope.decode(data) instanceof Decoded.Value<Envelope> envelope) {
+      envelopes.add(envelope.value());
+    }
+  }
+
+  private TestCluster threeMembers() throws IOException {
+    return new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore");
+  }
+}

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.plugin.serve.tampering;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.google.common.net.HostAndPort;
+import io.pawl.adapters.ratis.OfflineLog;
+import io.pawl.adapters.ratis.RatisEngine;
+import io.pawl.core.internal.kek.KekLocation;
+import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.core.internal.replica.keys.RaftCipher;
+import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.KeyTable;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.seal.Keystore;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.testkit.InMemoryStore;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.plugin.Features;
+import io.pawl.secrets.plugin.harness.LogFiles;
+import io.pawl.secrets.plugin.harness.TestNode;
+import io.pawl.secrets.server.state.token.Token;
+import io.pawl.secrets.server.state.token.TokenTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
+import net.jqwik.api.lifecycle.AfterContainer;
+import net.jqwik.api.lifecycle.BeforeContainer;
+import net.jqwik.api.statistics.Statistics;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
+
+/** Tampers with the log of a real node, which spans two terms and two raft keys. */
+@Tag("faults")
+final class LogTamperingProperties {
+  private static Path home;
+  private static Path log;
+  private static Kek kek;
+
+  @SuppressWarnings("NullAway.Init") // Assigned in a try block, which NullAway does not follow.
+  private static ClusterId cluster;
+
+  private static List<LogEntryProto> original;
+  private static StoreApplier genuine;
+
+  enum Attack {
+    EDIT,
+    PLANT_TOKEN,
+    PLANT_COMMIT_INDEX,
+    PLANT_CONFIGURATION,
+    DUPLICATE,
+    SWAP,
+    REMOVE,
+    TRUNCATE
+  }
+
+  @BeforeContainer
+  static void writeLog() throws IOException {
+    home = Files.createTempDirectory("pawl-log");
+    try (TestNode node = new TestNode(home)) {
+      for (int term = 1; term <= 2; term++) {
+        try (PawlClient pawl = node.start().http().pawlClient()) {
+          pawl.put("secret/app/a", "before " + term);
+          assertThat(pawl.rotateKey(Purpose.RAFT).key()).isPositive();
+          pawl.put("secret/app/a", "after " + term);
+          pawl.put("secret/app/b", "after " + term);
+        }
+        cluster = node.clusterId();
+        node.stop();
+      }
+      log = node.memberDirectory().resolve("log");
+      kek = new KekLocation.InFile(node.kek).open();
+    }
+    original = LogFiles.read(log);
+    genuine = new EmptyMember().replay(log);
+  }
+
+  @AfterContainer
+  static void deleteLog() throws IOException {
+    kek.close();
+    TestDirectories.delete(home);
+  }
+
+  @Example
+  void a_token_planted_in_the_uncommitted_tail_is_neither_started_with_nor_recovered()
+      throws IOException {
+    Path copy = copyOfLog();
+    assertThat(new EmptyMember().refusalOf(copy)).isEmpty();
+    LogFiles.write(copy, tamper(Attack.PLANT_TOKEN, original.size() - 1, original.size()), 0);
+    EmptyMember member = new EmptyMember();
+
+    assertThat(member.refusalOf(copy)).contains(LogError.LOG_ENTRY_ALTERED);
+    assertThat(catchThrowableOfType(Fault.class, () -> member.replay(copy)).sentinel())
+        .isEqualTo(LogError.LOG_ENTRY_ALTERED);
+    assertThat(TokenTable.stored(Features.CATALOG.state(member.store), Token.digestOf("evil")))
+        .isEmpty();
+  }
+
+  /** The documented limit is that entries can be cut off the end. */
+  @Property(tries = 300, shrinking = ShrinkingMode.OFF)
+  void a_change_is_detected_before_ratis_starts_unless_it_is_harmless_or_a_documented_limit(
+      @ForAll Attack attack, @ForAll Random random) throws IOException {
+    Path copy = copyOfLog();
+    List<byte[]> entries = tamper(attack, random.nextInt(original.size()), random.nextInt(1 << 16));
+    LogFiles.write(copy, entries, random.nextInt(entries.size() + 1));
+    Map<Path, Bytes> before = contents(copy);
+
+    Optional<Sentinel> refusal = new EmptyMember().refusalOf(copy);
+
+    Statistics.collect(attack, refusal);
+    if (refusal.isPresent()) {
+      // Without a store, an edited key in the bootstrap cannot be told from a wrong KEK.
+      assertThat(refusal.get())
+          .isIn(LogError.LOG_ENTRY_ALTERED, LogError.LOG_DAMAGED, KekError.KEK_MISMATCH);
+      assertThat(contents(copy)).isEqualTo(before);
+      return;
+    }
+    assertThat(attack)
+        .isNotIn(Attack.PLANT_TOKEN, Attack.PLANT_COMMIT_INDEX, Attack.PLANT_CONFIGURATION);
+    List<LogEntryProto> accepted = LogFiles.read(copy);
+    assertThat(accepted)
+        .allSatisfy(entry -> assertThat(dataOf(entry)).isEqualTo(dataOf(originalOf(entry))));
+    StoreApplier replayed = new EmptyMember().replay(copy);
+    long index = replayed.applied().index();
+    assertThat(replayed.digestAt(index)).isEqualTo(genuine.digestAt(index));
+  }
+
+  private static Path copyOfLog() throws IOException {
+    Path copy = Files.createTempDirectory(home, "copy").resolve("log");
+    TestDirectories.copy(log, copy);
+    return copy;
+  }
+
+  private static List<byte[]> tamper(Attack attack, int target, int detail) {
+    List<LogEntryProto> entries = new ArrayList<>(original);
+    LogEntryProto entry = entries.get(target);
+    int place = detail % (entries.size() + 1);
+    switch (attack) {
+      case EDIT -> {}
+      case PLANT_TOKEN -> entries.add(place, LogFiles.plantedToken("evil", entry.getTerm(), 0));
+      case PLANT_COMMIT_INDEX ->
+          entries.add(
+              place,
+              entry.toBuilder()
+                  .setMetadataEntry(MetadataProto.newBuilder().setCommitIndex(target))
+                  .build());
+      case PLANT_CONFIGURATION ->
+          entries.set(target, original.get(0).toBuilder().setTerm(entry.getTerm() + 1).build());
+      case DUPLICATE -> entries.add(place, entry);
+      case SWAP -> Collections.swap(entries, target, detail % entries.size());
+      case REMOVE -> entries.remove(target);
+      case TRUNCATE -> entries.subList(target, entries.size()).clear();
+    }
+    List<byte[]> renumbered = new ArrayList<>();
+    for (LogEntryProto each : entries) {
+      renumbered.add(each.toBuilder().setIndex(renumbered.size()).build().toByteArray());
+    }
+    if (attack == Attack.EDIT) {
+      byte[] bytes = renumbered.get(target);
+      bytes[detail / Byte.SIZE % bytes.length] ^= (byte) (1 << detail % Byte.SIZE);
+    }
+    return renumbered;
+  }
+
+  private static LogEntryProto originalOf(LogEntryProto entry) {
+    return original.get(Math.toIntExact(entry.getIndex()));
+  }
+
+  private static List<Object> dataOf(LogEntryProto entry) {
+    return List.of(
+        entry.getTerm(),
+        entry.getStateMachineLogEntry().getLogData(),
+        entry.getConfigurationEntry());
+  }
+
+  private static Map<Path, Bytes> contents(Path directory) throws IOException {
+    Map<Path, Bytes> contents = new TreeMap<>();
+    for (Path segment : LogFiles.segments(directory)) {
+      contents.put(segment, Bytes.wrap(Files.readAllBytes(segment)));
+    }
+    return contents;
+  }
+
+  /** A member with an empty store, for which the whole log is an unapplied tail. */
+  private static final class EmptyMember {
+    private final InMemoryStore store = new InMemoryStore();
+    private final StoreApplier applier =
+        new StoreApplier(Features.CATALOG, cluster, store, kek::unwrap);
+    private final RaftCipher cipher =
+        new RaftCipher(
+            Features.CATALOG,
+            new UnwrappedKeys(kek, new Keystore(cluster)),
+            () -> KeyTable.ring(Features.CATALOG.state(store)),
+            id -> false);
+
+    StoreApplier replay(Path directory) {
+      new OfflineLog(directory, cluster).replay(applier, cipher);
+      return applier;
+    }
+
+    /**
+     * Returns why the member refuses its log, or empty if it would start Ratis. An address without
+     * a port stops it just short of that, which is much quicker than a real start.
+     */
+    Optional<Sentinel> refusalOf(Path directory) {
+      Member self = new Member("n9-00000009", "no-port", "http");
+      LogEngine.Settings settings =
+          new LogEngine.Settings(
+              self,
+              Optional.of(HostAndPort.fromString(self.address())),
+              false,
+              new OfflineLog(directory, cluster),
+              1000,
+              Optional::empty,
+              null,
+              any -> Optional.empty(),
+              InstantSource.system());
+      Fault fault =
+          catchThrowableOfType(
+              Fault.class,
+              () -> new RatisEngine().start(settings, applier, cipher, halt -> {}).close());
+      return fault.getCause() instanceof IllegalStateException
+          ? Optional.empty()
+          : Optional.of(fault.sentinel());
+    }
+  }
+}

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Kills an application on the core while it sets up its database. */
-@NullMarked
-package io.pawl.app.crash;
-
-import org.jspecify.annotations.NullMarked;

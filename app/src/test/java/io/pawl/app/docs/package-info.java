@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Reads and checks the documentation. See {@code docs/CONTRIBUTING.md}. */
-@NullMarked
-package io.pawl.app.docs;
-
-import org.jspecify.annotations.NullMarked;
