@@ -110,6 +110,15 @@
   </dependencies>
 
   <build>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
+      <!-- Tests install the launcher, and find its plug-in on their class path. -->
+      <testResource>
+        <directory>src/main/package/lib</directory>
+      </testResource>
+    </testResources>
     <plugins>
       <!-- These tests spend most of their time waiting for elections and shutdowns, so they run in parallel JVMs. -->
       <plugin>

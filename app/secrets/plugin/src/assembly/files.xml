@@ -8,6 +8,10 @@
   <includeBaseDirectory>false</includeBaseDirectory>
   <fileSets>
     <fileSet>
+      <directory>secrets/plugin/src/main/package</directory>
+      <outputDirectory/>
+    </fileSet>
+    <fileSet>
       <directory>secrets/deploy</directory>
       <outputDirectory/>
       <includes>

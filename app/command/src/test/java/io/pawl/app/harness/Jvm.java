@@ -10,6 +10,7 @@ import com.google.common.collect.ImmutableList;
 import io.pawl.app.cli.Pawl;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -123,7 +124,12 @@ public final class Jvm {
             CLASS_PATH.stream()
                 .map(entry -> Path.of(entry).toUri().toString())
                 .collect(joining(" ")));
-    Path jar = Files.createDirectories(home.resolve("lib")).resolve("pawl.jar");
-    new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+    Path lib = Files.createDirectories(home.resolve("lib"));
+    new JarOutputStream(Files.newOutputStream(lib.resolve("pawl.jar")), manifest).close();
+    try (InputStream plugin = Jvm.class.getResourceAsStream("/plugin.sh")) {
+      if (plugin != null) {
+        Files.copy(plugin, lib.resolve("plugin.sh"));
+      }
+    }
   }
 }
