@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
           + " from the members' CA (--tls-cert): see --application-operator in `pawl certs generate`.",
       "Run `pawl help COMMAND` for a command's options."
     },
-    footer = "pawl demo")
+    footer = "pawl status --addr https://127.0.0.1:8200")
 public final class Pawl extends PawlCommand {
   private static final Plugin PLUGIN = Plugin.installed();
 
@@ -251,7 +251,7 @@ public final class Pawl extends PawlCommand {
     } else {
       console.warn(OptionHints.append(String.valueOf(failure.getMessage()), sentinel));
     }
-    return ExitCode.of(sentinel).code();
+    return PLUGIN.exitCodeOf(sentinel).code();
   }
 
   /** Returns whether the reader closed the pipe early, as in {@code pawl help | head -1}. */

@@ -10,7 +10,6 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The exit codes of commands, each with the errors that cause it. Scripts depend on both. */
@@ -83,12 +82,10 @@ public enum ExitCode {
     this.causes = ImmutableSet.copyOf(causes);
   }
 
-  /** Returns the exit code for an error of the core or of the plug-in. */
   public static ExitCode of(Sentinel error) {
     return Stream.of(values())
         .filter(exit -> exit.causes.contains(error))
         .findFirst()
-        .or(() -> Optional.ofNullable(Plugin.installed().exitCodes().get(error)))
         .orElse(error.kind() == Kind.CORRUPT ? INTEGRITY : REFUSED);
   }
 

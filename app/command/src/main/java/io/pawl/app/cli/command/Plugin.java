@@ -60,9 +60,9 @@ public interface Plugin {
     return Optional.empty();
   }
 
-  /** The exit codes of those of the plug-in's errors that do not have the default one. */
-  default Map<Sentinel, ExitCode> exitCodes() {
-    return Map.of();
+  /** Returns the exit code for an error of the plug-in or of the core. */
+  default ExitCode exitCodeOf(Sentinel error) {
+    return ExitCode.of(error);
   }
 
   /** The sentences that the command line appends to the remedies of errors. */

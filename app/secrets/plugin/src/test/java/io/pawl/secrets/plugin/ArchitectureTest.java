@@ -51,6 +51,7 @@ import io.pawl.ports.support.InterceptedStore;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Scheduler;
 import io.pawl.secrets.api.Problems;
+import io.pawl.secrets.plugin.cli.command.SecretCliError;
 import io.pawl.secrets.server.audit.AuditLog;
 import io.pawl.secrets.server.pipeline.Context;
 import io.pawl.secrets.server.state.policy.Acl;
@@ -141,7 +142,7 @@ class ArchitectureTest {
           .that()
           .implement(Sentinel.class)
           .and()
-          .doNotBelongToAnyOf(CliError.class)
+          .doNotBelongToAnyOf(CliError.class, SecretCliError.class)
           .should(
               be(
                   describe(

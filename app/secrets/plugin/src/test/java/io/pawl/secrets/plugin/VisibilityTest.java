@@ -51,7 +51,8 @@ final class VisibilityTest {
 
   @BeforeAll
   static void readSources() throws IOException, ClassNotFoundException {
-    for (File file : Traverser.forTree(VisibilityTest::children).breadthFirst(new File(".."))) {
+    for (File file :
+        Traverser.forTree(VisibilityTest::children).breadthFirst(new File("../../.."))) {
       String path = file.getPath().replace(File.separatorChar, '.');
       if (file.isFile() && (path.endsWith(".java") || path.contains("META-INF.services"))) {
         String source = Files.readString(file.toPath());

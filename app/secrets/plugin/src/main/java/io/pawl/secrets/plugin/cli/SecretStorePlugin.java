@@ -120,14 +120,16 @@ public final class SecretStorePlugin implements Plugin {
   }
 
   @Override
-  public Map<Sentinel, ExitCode> exitCodes() {
-    return Map.of(
-        SecretCliError.FILE_EXISTS, ExitCode.USAGE,
-        SecretCliError.INPUT_EMPTY, ExitCode.USAGE,
-        SecretCliError.PROMPT_FAILED, ExitCode.USAGE,
-        AdminError.RESTORE_IN_PROGRESS, ExitCode.NO_QUORUM,
-        ApiError.METHOD_UNKNOWN, ExitCode.INTEGRITY,
-        SecretCliError.IMPORT_INTERRUPTED, ExitCode.UNKNOWN_OUTCOME);
+  public ExitCode exitCodeOf(Sentinel error) {
+    Map<Sentinel, ExitCode> own =
+        Map.of(
+            SecretCliError.FILE_EXISTS, ExitCode.USAGE,
+            SecretCliError.INPUT_EMPTY, ExitCode.USAGE,
+            SecretCliError.PROMPT_FAILED, ExitCode.USAGE,
+            AdminError.RESTORE_IN_PROGRESS, ExitCode.NO_QUORUM,
+            ApiError.METHOD_UNKNOWN, ExitCode.INTEGRITY,
+            SecretCliError.IMPORT_INTERRUPTED, ExitCode.UNKNOWN_OUTCOME);
+    return own.getOrDefault(error, ExitCode.of(error));
   }
 
   @Override
