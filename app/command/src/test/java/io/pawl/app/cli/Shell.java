@@ -4,7 +4,7 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.app.harness.Jvm;
+import io.pawl.app.harness.PawlJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -79,7 +79,7 @@ public record Shell(Path home, Map<String, String> environment) {
   /** The script sets HOME, so that no test sees the developer's saved tokens. */
   private void installPawl() throws IOException {
     if (Files.notExists(home.resolve(".distribution"))) {
-      Jvm.installDistribution(home.resolve(".distribution"));
+      PawlJvm.installDistribution(home.resolve(".distribution"));
     }
     Path pawl = home.resolve("pawl");
     Files.writeString(
@@ -92,7 +92,9 @@ public record Shell(Path home, Map<String, String> environment) {
         exec '%s' "$@"
         """
             .formatted(
-                home, String.join("' '", Jvm.pawlForCerts()), String.join("' '", Jvm.pawl())));
+                home,
+                String.join("' '", PawlJvm.pawlForCerts()),
+                String.join("' '", PawlJvm.pawl())));
     Files.setPosixFilePermissions(pawl, PosixFilePermissions.fromString("rwx------"));
   }
 }

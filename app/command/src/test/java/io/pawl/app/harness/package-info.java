@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Runs the classes under test in child processes. */
+/** Runs {@code pawl} in child processes. */
 @NullMarked
 package io.pawl.app.harness;
 

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.condition.OS.LINUX;
 import io.pawl.app.cli.Output;
 import io.pawl.app.cli.Pawl;
 import io.pawl.app.cli.command.Console;
-import io.pawl.app.harness.Jvm;
+import io.pawl.app.harness.PawlJvm;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.client.ClientSettings;
 import io.pawl.secrets.client.PawlClient;
@@ -392,7 +392,7 @@ This describes a certificate with its name.
   void get_does_not_truncate_a_file_that_the_shell_opened_for_appending() throws Exception {
     put("secret/app/log", "s3cret");
     Path log = Files.writeString(directory.resolve("log"), "earlier\n");
-    ProcessBuilder pawl = new ProcessBuilder(new ArrayList<>(Jvm.pawl()));
+    ProcessBuilder pawl = new ProcessBuilder(new ArrayList<>(PawlJvm.pawl()));
     pawl.environment().remove("HOME");
     pawl.command()
         .addAll(Stream.of(onCluster("get", "secret/app/log", "--out", "/dev/stdout")).toList());

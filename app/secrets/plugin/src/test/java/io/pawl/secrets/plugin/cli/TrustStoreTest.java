@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Output;
-import io.pawl.app.harness.Jvm;
+import io.pawl.app.harness.PawlJvm;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.secrets.plugin.harness.TestCluster;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class TrustStoreTest {
 
   private static String get(TestCluster cluster, Path systemStore, String... options)
       throws IOException {
-    List<String> command = new ArrayList<>(Jvm.pawl());
+    List<String> command = new ArrayList<>(PawlJvm.pawl());
     command.addAll(
         List.of(
             "get", "secret/app/db", "--addr=" + cluster.member(0).url(), Output.UNTIL_DEADLINE));

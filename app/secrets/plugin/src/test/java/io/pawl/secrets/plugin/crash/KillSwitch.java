@@ -3,7 +3,7 @@ package io.pawl.secrets.plugin.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.harness.Jvm;
+import io.pawl.app.harness.StartupCache;
 import io.pawl.core.internal.replica.Programs;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -20,6 +20,7 @@ import java.util.List;
 final class KillSwitch {
   private static final String CALL_PREFIX = "kill-switch: ";
   private static final int KILLED = 128 + 9;
+  private static final StartupCache CACHE = new StartupCache(WarmUp.class);
 
   private final Path library;
 
@@ -45,7 +46,7 @@ final class KillSwitch {
             "-Djava.io.tmpdir=" + site.home(),
             // Configuring the log would take a good part of the process's short life.
             "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider");
-    List<String> command = new ArrayList<>(Jvm.cachedCommand(Step.class, options));
+    List<String> command = new ArrayList<>(CACHE.withTestClasses(Step.class, options));
     command.addAll(List.of(step.name(), input));
     command.addAll(site.toArguments());
     Path output = site.home().resolve("output");

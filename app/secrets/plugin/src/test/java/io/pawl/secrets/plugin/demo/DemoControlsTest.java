@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-import io.pawl.app.harness.Jvm;
+import io.pawl.app.harness.PawlJvm;
 import io.pawl.core.internal.replica.CoreBugs;
 import io.pawl.core.internal.replica.Patch;
 import io.pawl.ports.testkit.Deadline;
@@ -81,7 +81,7 @@ final class DemoControlsTest {
   }
 
   private void assertFails(Patch bug, String message) throws IOException {
-    List<String> demo = new ArrayList<>(Jvm.pawl(List.of(), List.of(bug.compile(directory))));
+    List<String> demo = new ArrayList<>(PawlJvm.pawl(List.of(), List.of(bug.compile(directory))));
     demo.add("demo");
 
     Process process = new ProcessBuilder(demo).redirectErrorStream(true).start();

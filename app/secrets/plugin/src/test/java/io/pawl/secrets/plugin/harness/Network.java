@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.harness;
 
-import static java.util.Objects.requireNonNull;
 
 import com.google.common.util.concurrent.RateLimiter;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -23,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * TCP proxies between the members. A test can partition the members, in one direction or both, and
@@ -35,6 +33,7 @@ import java.util.stream.Stream;
  */
 public final class Network implements AutoCloseable {
 
+  private final Path directory;
   private final List<ServerSocket> proxies = new ArrayList<>();
   private final Set<Connection> connections = new HashSet<>();
   private final List<Predicate<Flow>> stalls = new ArrayList<>();
@@ -57,6 +56,9 @@ public final class Network implements AutoCloseable {
     void remove();
   }
 
+  /** A member's host name, and the ports on which it listens for its peers. */
+  public record Host(String name, List<Integer> ports) {}
+
   private record Connection(Flow request, Socket inbound, Socket outbound) {
     Flow response() {
       return new Flow(
@@ -76,31 +78,34 @@ public final class Network implements AutoCloseable {
 
   /**
    * Puts proxies between child processes that have not started yet. Flows use the list's indexes.
+   * Each member must bind its ports on 127.0.0.1, advertise its name, and run with its {@link
+   * #jvmOption}.
    */
-  Network(Path directory, List<TestNode> nodes) throws IOException {
-    for (int from = 0; from < nodes.size(); from++) {
+  public Network(Path directory, List<Host> members) throws IOException {
+    this.directory = directory;
+    for (int from = 0; from < members.size(); from++) {
       StringBuilder hosts = new StringBuilder();
-      for (int to = 0; to < nodes.size(); to++) {
-        TestNode peer = nodes.get(to);
+      for (int to = 0; to < members.size(); to++) {
+        Host peer = members.get(to);
         String address = from == to ? "127.0.0.1" : "127.0.%s.%s".formatted(from + 1, to + 1);
-        hosts.append(address).append(' ').append(peer.name).append('\n');
+        hosts.append(address).append(' ').append(peer.name()).append('\n');
         if (from != to) {
-          listen(address, peer.listen.getPort(), new Flow(from, from, to));
-          listen(address, peer.port(), new Flow(from, from, to));
+          for (int port : peer.ports()) {
+            listen(address, port, new Flow(from, from, to));
+          }
         }
       }
-      useHostsFile(nodes.get(from), Files.writeString(directory.resolve("hosts" + from), hosts));
+      Files.writeString(hostsFile(from), hosts);
     }
   }
 
-  private static void useHostsFile(TestNode node, Path hosts) {
-    node.setHost(node.name);
-    node.bindHost = "127.0.0.1";
-    node.jvmOptions =
-        Stream.concat(
-                requireNonNull(node.jvmOptions).stream(),
-                Stream.of("-Djdk.net.hosts.file=" + hosts))
-            .toList();
+  /** Returns the option that makes a member's JVM reach its peers through the proxies. */
+  public String jvmOption(int member) {
+    return "-Djdk.net.hosts.file=" + hostsFile(member);
+  }
+
+  private Path hostsFile(int member) {
+    return directory.resolve("hosts" + member);
   }
 
   /** Stalls the matching flows. No bytes are dropped, so they arrive late. */

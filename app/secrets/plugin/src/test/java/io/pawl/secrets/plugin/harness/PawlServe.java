@@ -4,7 +4,7 @@ package io.pawl.secrets.plugin.harness;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.net.HostAndPort;
-import io.pawl.app.harness.Jvm;
+import io.pawl.app.harness.PawlJvm;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ final class PawlServe {
   static ProcessBuilder command(TestNode node, List<String> options) {
     ProcessBuilder builder =
         node.release == null
-            ? new ProcessBuilder(Jvm.pawl(options, node.overlay))
+            ? new ProcessBuilder(PawlJvm.pawl(options, node.overlay))
             : node.release.launcher(options);
     List<String> command = new ArrayList<>(builder.command());
     command.addAll(

@@ -156,7 +156,20 @@ public final class TestCluster implements AutoCloseable {
 
   /** Puts a {@link Network} between the nodes, none of which may have started. */
   public void connectThroughProxies() throws IOException {
-    network = new Network(directory, nodes);
+    network =
+        new Network(
+            directory,
+            nodes.stream()
+                .map(it -> new Network.Host(it.name, List.of(it.listen.getPort(), it.port())))
+                .toList());
+    for (int i = 0; i < size(); i++) {
+      TestNode node = node(i);
+      node.setHost(node.name);
+      node.bindHost = "127.0.0.1";
+      node.jvmOptions =
+          Stream.concat(requireNonNull(node.jvmOptions).stream(), Stream.of(network.jvmOption(i)))
+              .toList();
+    }
   }
 
   public int size() {

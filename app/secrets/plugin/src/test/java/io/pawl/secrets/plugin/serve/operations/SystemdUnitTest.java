@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.base.Splitter;
-import io.pawl.app.harness.Jvm;
+import io.pawl.app.harness.PawlJvm;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
@@ -66,7 +66,7 @@ final class SystemdUnitTest {
     members = new TestCa(etc, "members-ca");
     operator = new TestCa(etc, "ca").issue("olivia").withAuthorities(members.file());
     issueCertificate();
-    Jvm.installDistribution(root.resolve("opt/pawl"));
+    PawlJvm.installDistribution(root.resolve("opt/pawl"));
   }
 
   @AfterEach
