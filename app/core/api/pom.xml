@@ -76,6 +76,7 @@
             </goals>
             <configuration>
               <includes>
+                <include>**/harness/*.class</include>
                 <include>**/DataDirectories.class</include>
                 <include>**/Ledger.class</include>
                 <include>**/LoggedWarnings.class</include>

@@ -5,6 +5,8 @@ import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.util.stream.Collectors.joining;
 
 import io.pawl.app.cli.Pawl;
+import io.pawl.core.harness.Jvm;
+import io.pawl.core.harness.StartupCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -2,13 +2,13 @@
 package io.pawl.secrets.plugin.campaign;
 
 import com.google.common.collect.ImmutableList;
+import io.pawl.core.harness.Network;
 import io.pawl.core.internal.replica.FileDamage;
 import io.pawl.secrets.plugin.campaign.check.DataFiles;
 import io.pawl.secrets.plugin.campaign.check.LiveTokens;
 import io.pawl.secrets.plugin.campaign.cluster.Disk;
 import io.pawl.secrets.plugin.campaign.cluster.Machine;
 import io.pawl.secrets.plugin.campaign.cluster.WallClock;
-import io.pawl.secrets.plugin.harness.Network;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;

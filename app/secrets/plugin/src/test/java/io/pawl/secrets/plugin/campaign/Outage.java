@@ -3,10 +3,10 @@ package io.pawl.secrets.plugin.campaign;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.harness.Background;
+import io.pawl.core.harness.Network;
 import io.pawl.secrets.plugin.campaign.check.Recovery;
 import io.pawl.secrets.plugin.campaign.cluster.Machine;
-import io.pawl.secrets.plugin.harness.Background;
-import io.pawl.secrets.plugin.harness.Network;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.pawl.secrets.plugin.campaign;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.app.harness.Jvm;
+import io.pawl.core.harness.Background;
+import io.pawl.core.harness.Jvm;
 import io.pawl.secrets.plugin.campaign.cluster.Machine;
-import io.pawl.secrets.plugin.harness.Background;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;

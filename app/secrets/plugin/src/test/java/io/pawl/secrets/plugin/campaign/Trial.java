@@ -3,6 +3,8 @@ package io.pawl.secrets.plugin.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.core.harness.Attempt;
+import io.pawl.core.harness.Background;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.plugin.campaign.check.DataFiles;
@@ -13,8 +15,6 @@ import io.pawl.secrets.plugin.campaign.cluster.Machine;
 import io.pawl.secrets.plugin.campaign.cluster.Testbed;
 import io.pawl.secrets.plugin.campaign.transition.Transition;
 import io.pawl.secrets.plugin.campaign.transition.Trigger;
-import io.pawl.secrets.plugin.harness.Attempt;
-import io.pawl.secrets.plugin.harness.Background;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

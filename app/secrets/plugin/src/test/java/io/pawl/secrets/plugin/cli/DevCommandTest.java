@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Pawl;
 import io.pawl.app.cli.Shell;
-import io.pawl.app.harness.Jvm;
+import io.pawl.core.harness.Jvm;
 import io.pawl.core.internal.node.monitor.NodeObserver;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;

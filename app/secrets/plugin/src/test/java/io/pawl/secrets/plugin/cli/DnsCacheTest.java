@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Pawl;
 import io.pawl.app.cli.Shell;
-import io.pawl.app.harness.Jvm;
+import io.pawl.core.harness.Jvm;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

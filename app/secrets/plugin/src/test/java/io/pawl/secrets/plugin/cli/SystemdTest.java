@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.net.HostAndPort;
+import io.pawl.core.harness.Background;
 import io.pawl.core.internal.node.Obstacle;
 import io.pawl.core.internal.node.RunningNode;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.plugin.harness.Background;
 import io.pawl.secrets.plugin.harness.NotifySocket;
 import io.pawl.secrets.plugin.harness.PawlKeyService;
 import io.pawl.secrets.plugin.harness.TestCluster;

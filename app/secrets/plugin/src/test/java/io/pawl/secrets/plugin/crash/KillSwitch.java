@@ -3,7 +3,7 @@ package io.pawl.secrets.plugin.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.harness.StartupCache;
+import io.pawl.core.harness.StartupCache;
 import io.pawl.core.internal.replica.Programs;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.cli.Output;
+import io.pawl.core.harness.Background;
+import io.pawl.core.harness.Network;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.tls.Credentials;

@@ -3,6 +3,7 @@ package io.pawl.secrets.plugin.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.core.harness.MemberClient;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.PortRange;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.net.HostAndPort;
-import io.pawl.app.harness.Jvm;
+import io.pawl.core.harness.Jvm;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.node.backup.BackupSchedule;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import io.pawl.core.harness.Background;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.api.ValueApi;
 import io.pawl.secrets.client.PawlClient;

@@ -4,9 +4,9 @@ package io.pawl.secrets.plugin.campaign.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.harness.Attempt;
 import io.pawl.secrets.plugin.campaign.check.CounterHistory.Outcome;
 import io.pawl.secrets.plugin.campaign.cluster.Operator;
-import io.pawl.secrets.plugin.harness.Attempt;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.util.List;
 

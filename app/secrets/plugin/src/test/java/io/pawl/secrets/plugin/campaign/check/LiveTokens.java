@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Queues;
+import io.pawl.core.harness.Attempt;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.secrets.api.AccessApi;
 import io.pawl.secrets.api.AccessApi.CreateTokenResponse;
-import io.pawl.secrets.plugin.harness.Attempt;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.time.Duration;
 import java.util.List;

@@ -2,8 +2,8 @@
 package io.pawl.secrets.plugin.campaign.check;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.harness.Background;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.plugin.harness.Background;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.pawl.secrets.plugin.campaign.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.secrets.plugin.harness.Attempt;
+import io.pawl.core.harness.Attempt;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

@@ -4,10 +4,10 @@ package io.pawl.secrets.plugin.campaign.check;
 import static io.pawl.secrets.plugin.harness.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.core.harness.Attempt;
+import io.pawl.core.harness.Background;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.secrets.plugin.campaign.bank.Bank;
-import io.pawl.secrets.plugin.harness.Attempt;
-import io.pawl.secrets.plugin.harness.Background;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
+import io.pawl.core.harness.Attempt;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.plugin.campaign.cluster.Operator;
-import io.pawl.secrets.plugin.harness.Attempt;
 import io.pawl.secrets.plugin.harness.TestCluster;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.util.Base64;

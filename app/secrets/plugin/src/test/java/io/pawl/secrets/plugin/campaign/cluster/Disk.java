@@ -2,8 +2,8 @@
 package io.pawl.secrets.plugin.campaign.cluster;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.harness.Background;
 import io.pawl.core.internal.replica.Programs;
-import io.pawl.secrets.plugin.harness.Background;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -3,8 +3,8 @@ package io.pawl.secrets.plugin.campaign.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.core.harness.Network;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.plugin.harness.Network;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
 import io.pawl.secrets.plugin.harness.TestNode;
 import java.io.IOException;

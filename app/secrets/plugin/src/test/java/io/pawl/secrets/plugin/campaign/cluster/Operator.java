@@ -6,11 +6,11 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.util.concurrent.RateLimiter;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.harness.Attempt;
 import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.key.Purpose;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.plugin.harness.Attempt;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -2,11 +2,11 @@
 package io.pawl.secrets.plugin.campaign.cluster;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.harness.Network;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.plugin.harness.GoldenFiles;
-import io.pawl.secrets.plugin.harness.Network;
 import io.pawl.secrets.plugin.harness.TestCluster;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
 import io.pawl.secrets.plugin.harness.TestNode;

@@ -2,9 +2,9 @@
 package io.pawl.secrets.plugin.campaign.transition;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.harness.Network;
 import io.pawl.secrets.plugin.campaign.cluster.Machine;
 import io.pawl.secrets.plugin.campaign.cluster.Testbed;
-import io.pawl.secrets.plugin.harness.Network;
 import java.time.Duration;
 
 /** The leader is partitioned for a few seconds. The faults strike while the others replace it. */

@@ -4,11 +4,11 @@ package io.pawl.secrets.plugin.campaign.transition;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.harness.Network;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.plugin.campaign.check.DataFiles;
 import io.pawl.secrets.plugin.campaign.cluster.Machine;
 import io.pawl.secrets.plugin.campaign.cluster.Testbed;
-import io.pawl.secrets.plugin.harness.Network;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

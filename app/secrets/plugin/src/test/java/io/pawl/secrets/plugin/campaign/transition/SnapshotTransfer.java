@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.campaign.transition;
 
+import io.pawl.core.harness.Attempt;
+import io.pawl.core.harness.Network;
 import io.pawl.domain.key.Purpose;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.plugin.campaign.cluster.Machine;
 import io.pawl.secrets.plugin.campaign.cluster.Operator;
 import io.pawl.secrets.plugin.campaign.cluster.Testbed;
-import io.pawl.secrets.plugin.harness.Attempt;
-import io.pawl.secrets.plugin.harness.Network;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

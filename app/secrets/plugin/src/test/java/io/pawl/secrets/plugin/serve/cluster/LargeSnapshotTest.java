@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.harness.Network;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.plugin.harness.Network;
 import io.pawl.secrets.plugin.harness.TestCluster;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
 import io.pawl.secrets.plugin.harness.TestNode;

@@ -4,8 +4,8 @@ package io.pawl.secrets.plugin.serve.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
+import io.pawl.core.harness.Network;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.plugin.harness.Network;
 import io.pawl.secrets.plugin.harness.TestCluster;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.io.IOException;

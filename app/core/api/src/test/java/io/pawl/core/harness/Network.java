@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.harness;
-
+package io.pawl.core.harness;
 
 import com.google.common.util.concurrent.RateLimiter;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.harness;
-
+package io.pawl.core.harness;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.harness;
+package io.pawl.core.harness;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
