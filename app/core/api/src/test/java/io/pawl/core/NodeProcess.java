@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Throwables;
 import io.pawl.core.ObservedNode.Query;
+import io.pawl.core.harness.Jvm;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.testkit.Deadline;
 import java.io.EOFException;
@@ -16,7 +17,6 @@ import java.io.OutputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -25,19 +25,6 @@ import java.util.Map;
  * The child reads serialized queries from its standard input, and stops when that input ends.
  */
 final class NodeProcess {
-  /** The options trade peak performance for a fast start, and keep standard output clean. */
-  private static final List<String> JVM_OPTIONS =
-      List.of(
-          "-Xmx256m",
-          "-Xlog:disable",
-          "-XX:+UseSerialGC",
-          "-XX:TieredStopAtLevel=1",
-          "-XX:MetaspaceSize=128m",
-          "-XX:-UsePerfData",
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:-BytecodeVerificationRemote",
-          "-Dlogback.configurationFile=logback-child.xml");
-
   private final Process process;
 
   /** What a query has thrown, with its stack trace. */
@@ -54,12 +41,12 @@ final class NodeProcess {
    */
   static NodeProcess start(NodeConfig config, Map<String, String> environment, Path output)
       throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JVM_OPTIONS);
-    command.add("-Djava.io.tmpdir=" + output.getParent());
-    command.addAll(
-        List.of("-cp", System.getProperty("java.class.path"), NodeProcess.class.getName()));
+    List<String> command =
+        Jvm.command(
+            NodeProcess.class,
+            List.of(
+                "-Dlogback.configurationFile=logback-child.xml",
+                "-Djava.io.tmpdir=" + output.getParent()));
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectError(ProcessBuilder.Redirect.appendTo(output.toFile()));
