@@ -93,6 +93,37 @@
   </build>
 
   <profiles>
+    <!-- A test that is tagged "exclusive" saturates the machine, so it runs after the others. -->
+    <profile>
+      <id>faults</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <excludedGroups>exclusive</excludedGroups>
+                </configuration>
+              </execution>
+              <execution>
+                <id>exclusive</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>exclusive &amp; ${pawl.included.tags}</groups>
+                  <reportNameSuffix>exclusive</reportNameSuffix>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- A build without test sources has no test jars, so it must not resolve these dependencies. -->
     <profile>
       <id>test-dependencies</id>

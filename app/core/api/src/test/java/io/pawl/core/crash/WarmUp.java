@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.crash;
+package io.pawl.core.crash;
 
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.crash;
+package io.pawl.core.crash;
 
 import static com.google.common.collect.ImmutableMap.toImmutableMap;
+import static io.pawl.core.crash.Site.FIRST;
+import static io.pawl.core.crash.Site.JOINER;
 import static io.pawl.ports.testkit.Deadline.join;
-import static io.pawl.secrets.plugin.crash.Site.FIRST;
-import static io.pawl.secrets.plugin.crash.Site.JOINER;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,10 +16,10 @@ import io.pawl.core.Ledger;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
 import io.pawl.core.Thief;
+import io.pawl.core.crash.KillSwitch.Outcome;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.plugin.crash.KillSwitch.Outcome;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

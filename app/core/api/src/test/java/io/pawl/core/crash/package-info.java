@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Kills an application on the core while it sets up its database. */
 @NullMarked
-package io.pawl.secrets.plugin.crash;
+package io.pawl.core.crash;
 
 import org.jspecify.annotations.NullMarked;
