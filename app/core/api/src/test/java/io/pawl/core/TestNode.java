@@ -200,14 +200,7 @@ final class TestNode {
   /** Waits until the node has recorded that it is a member, and has cleaned up after any repair. */
   void awaitSettled() {
     awaitReady();
-    File manifest = data().resolve("pawl.internal/node").toFile();
-    File members = data().resolve("pawl.internal/created").toFile();
-    await(
-        () -> home + " has recorded its acceptance, and finished its repair",
-        () ->
-            manifest.exists()
-                && contentOf(manifest).contains("\"accepted\":true")
-                && requireNonNull(members.list()).length == 1);
+    DataDirectories.awaitSettled(data());
   }
 
   /** Waits until the cluster next confirms the member, which then deletes any leftover upload. */

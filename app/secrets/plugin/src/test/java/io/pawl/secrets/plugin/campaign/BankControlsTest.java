@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import io.pawl.core.internal.replica.CoreBugs;
 import io.pawl.core.internal.replica.Patch;
+import io.pawl.secrets.plugin.campaign.bank.BankApplication;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -121,6 +122,6 @@ final class BankControlsTest {
   @MethodSource("bugs")
   void the_campaign_fails(Patch bug, String scenario, String message, @TempDir Path directory)
       throws IOException {
-    CampaignControlsTest.assertFails(bug, scenario, message, directory);
+    new Controls(new BankApplication(), directory).assertFails(bug, scenario, message);
   }
 }

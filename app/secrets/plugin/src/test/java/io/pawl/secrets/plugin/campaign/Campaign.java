@@ -25,10 +25,13 @@ final class Campaign {
     this.out = out;
   }
 
-  public static void main(String[] args) throws IOException {
+  /** The argument is the class of the {@link Application}. */
+  public static void main(String[] args) throws IOException, ReflectiveOperationException {
     Sandbox.exitWithParent();
-    boolean passed = new Campaign(Options.from(System.getProperties()), System.out).run();
-    System.exit(passed ? 0 : 1);
+    Application application =
+        Class.forName(args[0]).asSubclass(Application.class).getConstructor().newInstance();
+    Options options = Options.from(application, System.getProperties());
+    System.exit(new Campaign(options, System.out).run() ? 0 : 1);
   }
 
   private boolean run() throws IOException {

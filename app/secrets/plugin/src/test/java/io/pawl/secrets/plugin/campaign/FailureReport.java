@@ -42,7 +42,7 @@ record FailureReport(Options options, Plan plan, int rounds, Testbed cluster, Th
     for (Machine member : cluster.members()) {
       printState(member, out);
       printLogAndThreads(member, out);
-      Files.copy(member.node().outputFile(), saved.resolve(member + ".log"), REPLACE_EXISTING);
+      Files.copy(member.output(), saved.resolve(member + ".log"), REPLACE_EXISTING);
     }
     out.printf("%nThe complete logs are in %s. To replay:%n", saved.toAbsolutePath());
     out.printf("  %s%n%n", options.replayCommand(plan, Math.max(1, rounds)));
@@ -62,7 +62,7 @@ record FailureReport(Options options, Plan plan, int rounds, Testbed cluster, Th
   }
 
   private static void printLogAndThreads(Machine member, PrintStream out) throws IOException {
-    Path log = member.node().outputFile();
+    Path log = member.output();
     List<String> lines = Files.readAllLines(log, ISO_8859_1);
     out.printf("== Log of %s%n", member);
     lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()).forEach(out::println);

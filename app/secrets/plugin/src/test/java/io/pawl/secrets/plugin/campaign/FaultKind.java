@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableList;
 import io.pawl.core.harness.Network;
 import io.pawl.core.internal.replica.FileDamage;
 import io.pawl.secrets.plugin.campaign.check.DataFiles;
-import io.pawl.secrets.plugin.campaign.check.LiveTokens;
+import io.pawl.secrets.plugin.campaign.check.Workload;
 import io.pawl.secrets.plugin.campaign.cluster.Disk;
 import io.pawl.secrets.plugin.campaign.cluster.Machine;
 import io.pawl.secrets.plugin.campaign.cluster.WallClock;
@@ -113,9 +113,9 @@ enum FaultKind {
     return this != FULL_DISK;
   }
 
-  /** The time that a majority agrees on is the cluster's time, and rightly expires tokens. */
+  /** The time that a majority agrees on is the cluster's time, so a TTL would rightly expire. */
   private static Duration clockError(boolean inMinority) {
-    return inMinority ? LiveTokens.TTL.multipliedBy(2) : LiveTokens.TTL.dividedBy(3);
+    return inMinority ? Workload.TTL.multipliedBy(2) : Workload.TTL.dividedBy(3);
   }
 
   private static Remedy kill(Machine member) {

@@ -9,16 +9,16 @@ import java.util.List;
  * @param number its position in the schedule, from 1
  * @param engines the storage engine of each member
  */
-record Plan(
+public record Plan(
     int number, Application application, List<String> engines, boolean tls, List<Round> rounds) {
 
-  boolean includes(TransitionKind transition) {
+  public boolean includes(TransitionKind transition) {
     return rounds.stream().anyMatch(round -> round.transition() == transition);
   }
 
   @Override
   public String toString() {
     return "Cluster %s: %s on %s, %s TLS"
-        .formatted(number, Scenario.word(application), engines, tls ? "with" : "without");
+        .formatted(number, application.name(), engines, tls ? "with" : "without");
   }
 }

@@ -40,14 +40,15 @@ final class Sandbox {
   private Sandbox() {}
 
   /**
-   * Runs a main class with this JVM's class path and Pawl's system properties, copies its output,
-   * and returns its exit code.
+   * Runs a {@link Campaign} with this JVM's class path and Pawl's system properties, copies its
+   * output, and returns its exit code.
    *
    * @param overlay classes that replace those under test, also in the processes that the program
    *     starts
    * @param overrides options such as {@code seed=1}, which take precedence over those properties
    */
-  static int run(Class<?> main, List<Path> overlay, List<String> overrides, PrintStream out)
+  static int run(
+      Application application, List<Path> overlay, List<String> overrides, PrintStream out)
       throws IOException {
     List<String> command = new ArrayList<>();
     // In a session of its own, the first process survives a signal to the build's process group.
@@ -59,7 +60,8 @@ final class Sandbox {
         .filter(name -> name.startsWith(Options.PREFIX))
         .forEach(name -> options.add("-D%s=%s".formatted(name, System.getProperty(name))));
     overrides.forEach(option -> options.add("-D" + Options.PREFIX + option));
-    command.addAll(Jvm.withOverlay(main, options, overlay));
+    command.addAll(Jvm.withOverlay(Campaign.class, options, overlay));
+    command.add(application.getClass().getName());
 
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (BufferedReader output = process.inputReader(UTF_8)) {

@@ -9,16 +9,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Restricts a schedule to some cluster sizes, transitions, faults and targets, as in {@code
- * 3,election,full-disk,all}. A dimension that no word refers to is unrestricted. The members run
- * the secret store, unless one of the words is {@code bank}.
+ * Restricts an application's schedule to some cluster sizes, transitions, faults and targets, as in
+ * {@code 3,election,full-disk,all}. A word can also select an application. A dimension that no word
+ * refers to is unrestricted.
  */
-record Scenario(List<String> words) {
+record Scenario(Application application, List<String> words) {
+  private static final List<String> APPLICATIONS = List.of("bank", "secret-store");
   private static final List<Integer> SIZES = List.of(1, 3, 5);
   private static final List<Target> TARGETS =
       List.of(Target.LEADER, Target.FOLLOWER, Target.MAJORITY, Target.ALL);
 
-  static Scenario parse(String text) {
+  static Scenario parse(Application application, String text) {
     List<String> words = Splitter.on(',').trimResults().omitEmptyStrings().splitToList(text);
     List<String> known =
         Stream.of(
@@ -26,29 +27,36 @@ record Scenario(List<String> words) {
                 List.of(TransitionKind.values()),
                 List.of(FaultKind.values()),
                 TARGETS,
-                List.of(Application.BANK))
+                APPLICATIONS)
             .flatMap(List::stream)
             .map(Scenario::word)
             .toList();
     checkArgument(known.containsAll(words), "Unknown scenario '%s'. Combine: %s.", text, known);
-    Scenario scenario = new Scenario(words);
-    for (TransitionKind transition : TransitionKind.values()) {
-      checkArgument(
-          scenario.application().supports(transition) || !words.contains(word(transition)),
-          "The %s has no transition '%s'. Remove one of the two words.",
-          word(scenario.application()),
-          word(transition));
-    }
+    Scenario scenario = new Scenario(application, words);
+    checkArgument(
+        !words.contains(application.name()) || !scenario.transitions().isEmpty(),
+        "The %s has no transition that '%s' names. Remove '%s', or name another transition.",
+        application.name(),
+        text,
+        application.name());
     return scenario;
   }
 
-  /** Returns the word for an application, a size, a transition, a fault or a target. */
+  /** Returns the word for a size, a transition, a fault or a target. */
   static String word(Object choice) {
     return CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.LOWER_HYPHEN, choice.toString());
   }
 
-  Application application() {
-    return words.contains(word(Application.BANK)) ? Application.BANK : Application.SECRET_STORE;
+  /** Whether the words leave anything for this application to do. */
+  boolean applies() {
+    return select(APPLICATIONS).contains(application.name()) && !transitions().isEmpty();
+  }
+
+  /** Returns the same scenario, restricted to this application. */
+  Scenario named() {
+    return new Scenario(
+        application,
+        Stream.concat(Stream.of(application.name()), words.stream()).distinct().toList());
   }
 
   /** Returns the sizes, without 1 if nothing in this scenario can happen to a single member. */
@@ -62,7 +70,9 @@ record Scenario(List<String> words) {
   }
 
   List<TransitionKind> transitions() {
-    return select(Stream.of(TransitionKind.values()).filter(application()::supports).toList());
+    return select(List.of(TransitionKind.values())).stream()
+        .filter(kind -> kind.factoryOf(application).isPresent())
+        .toList();
   }
 
   List<FaultKind> faults() {

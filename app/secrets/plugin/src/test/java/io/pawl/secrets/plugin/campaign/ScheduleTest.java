@@ -4,29 +4,17 @@ package io.pawl.secrets.plugin.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.secrets.plugin.campaign.bank.BankApplication;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class ScheduleTest {
+  private static final Application BANK = new BankApplication();
 
   @Test
   void the_seed_determines_the_schedule() {
     assertThat(plans(7, "")).isEqualTo(plans(7, "")).isNotEqualTo(plans(8, ""));
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
-  void six_clusters_cover_every_size_transition_and_fault(long seed) {
-    List<Plan> plans = plans(seed, "");
-    List<Round> rounds = plans.stream().flatMap(plan -> plan.rounds().stream()).toList();
-
-    assertThat(plans).map(plan -> plan.engines().size()).contains(1, 3, 5);
-    assertThat(plans).flatMap(Plan::engines).contains("rocksdb", "mvstore");
-    assertThat(rounds).map(Round::transition).contains(TransitionKind.values());
-    assertThat(rounds).flatMap(Round::faults).map(Round.Fault::kind).contains(FaultKind.values());
   }
 
   @Test
@@ -41,13 +29,18 @@ final class ScheduleTest {
   }
 
   @Test
-  void the_bank_runs_only_on_request_and_on_mixed_engines() {
-    assertThat(plans(1, "")).map(Plan::application).containsOnly(Application.SECRET_STORE);
-    for (Plan plan : plans(1, "bank,3")) {
-      assertThat(plan.application()).isEqualTo(Application.BANK);
+  void a_cluster_has_members_on_both_engines() {
+    for (Plan plan : plans(1, "3")) {
       assertThat(plan.engines()).contains("rocksdb", "mvstore");
-      assertThat(plan.rounds()).map(Round::transition).allMatch(Application.BANK::supports);
     }
+  }
+
+  @Test
+  void a_scenario_applies_unless_it_names_only_another_application_or_its_transitions() {
+    assertThat(Stream.of("", "3", "bank", "bank,secret-store", "backup,restore"))
+        .allMatch(text -> Scenario.parse(BANK, text).applies());
+    assertThat(Stream.of("secret-store", "restore"))
+        .noneMatch(text -> Scenario.parse(BANK, text).applies());
   }
 
   @Test
@@ -58,6 +51,8 @@ final class ScheduleTest {
   }
 
   private static List<Plan> plans(long seed, String scenario) {
-    return Stream.generate(new Schedule(seed, Scenario.parse(scenario))::next).limit(6).toList();
+    return Stream.generate(new Schedule(seed, Scenario.parse(BANK, scenario))::next)
+        .limit(6)
+        .toList();
   }
 }

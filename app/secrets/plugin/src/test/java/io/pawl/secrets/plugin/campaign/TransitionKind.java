@@ -1,23 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.campaign;
 
-import io.pawl.secrets.plugin.campaign.cluster.Machine;
-import io.pawl.secrets.plugin.campaign.cluster.Testbed;
 import io.pawl.secrets.plugin.campaign.transition.Backup;
 import io.pawl.secrets.plugin.campaign.transition.Election;
 import io.pawl.secrets.plugin.campaign.transition.FirstJoin;
 import io.pawl.secrets.plugin.campaign.transition.KekReplacement;
-import io.pawl.secrets.plugin.campaign.transition.KeyRotation;
-import io.pawl.secrets.plugin.campaign.transition.Rekey;
-import io.pawl.secrets.plugin.campaign.transition.Restore;
 import io.pawl.secrets.plugin.campaign.transition.SnapshotTransfer;
 import io.pawl.secrets.plugin.campaign.transition.SteadyState;
 import io.pawl.secrets.plugin.campaign.transition.Transition;
-import io.pawl.secrets.plugin.campaign.transition.Upgrade;
-import java.util.List;
+import java.util.Optional;
 
 /** What the cluster is doing when the faults strike. */
-enum TransitionKind {
+public enum TransitionKind {
   STEADY_STATE,
   FIRST_JOIN,
   ELECTION,
@@ -39,24 +33,20 @@ enum TransitionKind {
     return this == FIRST_JOIN || this == UPGRADE;
   }
 
-  /**
-   * Creates the transition.
-   *
-   * @param members all of them, starting with the leader
-   */
-  Transition create(Application application, Testbed cluster, List<Machine> members) {
-    return switch (this) {
-      case STEADY_STATE -> new SteadyState();
-      case FIRST_JOIN -> new FirstJoin(cluster, members.get(0), members.get(1));
-      case ELECTION -> new Election(cluster, members.get(0));
-      case SNAPSHOT_TRANSFER -> new SnapshotTransfer(cluster, members.get(1));
-      case ROTATION -> new KeyRotation(cluster.operator());
-      case RETIREMENT -> application.retirement(cluster);
-      case REKEY -> new Rekey(cluster, application::rekey);
-      case KEK_REPLACEMENT -> new KekReplacement(cluster);
-      case UPGRADE -> new Upgrade(cluster);
-      case BACKUP -> new Backup(cluster, members.get(0));
-      case RESTORE -> new Restore(cluster, members);
-    };
+  /** Returns how an application goes through this transition, unless it has no such transition. */
+  Optional<Transition.Factory> factoryOf(Application application) {
+    Transition.Factory factory =
+        switch (this) {
+          case STEADY_STATE -> (cluster, members) -> new SteadyState();
+          case FIRST_JOIN ->
+              (cluster, members) -> new FirstJoin(cluster, members.get(0), members.get(1));
+          case ELECTION -> (cluster, members) -> new Election(cluster, members.get(0));
+          case SNAPSHOT_TRANSFER ->
+              (cluster, members) -> new SnapshotTransfer(cluster, members.get(1));
+          case KEK_REPLACEMENT -> (cluster, members) -> new KekReplacement(cluster);
+          case BACKUP -> (cluster, members) -> new Backup(application, cluster, members.get(0));
+          case ROTATION, RETIREMENT, REKEY, UPGRADE, RESTORE -> application.transitions().get(this);
+        };
+    return Optional.ofNullable(factory);
   }
 }

@@ -13,6 +13,7 @@ import io.pawl.secrets.plugin.campaign.check.Recovery;
 import io.pawl.secrets.plugin.campaign.check.Workload;
 import io.pawl.secrets.plugin.campaign.cluster.Machine;
 import io.pawl.secrets.plugin.campaign.cluster.Testbed;
+import io.pawl.secrets.plugin.campaign.transition.Backup;
 import io.pawl.secrets.plugin.campaign.transition.Transition;
 import io.pawl.secrets.plugin.campaign.transition.Trigger;
 import java.io.IOException;
@@ -52,7 +53,8 @@ final class Trial {
   /** Runs a round under load, and returns how the cluster recovered. */
   Recovery run(Round round) {
     List<Machine> members = cast(round);
-    Transition transition = round.transition().create(application, cluster, members);
+    Transition transition =
+        round.transition().factoryOf(application).orElseThrow().create(cluster, members);
     Outage outage = new Outage(round, members);
     long operationsBefore = operations();
     int restartsBefore = restarts();
@@ -106,7 +108,7 @@ final class Trial {
       workload.verify(cluster.clients());
     }
     // A later rotation would re-encrypt the values, and so erase a repeated nonce.
-    Path backup = application.backUp(cluster);
+    Path backup = new Backup(application, cluster, cluster.leader()).download();
     DataFiles.assertUniqueNonces(List.of(backup), cluster.kek());
     verifyIdentities();
     cluster.members().forEach(member -> DataFiles.awaitNoLeftovers(member.data()));
@@ -142,9 +144,9 @@ final class Trial {
         cluster.members().stream().map(Machine::data).toList(), cluster.kek());
     for (Machine member : cluster.members()) {
       DataFiles.assertNoPlaintext(member.disk().root());
-      DataFiles.assertNoPlaintext(member.node().outputFile());
+      DataFiles.assertNoPlaintext(member.home());
       if (!corrupted.contains(member)) {
-        assertThat(Files.readAllLines(member.node().outputFile()))
+        assertThat(Files.readAllLines(member.output()))
             .as("False alarms of %s", member)
             .noneMatch(line -> line.contains("The scrub found damage"));
       }

@@ -4,9 +4,8 @@ package io.pawl.secrets.plugin.harness;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.io.MoreFiles;
 import com.google.common.net.HostAndPort;
-import io.pawl.core.harness.Jvm;
+import io.pawl.core.DataDirectories;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.node.backup.BackupSchedule;
@@ -35,13 +34,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -116,9 +112,7 @@ public final class TestNode implements AutoCloseable {
   private final Path directory;
   private final Path output;
   private HostAndPort httpAddress = HostAndPort.fromParts("127.0.0.1", TestHttpClient.freePort());
-  private TestHttpClient http;
-  private Function<List<String>, ProcessBuilder> program =
-      options -> PawlServe.command(this, options);
+  private final TestHttpClient http;
   private final Queue<Fault> halts = new ConcurrentLinkedQueue<>();
   private volatile @Nullable Process process;
 
@@ -175,16 +169,7 @@ public final class TestNode implements AutoCloseable {
   /** Waits until the node is a member, and has deleted what a repair has left behind. */
   public void awaitSettled() {
     awaitReady();
-    awaitAccepted();
-    Deadline.await(() -> data + " has finished its repair", this::hasOnlyCurrentFiles);
-  }
-
-  private boolean hasOnlyCurrentFiles() {
-    try {
-      return MoreFiles.listFiles(data.resolve("pawl.internal/created")).size() == 1;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    DataDirectories.awaitSettled(data);
   }
 
   /** Edits the JSON in a stopped node's manifest, and drops the checksum. */
@@ -253,21 +238,8 @@ public final class TestNode implements AutoCloseable {
         : new KekLocation.Replacing(current, new KekLocation.InFile(oldKek));
   }
 
-  /**
-   * Runs another application in the child process. It serves {@link #http} on a port of its own.
-   */
-  public void runInstead(Class<?> main, Supplier<String> argument) {
-    http = new TestHttpClient(TestHttpClient.freePort(), null);
-    program =
-        options -> {
-          ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(Jvm.command(main, options)));
-          builder.command().add(argument.get());
-          return builder;
-        };
-  }
-
   private Process startProcess(List<String> options) {
-    ProcessBuilder builder = program.apply(options);
+    ProcessBuilder builder = PawlServe.command(this, options);
     builder.command().addAll(0, wrapper);
     try {
       ProcessBuilder.Redirect log = ProcessBuilder.Redirect.appendTo(output.toFile());

@@ -1,22 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.campaign.bank;
 
-import static java.util.Objects.requireNonNull;
-
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
+import io.pawl.core.harness.Jvm;
+import io.pawl.core.harness.MemberClient;
 import io.pawl.core.internal.node.peers.HttpPeerTransport;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
+import io.pawl.core.internal.replica.PortRange;
 import io.pawl.domain.fault.Fault;
 import io.pawl.secrets.plugin.campaign.cluster.Machine;
-import io.pawl.secrets.plugin.harness.TestNode;
-import io.pawl.secrets.plugin.logging.ServerLog;
+import io.pawl.secrets.plugin.campaign.cluster.Program;
+import io.pawl.secrets.plugin.campaign.cluster.Testbed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,8 +28,16 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/** One member of the bank, with the settings and exit codes that {@code pawl serve} would have. */
+/** One member of the bank, which exits with the codes of the {@code pawl} command. */
 public final class BankProcess {
+  /** A restart cannot fix the errors with these codes. */
+  private static final ImmutableSet<Integer> FINAL_EXIT_CODES =
+      ImmutableSet.of(
+          ExitCode.USAGE.code(),
+          ExitCode.KEK.code(),
+          ExitCode.REGISTRATION_REFUSED.code(),
+          ExitCode.INTEGRITY.code(),
+          ExitCode.HALTED.code());
 
   /** The only argument of the process, as JSON. */
   public record Settings(
@@ -40,26 +52,23 @@ public final class BankProcess {
       int peerPort,
       int clientPort,
       List<String> peers,
-      int snapshotEvery,
       Optional<Tls> tls) {
 
-    static Settings of(Machine machine, String database, List<String> peers) {
-      TestNode node = machine.node();
+    static Settings of(
+        Testbed cluster, Machine machine, String database, int clientPort, Optional<Tls> tls) {
       return new Settings(
-          node.name,
-          node.data.toString(),
+          machine.name(),
+          machine.data().toString(),
           database,
           machine.backups().toString(),
-          node.engine,
-          node.kek.toString(),
-          Optional.ofNullable(node.oldKek).map(Path::toString),
-          node.listen.getPort(),
-          node.port(),
-          node.http().port(),
-          peers,
-          node.snapshotEvery,
-          Optional.ofNullable(node.security.tls())
-              .map(files -> Tls.of(files, requireNonNull(node.security.membersCa()))));
+          machine.engine(),
+          cluster.kek().toString(),
+          cluster.oldKek().map(Path::toString),
+          machine.raftPort(),
+          machine.httpPort(),
+          clientPort,
+          cluster.machines().stream().map(Machine::httpAddress).toList(),
+          tls);
     }
 
     String advertised(int port) {
@@ -74,8 +83,10 @@ public final class BankProcess {
 
   /** The PEM files for connections between members. Clients always use plain HTTP. */
   public record Tls(String certificate, String key, String membersCa) {
-    static Tls of(TlsFiles files, Path membersCa) {
-      return new Tls(files.certificate().toString(), files.key().toString(), membersCa.toString());
+    static Tls issue(TestCa membersCa, String host) {
+      TlsFiles files = membersCa.issueForHost(host);
+      return new Tls(
+          files.certificate().toString(), files.key().toString(), membersCa.file().toString());
     }
 
     TlsFiles files() {
@@ -85,27 +96,22 @@ public final class BankProcess {
 
   private BankProcess() {}
 
-  /** Creates the database on the first machine, and makes all of them run the bank. */
-  public static void installOn(List<Machine> machines) {
-    List<String> peers = machines.stream().map(it -> it.node().httpAddress().toString()).toList();
-    TestNode first = machines.get(0).node();
-    String database =
-        Node.builder()
-            .name(first.name)
-            .data(first.data)
-            .kek(KekSource.file(first.kek))
-            .store(first.engine)
-            .create();
-    for (Machine machine : machines) {
-      machine
-          .node()
-          .runInstead(BankProcess.class, () -> Json.write(Settings.of(machine, database, peers)));
-    }
+  static Program program(Testbed cluster, Machine machine, String database) {
+    int clientPort = PortRange.OF_THIS_JVM.next();
+    Optional<Tls> tls = cluster.membersCa().map(ca -> Tls.issue(ca, machine.name()));
+    return new Program(
+        options ->
+            ImmutableList.<String>builder()
+                .addAll(Jvm.command(BankProcess.class, options))
+                .add(Json.write(Settings.of(cluster, machine, database, clientPort, tls)))
+                .build(),
+        new MemberClient(clientPort, /* tls= */ null),
+        FINAL_EXIT_CODES);
   }
 
   public static void main(String[] args) throws IOException {
     // The campaign searches the output for plaintext and false alarms, so the log must go there.
-    System.setProperty("logback.configurationFile", "pawl-logback.xml");
+    System.setProperty("logback.configurationFile", "bank-logback.xml");
     Settings settings = Json.read(args[0], Settings.class);
     Node node;
     try {
@@ -137,7 +143,7 @@ public final class BankProcess {
             .advertise(
                 settings.advertised(settings.raftPort()), settings.advertised(settings.peerPort()))
             .peers(settings.peers().toArray(String[]::new))
-            .snapshotEvery(settings.snapshotEvery())
+            .snapshotEvery(Machine.SNAPSHOT_EVERY)
             .diskReserve(Machine.RESERVE_BYTES)
             .scrubInterval(Machine.SCRUB_INTERVAL)
             .backups(Path.of(settings.backups()), Machine.BACKUP_INTERVAL, Machine.BACKUPS_KEPT)
@@ -155,7 +161,6 @@ public final class BankProcess {
 
   private static void exit(Fault reason, ExitCode code) {
     LoggerFactory.getLogger(BankProcess.class).error("This node cannot continue.", reason);
-    ServerLog.installed().ifPresent(ServerLog::stop);
     Runtime.getRuntime().halt(code.code());
   }
 }

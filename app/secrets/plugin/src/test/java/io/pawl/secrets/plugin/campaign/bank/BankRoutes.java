@@ -29,8 +29,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bank's HTTP API. It also has the few routes of the secret store through which the campaign
- * probes and operates a cluster, so that the same code does that for both applications.
+ * The bank's HTTP API. It also has the routes through which the campaign probes and operates every
+ * application.
  */
 public final class BankRoutes {
   private static final String VALUES_PATH = "/v1/values/";

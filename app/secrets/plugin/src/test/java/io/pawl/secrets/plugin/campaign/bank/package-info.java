@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A small application on the core, which the campaign can run in place of the secret store. */
+/** A small application on the core, for the campaign to run. */
 @NullMarked
 package io.pawl.secrets.plugin.campaign.bank;
 

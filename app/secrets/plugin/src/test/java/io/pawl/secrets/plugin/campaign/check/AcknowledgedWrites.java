@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.campaign.check;
 
-import static io.pawl.secrets.plugin.harness.TestCluster.SECRET;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,9 +8,9 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.harness.Attempt;
+import io.pawl.core.harness.MemberClient;
 import io.pawl.core.internal.protocol.Api;
 import io.pawl.secrets.api.ValueApi;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,7 +44,7 @@ public final class AcknowledgedWrites implements Workload {
   private record Write(String name, String idempotencyKey) {}
 
   @Override
-  public void step(TestHttpClient member) {
+  public void step(MemberClient member) {
     // Faults rarely lose just the response to a write, so clients also act as if one had.
     lastAcknowledged.ifPresent(write -> put(member, write));
     Optional.ofNullable(unresolved.poll())
@@ -53,7 +52,7 @@ public final class AcknowledgedWrites implements Workload {
         .ifPresent(write -> send(member, write));
   }
 
-  private Optional<Write> newWrite(TestHttpClient member) {
+  private Optional<Write> newWrite(MemberClient member) {
     Attempt latest = member.attempt("GET", "/v1/revision", "");
     if (!latest.isSuccess()) {
       return Optional.empty();
@@ -64,13 +63,13 @@ public final class AcknowledgedWrites implements Workload {
   }
 
   @CanIgnoreReturnValue
-  private static Attempt put(TestHttpClient member, Write write) {
+  private static Attempt put(MemberClient member, Write write) {
     String target = "/v1/values/" + write.name();
     return member.attempt(
         "PUT", target, SECRET + write.name(), "Idempotency-Key", write.idempotencyKey());
   }
 
-  private void send(TestHttpClient member, Write write) {
+  private void send(MemberClient member, Write write) {
     Attempt response = put(member, write);
     if (response.isSuccess()) {
       acknowledged.add(write.name());
@@ -82,8 +81,8 @@ public final class AcknowledgedWrites implements Workload {
   }
 
   @Override
-  public void verify(List<TestHttpClient> members) {
-    for (TestHttpClient member : members) {
+  public void verify(List<MemberClient> members) {
+    for (MemberClient member : members) {
       Map<String, Long> versions = versions(member, PREFIX);
       assertThat(Sets.difference(acknowledged, versions.keySet()))
           .as("Acknowledged writes that %s has lost", member)
@@ -99,7 +98,7 @@ public final class AcknowledgedWrites implements Workload {
     }
   }
 
-  static Map<String, Long> versions(TestHttpClient member, String prefix) {
+  static Map<String, Long> versions(MemberClient member, String prefix) {
     Map<String, Long> versions = new HashMap<>();
     Optional<String> after = Optional.of("");
     while (after.isPresent()) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Each workload passes on a healthy node, and fails once that node's disk has been rolled back.
- * {@code CampaignControlsTest} covers the violations that take a bug.
+ * {@code SecretStoreControlsTest} covers the violations that take a bug.
  */
 @Execution(ExecutionMode.CONCURRENT)
 final class ChecksTest {

@@ -8,7 +8,6 @@ import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.plugin.harness.TestCluster;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,7 +68,7 @@ public final class DataFiles {
 
   /** Asserts that a file, or the files under a directory, contain none of the clients' values. */
   public static void assertNoPlaintext(Path path) throws IOException {
-    assertThat(TestDirectories.filesContaining(TestCluster.SECRET, path))
+    assertThat(TestDirectories.filesContaining(Workload.SECRET, path))
         .as("Files with plaintext")
         .isEmpty();
   }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.harness.Attempt;
+import io.pawl.core.harness.MemberClient;
 import io.pawl.secrets.plugin.campaign.check.CounterHistory.Outcome;
 import io.pawl.secrets.plugin.campaign.cluster.Operator;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.util.List;
 
 /** Clients read one counter and increment it with compare-and-set. The history is linearizable. */
@@ -21,7 +21,7 @@ public final class Linearizability implements Workload {
   }
 
   @Override
-  public void step(TestHttpClient member) {
+  public void step(MemberClient member) {
     long start = System.nanoTime();
     Attempt read = member.attempt("GET", COUNTER, "");
     if (!read.isUnavailable()) {
@@ -37,7 +37,7 @@ public final class Linearizability implements Workload {
     return value;
   }
 
-  private void increment(TestHttpClient member, long value, String etag) {
+  private void increment(MemberClient member, long value, String etag) {
     long start = System.nanoTime();
     Attempt write = member.attempt("PUT", COUNTER, Long.toString(value + 1), "If-Match", etag);
     long end = System.nanoTime();
@@ -51,8 +51,8 @@ public final class Linearizability implements Workload {
   }
 
   @Override
-  public void verify(List<TestHttpClient> members) {
-    for (TestHttpClient member : members) {
+  public void verify(List<MemberClient> members) {
+    for (MemberClient member : members) {
       long start = System.nanoTime();
       recordRead(member.sendUntilServed("GET", COUNTER, ""), start);
     }

@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Queues;
 import io.pawl.core.harness.Attempt;
+import io.pawl.core.harness.MemberClient;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.secrets.api.AccessApi;
 import io.pawl.secrets.api.AccessApi.CreateTokenResponse;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -19,9 +18,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Clients create and revoke tokens. A token works on every member until it is revoked. */
 public final class LiveTokens implements Workload {
-  /** Much longer than a campaign runs. */
-  public static final Duration TTL = Duration.ofDays(30);
-
   /** Once there are this many live tokens, clients revoke the oldest ones. */
   static final int MAX_LIVE = 20;
 
@@ -37,7 +33,7 @@ public final class LiveTokens implements Workload {
   private final AtomicLong operations = new AtomicLong();
 
   @Override
-  public void step(TestHttpClient member) {
+  public void step(MemberClient member) {
     if (live.size() < MAX_LIVE) {
       create(member);
     } else {
@@ -45,7 +41,7 @@ public final class LiveTokens implements Workload {
     }
   }
 
-  private void create(TestHttpClient member) {
+  private void create(MemberClient member) {
     Attempt response = member.attempt("POST", "/v1/tokens", REQUEST);
     if (!response.isUnavailable()) {
       live.add(response.as(CreateTokenResponse.class));
@@ -54,7 +50,7 @@ public final class LiveTokens implements Workload {
   }
 
   /** Uses the token one last time, so that none is revoked without having been checked. */
-  private void revoke(TestHttpClient member, CreateTokenResponse token) {
+  private void revoke(MemberClient member, CreateTokenResponse token) {
     if (!member.attempt("GET", "/v1/revision", "", "X-Vault-Token", token.token()).isSuccess()) {
       live.add(token); // The next check finds out whether the member or the token is at fault.
     } else if (member.attempt("DELETE", "/v1/tokens/" + token.id(), "").isSuccess()) {
@@ -64,8 +60,8 @@ public final class LiveTokens implements Workload {
   }
 
   @Override
-  public void verify(List<TestHttpClient> members) {
-    for (TestHttpClient member : members) {
+  public void verify(List<MemberClient> members) {
+    for (MemberClient member : members) {
       assertThat(live)
           .as("Live tokens that %s rejects", member)
           .filteredOn(token -> !accepts(member, token))
@@ -77,7 +73,7 @@ public final class LiveTokens implements Workload {
     }
   }
 
-  private static boolean accepts(TestHttpClient member, CreateTokenResponse token) {
+  private static boolean accepts(MemberClient member, CreateTokenResponse token) {
     return member
         .sendUntilServed("GET", "/v1/revision", "", "X-Vault-Token", token.token())
         .isSuccess();

@@ -3,8 +3,8 @@ package io.pawl.secrets.plugin.campaign.check;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.harness.Background;
+import io.pawl.core.harness.MemberClient;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,15 +24,15 @@ public final class Load implements AutoCloseable {
   private final AtomicInteger steps = new AtomicInteger();
   private volatile boolean closed;
 
-  public Load(List<Workload> workloads, List<TestHttpClient> members) {
+  public Load(List<Workload> workloads, List<MemberClient> members) {
     for (Workload workload : workloads) {
-      for (TestHttpClient member : members) {
+      for (MemberClient member : members) {
         clients.add(Background.run("client", () -> run(workload, member.withTimeout(TIMEOUT))));
       }
     }
   }
 
-  private void run(Workload workload, TestHttpClient member) {
+  private void run(Workload workload, MemberClient member) {
     while (!closed) {
       workload.step(member);
       steps.incrementAndGet();

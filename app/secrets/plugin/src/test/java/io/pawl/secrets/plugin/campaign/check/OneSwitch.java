@@ -4,7 +4,7 @@ package io.pawl.secrets.plugin.campaign.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.harness.Attempt;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
+import io.pawl.core.harness.MemberClient;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -16,7 +16,7 @@ public final class OneSwitch implements Workload {
   private final AtomicLong restoredReads = new AtomicLong();
 
   @Override
-  public void step(TestHttpClient member) {
+  public void step(MemberClient member) {
     boolean hasSwitched = restoredReads.get() > 0;
     Attempt read = member.attempt("GET", MARKER, "");
     if (read.body().equals(RESTORED)) {
@@ -29,8 +29,8 @@ public final class OneSwitch implements Workload {
   }
 
   @Override
-  public void verify(List<TestHttpClient> members) {
-    for (TestHttpClient member : members) {
+  public void verify(List<MemberClient> members) {
+    for (MemberClient member : members) {
       assertThat(member.sendUntilServed("GET", MARKER, "").body())
           .as("The state of %s", member)
           .isEqualTo(RESTORED);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.campaign.check;
 
-import static io.pawl.secrets.plugin.harness.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.HashMultiset;
@@ -10,10 +9,10 @@ import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.RateLimiter;
 import io.pawl.core.harness.Attempt;
 import io.pawl.core.harness.Background;
+import io.pawl.core.harness.MemberClient;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.plugin.campaign.bank.Bank;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
@@ -51,7 +50,7 @@ public final class Transfers implements Workload {
    * them stale.
    */
   @Override
-  public void step(TestHttpClient member) {
+  public void step(MemberClient member) {
     CompletableFuture<Void> transfers =
         CompletableFuture.allOf(
             Background.run("transfer", () -> transfer(member)),
@@ -64,7 +63,7 @@ public final class Transfers implements Workload {
     transfers.join();
   }
 
-  private void transfer(TestHttpClient member) {
+  private void transfer(MemberClient member) {
     Bank.Transfer transfer = newTransfer(ThreadLocalRandom.current());
     Attempt response =
         member
@@ -90,7 +89,7 @@ public final class Transfers implements Workload {
     return response.status() == 0 || response.body().contains("\"sentinel\":\"OUTCOME_UNKNOWN\"");
   }
 
-  private void read(TestHttpClient member) {
+  private void read(MemberClient member) {
     Bank.Entry latest = acknowledged.peekLast();
     if (latest == null) {
       return;
@@ -105,7 +104,7 @@ public final class Transfers implements Workload {
     }
   }
 
-  private static void check(Bank.Watched watched, TestHttpClient member) {
+  private static void check(Bank.Watched watched, MemberClient member) {
     assertThat(watched.accounts().stream().mapToLong(Bank.Account::balance).sum())
         .as("The total of the balances that %s has watched: %s", member, watched.accounts())
         .isZero();
@@ -113,7 +112,7 @@ public final class Transfers implements Workload {
   }
 
   private static void check(
-      Bank.Statement statement, Set<Bank.Entry> expected, TestHttpClient member) {
+      Bank.Statement statement, Set<Bank.Entry> expected, MemberClient member) {
     assertThat(statement.accounts().stream().mapToLong(Bank.Account::balance).sum())
         .as("The total of the balances on %s: %s", member, statement.accounts())
         .isZero();
@@ -123,8 +122,8 @@ public final class Transfers implements Workload {
   }
 
   @Override
-  public void verify(List<TestHttpClient> members) {
-    for (TestHttpClient member : members) {
+  public void verify(List<MemberClient> members) {
+    for (MemberClient member : members) {
       Bank.Statement statement =
           member.sendUntilServed("POST", "/statement", "").as(Bank.Statement.class);
       check(statement, Set.copyOf(acknowledged), member);
@@ -146,7 +145,7 @@ public final class Transfers implements Workload {
     }
   }
 
-  private static Bank.Watched watchedOn(TestHttpClient member) {
+  private static Bank.Watched watchedOn(MemberClient member) {
     Bank.Watched watched = member.sendUntilServed("GET", "/watched", "").as(Bank.Watched.class);
     check(watched, member);
     return watched;

@@ -4,12 +4,11 @@ package io.pawl.secrets.plugin.campaign.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Sets;
+import io.pawl.core.harness.MemberClient;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.ports.kek.Kek;
 import io.pawl.secrets.features.kv.state.KvSlice;
-import io.pawl.secrets.plugin.harness.TestCluster;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,9 +27,9 @@ public final class UndoableWrites implements Workload {
   }
 
   @Override
-  public void step(TestHttpClient member) {
+  public void step(MemberClient member) {
     String name = "undoable/" + UUID.randomUUID();
-    if (member.attempt("PUT", "/v1/values/" + name, TestCluster.SECRET).isSuccess()) {
+    if (member.attempt("PUT", "/v1/values/" + name, SECRET).isSuccess()) {
       acknowledged.add(name);
     }
   }
@@ -48,7 +47,7 @@ public final class UndoableWrites implements Workload {
   }
 
   @Override
-  public void verify(List<TestHttpClient> members) {
+  public void verify(List<MemberClient> members) {
     Set<String> stored = AcknowledgedWrites.versions(members.get(0), "undoable/").keySet();
     assertThat(Sets.difference(acknowledged, Sets.union(saved, stored)))
         .as("Acknowledged writes that a restore has lost")

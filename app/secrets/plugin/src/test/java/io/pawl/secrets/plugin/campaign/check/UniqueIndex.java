@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.campaign.check;
 
-import static io.pawl.secrets.plugin.harness.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.harness.Attempt;
 import io.pawl.core.harness.Background;
+import io.pawl.core.harness.MemberClient;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.secrets.plugin.campaign.bank.Bank;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,7 +26,7 @@ public final class UniqueIndex implements Workload {
   private final AtomicLong contested = new AtomicLong();
 
   @Override
-  public void step(TestHttpClient member) {
+  public void step(MemberClient member) {
     long email = contested.get();
     Background.forEach(
         ThreadLocalRandom.current().ints(2, 0, CUSTOMERS).boxed().toList(),
@@ -38,7 +37,7 @@ public final class UniqueIndex implements Workload {
     }
   }
 
-  private void claim(TestHttpClient member, int customer, long email) {
+  private void claim(MemberClient member, int customer, long email) {
     String request =
         Json.write(new Bank.Customer(SECRET + customer, SECRET + email + "@example.com"));
     Attempt response = member.attempt("POST", "/customers", request);
@@ -56,11 +55,11 @@ public final class UniqueIndex implements Workload {
   }
 
   @Override
-  public void verify(List<TestHttpClient> members) {
+  public void verify(List<MemberClient> members) {
     members.forEach(member -> check(member.sendUntilServed("GET", "/customers", ""), member));
   }
 
-  private static void check(Attempt response, TestHttpClient member) {
+  private static void check(Attempt response, MemberClient member) {
     Bank.Customers customers = response.as(Bank.Customers.class);
     assertThat(customers.table())
         .map(Bank.Customer::email)

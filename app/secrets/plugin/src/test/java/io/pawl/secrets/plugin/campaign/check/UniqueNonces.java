@@ -7,14 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
 import io.pawl.core.harness.Attempt;
+import io.pawl.core.harness.MemberClient;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.plugin.campaign.cluster.Operator;
-import io.pawl.secrets.plugin.harness.TestCluster;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
@@ -34,7 +33,7 @@ public final class UniqueNonces implements Workload {
   private static final int BATCH_SIZE = 10;
   private static final Pattern CIPHERTEXT = Pattern.compile("vault:v\\d+:([^\"]+)");
   private static final String PLAINTEXT =
-      Base64.getEncoder().encodeToString(TestCluster.SECRET.getBytes(UTF_8));
+      Base64.getEncoder().encodeToString(SECRET.getBytes(UTF_8));
   private static final String BATCH =
       Json.write(
           Map.of("batch_input", Collections.nCopies(BATCH_SIZE, Map.of("plaintext", PLAINTEXT))));
@@ -50,7 +49,7 @@ public final class UniqueNonces implements Workload {
   }
 
   @Override
-  public void step(TestHttpClient member) {
+  public void step(MemberClient member) {
     Attempt response = member.attempt("POST", "/v1/nonces/encrypt/key", BATCH);
     if (!response.isUnavailable()) {
       assertThat(response.status()).as("Encrypting: %s", response).isEqualTo(200);
@@ -69,12 +68,12 @@ public final class UniqueNonces implements Workload {
   }
 
   @Override
-  public void verify(List<TestHttpClient> members) {
+  public void verify(List<MemberClient> members) {
     assertThat(uses.entrySet())
         .as("Nonces that were used more than once")
         .filteredOn(use -> use.getCount() > 1)
         .isEmpty();
-    for (TestHttpClient member : members) {
+    for (MemberClient member : members) {
       for (String ciphertext : samples.values()) {
         String request = Json.write(Map.of("ciphertext", ciphertext));
         assertThat(member.sendUntilServed("POST", "/v1/nonces/decrypt/key", request).body())

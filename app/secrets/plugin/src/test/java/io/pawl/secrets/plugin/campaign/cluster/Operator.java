@@ -7,11 +7,11 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.util.concurrent.RateLimiter;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.harness.Attempt;
+import io.pawl.core.harness.MemberClient;
 import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.key.Purpose;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -25,10 +25,10 @@ import java.util.function.Supplier;
 public final class Operator {
   private static final int ATTEMPTS_PER_SECOND = 5;
 
-  private final Supplier<List<TestHttpClient>> members;
+  private final Supplier<List<MemberClient>> members;
   private final AtomicInteger turn = new AtomicInteger();
 
-  public Operator(Supplier<List<TestHttpClient>> members) {
+  public Operator(Supplier<List<MemberClient>> members) {
     this.members = members;
   }
 
@@ -41,7 +41,7 @@ public final class Operator {
   /** Sends a request once, to the member whose turn it is. */
   @CanIgnoreReturnValue
   public Attempt attempt(String method, String target, String body) {
-    List<TestHttpClient> clients = members.get();
+    List<MemberClient> clients = members.get();
     checkState(!clients.isEmpty(), "The cluster has been closed.");
     return clients.get(turn.getAndIncrement() % clients.size()).attempt(method, target, body);
   }

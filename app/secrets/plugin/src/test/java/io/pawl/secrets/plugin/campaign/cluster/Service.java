@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.campaign.cluster;
 
-import io.pawl.secrets.plugin.harness.TestNode;
+import io.pawl.core.internal.replica.Programs;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,44 +11,53 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Restarts a node when its process exits, under the same rules as in Pawl's systemd unit. */
+/** Restarts a node when its process exits, as systemd does. */
 public final class Service {
-  private static final Path UNIT = Path.of("../deploy/systemd/pawl.service");
-  private static final String PREVENT_RESTART = "RestartPreventExitStatus=";
-
-  /** Shorter than the unit's delay, which would only add a constant to the recovery time. */
+  /** Shorter than a real unit's delay, which would only add a constant to the recovery time. */
   private static final Executor AFTER_RESTART_DELAY =
       CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
-  private final TestNode node;
-  private final List<String> finalExitCodes;
+  private final Path output;
+  private Supplier<List<String>> command = List::of;
+  private Set<Integer> finalExitCodes = Set.of();
 
   /** Null while the service is meant to be stopped. */
   private @Nullable Process process;
 
   private int restarts;
 
-  Service(TestNode node) throws IOException {
-    this.node = node;
-    Files.createFile(node.outputFile());
-    this.finalExitCodes =
-        Files.readAllLines(UNIT).stream()
-            .filter(line -> line.startsWith(PREVENT_RESTART))
-            .flatMap(line -> Stream.of(line.substring(PREVENT_RESTART.length()).split(" ")))
-            .toList();
+  Service(Path output) throws IOException {
+    this.output = Files.createFile(output);
+  }
+
+  synchronized void install(Supplier<List<String>> command, Set<Integer> finalExitCodes) {
+    this.command = command;
+    this.finalExitCodes = finalExitCodes;
   }
 
   public synchronized void start() {
     note("starting");
-    node.launch();
-    process = node.process();
+    try {
+      process =
+          new ProcessBuilder(command.get())
+              .redirectErrorStream(true)
+              .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
+              .start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     process.onExit().thenAcceptAsync(this::onExit, AFTER_RESTART_DELAY);
+  }
+
+  public synchronized boolean isRunning() {
+    return process != null && process.isAlive();
   }
 
   private synchronized void onExit(Process exited) {
@@ -65,7 +75,7 @@ public final class Service {
     return Optional.ofNullable(process)
         .filter(it -> !it.isAlive())
         .map(Process::exitValue)
-        .filter(code -> finalExitCodes.contains(code.toString()));
+        .filter(finalExitCodes::contains);
   }
 
   /** Returns how often the process has exited by itself and was restarted. */
@@ -86,7 +96,7 @@ public final class Service {
   private synchronized void end(String signal) {
     if (process != null) {
       signal(signal);
-      note("exited with code " + node.awaitExit());
+      note("exited with code " + Deadline.join(process.onExit()).exitValue());
       process = null;
     }
   }
@@ -95,7 +105,8 @@ public final class Service {
   public synchronized void signal(String name) {
     if (process != null && process.isAlive()) {
       note("sending SIG" + name);
-      node.signal(name);
+      // The process may exit at any moment.
+      Programs.run("sh", "-c", "kill -%s %s || true".formatted(name, process.pid()));
     }
   }
 
@@ -103,9 +114,7 @@ public final class Service {
   public void note(String event) {
     try {
       Files.writeString(
-          node.outputFile(),
-          "%s --- %s%n".formatted(Instant.now(), event),
-          StandardOpenOption.APPEND);
+          output, "%s --- %s%n".formatted(Instant.now(), event), StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

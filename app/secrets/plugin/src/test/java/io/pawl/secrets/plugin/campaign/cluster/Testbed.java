@@ -1,66 +1,64 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.campaign.cluster;
 
+import static java.util.stream.Collectors.toSet;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.harness.MemberClient;
 import io.pawl.core.harness.Network;
+import io.pawl.core.internal.kek.KekLocation;
+import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.plugin.harness.GoldenFiles;
-import io.pawl.secrets.plugin.harness.TestCluster;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
-import io.pawl.secrets.plugin.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
-/** A {@link TestCluster} whose nodes each run on a {@link Machine}. */
+/** The machines of one cluster, their network and their credentials. */
 public final class Testbed implements AutoCloseable {
-  private static final List<String> JVM_OPTIONS =
-      List.of("-Xmn48m", "-XX:+ExitOnOutOfMemoryError", Machine.DISABLE_ATTACH);
-
   private final Path directory;
-  private final TestCluster cluster;
   private final List<Machine> machines = new ArrayList<>();
   private final List<Machine> members = new CopyOnWriteArrayList<>();
   private final Operator operator = new Operator(this::clients);
+  private final Network network;
+  private final Optional<TestCa> membersCa;
+  private volatile Path kek;
+  private volatile Optional<Path> oldKek = Optional.empty();
 
   /** Prepares one machine per storage engine in a new directory, and starts none of them. */
   public Testbed(Path directory, List<String> engines, boolean tls) throws IOException {
     this.directory = Files.createDirectory(directory);
-    this.cluster =
-        new TestCluster(
-            Files.createDirectory(directory.resolve("nodes")),
-            tls ? TestCluster.Kind.TLS : TestCluster.Kind.PROCESSES,
-            JVM_OPTIONS);
     for (String engine : engines) {
-      int index = cluster.add(engine);
-      machines.add(new Machine(index, cluster.node(index), directory.resolve("machine" + index)));
+      int index = machines.size();
+      machines.add(new Machine(index, engine, directory.resolve("machine" + index)));
     }
-    cluster.connectThroughProxies();
-    machines.forEach(machine -> machine.node().join = List.of(cluster.node(0).httpAddress()));
+    this.network =
+        new Network(
+            directory,
+            machines.stream()
+                .map(it -> new Network.Host(it.name(), List.of(it.raftPort(), it.httpPort())))
+                .toList());
+    this.membersCa = tls ? Optional.of(new TestCa(directory, "ca-of-members")) : Optional.empty();
+    this.kek = newKek();
   }
 
-  /** Starts the first member, and initializes an empty cluster. */
-  public void initialize() {
-    grow().node().initializeIfNeeded();
+  private Path newKek() {
+    Path file = newFile();
+    new KekLocation.InFile(file).generate();
+    return file;
   }
 
-  /**
-   * Starts the first member, and restores a backup. The cluster has at least the minimum version.
-   */
-  public void restore(GoldenFiles golden) throws IOException {
-    // Writing to the existing file keeps its permissions private.
-    Files.write(kek(), Files.readAllBytes(golden.kek()));
-    TestHttpClient first = grow().node().http();
-    Deadline.await(() -> "the first node is up", first::isUp);
-    try (PawlClient pawl = first.pawlClient()) {
-      var unused = pawl.cluster().init(golden.backup(), /* keepTokens= */ false);
-    }
+  /** Determines what each machine runs. */
+  public void install(Function<Machine, Program> programs) {
+    machines.forEach(machine -> machine.install(programs.apply(machine), network));
   }
 
   /** Returns a new path on the operator's machine, which no fault affects. */
@@ -100,16 +98,33 @@ public final class Testbed implements AutoCloseable {
     return List.copyOf(members);
   }
 
-  public List<TestHttpClient> clients() {
+  public List<MemberClient> clients() {
     return members.stream().map(Machine::http).toList();
   }
 
   /** Waits until all members agree on a leader. */
   public Machine leader() {
-    return machines.get(cluster.leader());
+    List<Machine> found = new ArrayList<>();
+    Deadline.await(
+        () -> "all members agree on a leader: " + reportedLeaders(),
+        () -> {
+          Set<String> leaders = reportedLeaders();
+          members.stream().filter(it -> leaders.equals(Set.of(it.name()))).forEach(found::add);
+          return !found.isEmpty();
+        });
+    return found.get(0);
   }
 
-  /** Restarts the members one at a time, as docs/secrets/upgrade.md describes. */
+  /** An empty name stands for a member that knows no leader. */
+  private Set<String> reportedLeaders() {
+    return members.stream()
+        .filter(member -> member.service().isRunning())
+        .map(member -> member.http().statusIfAvailable().flatMap(MemberApi.MemberReport::leader))
+        .map(leader -> leader.orElse(""))
+        .collect(toSet());
+  }
+
+  /** Restarts the members one at a time. */
   public void restartInTurn() {
     for (Machine member : members) {
       member.service().stop();
@@ -120,24 +135,31 @@ public final class Testbed implements AutoCloseable {
 
   /** Gives members a new KEK in addition to the current one, from their next start. */
   public void addKek() {
-    Path next = TestNode.newKek(newFile());
-    for (Machine machine : machines) {
-      machine.node().oldKek = machine.node().kek;
-      machine.node().kek = next;
-    }
+    oldKek = Optional.of(kek);
+    kek = newKek();
   }
 
   /** Takes the previous KEK away from the members, from their next start. */
   public void removeOldKek() {
-    machines.forEach(machine -> machine.node().oldKek = null);
+    oldKek = Optional.empty();
   }
 
   public Path kek() {
-    return cluster.node(0).kek;
+    return kek;
+  }
+
+  /** Returns the previous KEK during a replacement. */
+  public Optional<Path> oldKek() {
+    return oldKek;
+  }
+
+  /** Returns the CA for the members' certificates, if the cluster uses TLS. */
+  public Optional<TestCa> membersCa() {
+    return membersCa;
   }
 
   public Network network() {
-    return cluster.network();
+    return network;
   }
 
   public Operator operator() {
@@ -153,7 +175,7 @@ public final class Testbed implements AutoCloseable {
       machine.disk().unmount();
     }
     members.clear(); // Keeps a transition that is still running away from the next cluster.
-    cluster.close();
+    network.close();
     TestDirectories.delete(directory);
   }
 }

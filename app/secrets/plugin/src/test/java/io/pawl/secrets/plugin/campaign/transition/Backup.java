@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.campaign.transition;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.offline.BackupCheck;
@@ -8,23 +9,24 @@ import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.plugin.campaign.Application;
 import io.pawl.secrets.plugin.campaign.check.DataFiles;
 import io.pawl.secrets.plugin.campaign.cluster.Machine;
 import io.pawl.secrets.plugin.campaign.cluster.Operator;
 import io.pawl.secrets.plugin.campaign.cluster.Testbed;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * An operator downloads backups, while the members write theirs on a schedule. Every file that
  * appears is complete.
  */
-public record Backup(Testbed cluster, Machine source) implements Transition {
+public record Backup(Application application, Testbed cluster, Machine source)
+    implements Transition {
   /** Earlier backups may need a KEK that has been replaced. */
   @Override
   public void prepare() {
@@ -79,18 +81,12 @@ public record Backup(Testbed cluster, Machine source) implements Transition {
 
   /** Retries until it has a backup. */
   public Path download() {
-    Path file = cluster.newFile();
-    Operator.retry(() -> "a backup of %s succeeds".formatted(source), () -> tryDownload(file));
+    AtomicReference<Path> latest = new AtomicReference<>();
+    Operator.retry(
+        () -> "a backup of %s succeeds".formatted(source),
+        () -> application.tryBackUp(source, latest.updateAndGet(failed -> cluster.newFile())));
+    Path file = requireNonNull(latest.get());
     verify(file);
     return file;
-  }
-
-  private boolean tryDownload(Path file) {
-    try (PawlClient pawl = source.http().withTimeout(Duration.ofSeconds(20)).pawlClient()) {
-      return pawl.cluster().backup(file).length() > 0;
-    } catch (Fault | IOException interrupted) {
-      assertThat(file).doesNotExist();
-      return false;
-    }
   }
 }

@@ -27,8 +27,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 
 /**
- * The bank rotates both keys and retires the old ones. Unlike in {@link KeyRetirement}, no operator
- * waits for re-encryption or compacts the logs, because {@code Keys.retire} must do both.
+ * The bank rotates both keys and retires the old ones. No operator waits for re-encryption or
+ * compacts the logs, because {@code Keys.retire} must do both.
  */
 public final class BankKeyRetirement implements Transition {
   private static final Pattern SNAPSHOT = Pattern.compile("/sm/snapshot\\.\\d+_\\d+$");
@@ -58,7 +58,7 @@ public final class BankKeyRetirement implements Transition {
       assertThat(member.http().sendUntilServed("GET", "/keys/old", "").as(OldKeys.class).ids())
           .as("Retired keys in the key ring of %s", member)
           .doesNotContainAnyElementsOf(retired);
-      member.node().awaitSettled();
+      member.awaitSettled();
       Deadline.await(
           () -> "the snapshots of %s are readable".formatted(member),
           () ->

@@ -5,9 +5,8 @@ import io.pawl.secrets.plugin.campaign.cluster.Testbed;
 import java.time.Duration;
 
 /**
- * The KEK is replaced, as docs/secrets/kek.md describes. The faults strike while the keys are being
- * rewrapped or the members' files rewritten. Afterwards, every member must start without the old
- * KEK.
+ * The KEK is replaced. The faults strike while the keys are being rewrapped or the members' files
+ * rewritten. Afterwards, every member must start without the old KEK.
  */
 public record KekReplacement(Testbed cluster) implements Transition {
 

@@ -4,12 +4,14 @@ package io.pawl.secrets.plugin.campaign.transition;
 import io.pawl.domain.fault.Fault;
 import io.pawl.secrets.client.ClusterAdmin.RestoreOption;
 import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.plugin.campaign.Application;
 import io.pawl.secrets.plugin.campaign.check.OneSwitch;
 import io.pawl.secrets.plugin.campaign.check.UndoableWrites;
 import io.pawl.secrets.plugin.campaign.check.Workload;
 import io.pawl.secrets.plugin.campaign.cluster.Machine;
 import io.pawl.secrets.plugin.campaign.cluster.Operator;
 import io.pawl.secrets.plugin.campaign.cluster.Testbed;
+import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +25,7 @@ import java.util.Set;
 public final class Restore implements Transition {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+  private final Application application;
   private final Testbed cluster;
   private final Machine coordinator;
   private final OneSwitch readers = new OneSwitch();
@@ -33,7 +36,8 @@ public final class Restore implements Transition {
   /**
    * @param members starting with the leader. A follower runs the restore, if there is one
    */
-  public Restore(Testbed cluster, List<Machine> members) {
+  public Restore(Application application, Testbed cluster, List<Machine> members) {
+    this.application = application;
     this.cluster = cluster;
     this.coordinator = members.get(members.size() > 1 ? 1 : 0);
     this.writers = new UndoableWrites(cluster.kek());
@@ -42,7 +46,7 @@ public final class Restore implements Transition {
   @Override
   public void prepare() {
     cluster.operator().run("PUT", OneSwitch.MARKER, OneSwitch.RESTORED);
-    backup = new Backup(cluster, coordinator).download();
+    backup = new Backup(application, cluster, coordinator).download();
     cluster.operator().run("PUT", OneSwitch.MARKER, "discarded");
   }
 
@@ -72,7 +76,7 @@ public final class Restore implements Transition {
 
   private boolean tryRestore() {
     Path undo = cluster.newFile();
-    try (PawlClient pawl = coordinator.http().withTimeout(TIMEOUT).pawlClient()) {
+    try (PawlClient pawl = TestHttpClient.pawlClientFor(coordinator.http().withTimeout(TIMEOUT))) {
       pawl.cluster()
           .restore(backup, undo, Set.of(RestoreOption.KEEP_TOKENS), (step, bytes, total) -> {});
       return true;

@@ -2,10 +2,19 @@
 package io.pawl.secrets.plugin.campaign.transition;
 
 import io.pawl.secrets.plugin.campaign.check.Workload;
+import io.pawl.secrets.plugin.campaign.cluster.Machine;
+import io.pawl.secrets.plugin.campaign.cluster.Testbed;
 import java.util.List;
 
 /** Something that a cluster goes through, and that faults interrupt. An instance is used once. */
 public interface Transition {
+  /** Creates the transition of one round. */
+  interface Factory {
+    /**
+     * @param members all of them, starting with the leader
+     */
+    Transition create(Testbed cluster, List<Machine> members);
+  }
 
   /** Runs before the faults. */
   default void prepare() {}

@@ -29,7 +29,7 @@ public final class Trigger {
   }
 
   /** Makes the faults strike at some point in a window that starts now. Does not block. */
-  void fireWithin(Duration window) {
+  public void fireWithin(Duration window) {
     fired.completeOnTimeout(null, (long) (aim * window.toNanos()), TimeUnit.NANOSECONDS);
   }
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.campaign.transition;
 
+import io.pawl.core.harness.MemberClient;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.plugin.campaign.cluster.Testbed;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -30,7 +30,7 @@ public record Upgrade(Testbed cluster) implements Transition {
 
   private void awaitVersion(ClusterVersion version) {
     Optional<Integer> expected = Optional.of(version.value());
-    for (TestHttpClient member : cluster.clients()) {
+    for (MemberClient member : cluster.clients()) {
       Deadline.await(
           () -> "%s is at cluster version %s".formatted(member, version.value()),
           () ->

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.secrets.plugin.campaign.bank;
+
+import io.pawl.core.KekSource;
+import io.pawl.core.Node;
+import io.pawl.secrets.plugin.campaign.Application;
+import io.pawl.secrets.plugin.campaign.Plan;
+import io.pawl.secrets.plugin.campaign.TransitionKind;
+import io.pawl.secrets.plugin.campaign.check.Transfers;
+import io.pawl.secrets.plugin.campaign.check.UniqueIndex;
+import io.pawl.secrets.plugin.campaign.check.Workload;
+import io.pawl.secrets.plugin.campaign.cluster.Machine;
+import io.pawl.secrets.plugin.campaign.cluster.Operator;
+import io.pawl.secrets.plugin.campaign.cluster.Testbed;
+import io.pawl.secrets.plugin.campaign.transition.BankKeyRetirement;
+import io.pawl.secrets.plugin.campaign.transition.Rekey;
+import io.pawl.secrets.plugin.campaign.transition.Transition;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** Plugs the {@link Bank} into the campaign. */
+public final class BankApplication implements Application {
+  @Override
+  public String name() {
+    return "bank";
+  }
+
+  @Override
+  public List<Workload> start(Plan plan, Testbed cluster) {
+    Machine first = cluster.nextMember();
+    String database =
+        Node.builder()
+            .name(first.name())
+            .data(first.data())
+            .kek(KekSource.file(cluster.kek()))
+            .store(first.engine())
+            .create();
+    cluster.install(machine -> BankProcess.program(cluster, machine, database));
+    cluster.grow().awaitReady();
+    return List.of(new Transfers(), new UniqueIndex());
+  }
+
+  @Override
+  public Map<TransitionKind, Transition.Factory> transitions() {
+    return Map.of(
+        TransitionKind.RETIREMENT, (cluster, members) -> new BankKeyRetirement(cluster),
+        TransitionKind.REKEY, (cluster, members) -> new Rekey(cluster, BankApplication::rekey));
+  }
+
+  private static void rekey(Operator operator) {
+    operator.run("POST", "/keys/rekey", "");
+  }
+
+  @Override
+  public boolean tryBackUp(Machine source, Path file) {
+    return source.http().attempt("POST", "/backup", file.toString()).isSuccess();
+  }
+}
