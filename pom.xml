@@ -35,6 +35,7 @@
     <module>app/core</module>
     <module>app/operator</module>
     <module>app/command</module>
+    <module>app/campaign</module>
     <module>app</module>
   </modules>
 
@@ -254,6 +255,12 @@
       <dependency>
         <groupId>io.pawl</groupId>
         <artifactId>pawl-command</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-campaign</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
@@ -984,7 +991,7 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>campaign</pawl.included.tags>
-        <pawl.test.packages>io/pawl/secrets/plugin/campaign/**</pawl.test.packages>
+        <pawl.test.packages>io/pawl/**/campaign/**</pawl.test.packages>
         <pawl.startup.cache>true</pawl.startup.cache>
         <pawl.test.timeout>7d</pawl.test.timeout>
       </properties>

@@ -164,6 +164,12 @@
         </dependency>
         <dependency>
           <groupId>io.pawl</groupId>
+          <artifactId>pawl-campaign</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.pawl</groupId>
           <artifactId>pawl-core</artifactId>
           <type>test-jar</type>
           <scope>test</scope>

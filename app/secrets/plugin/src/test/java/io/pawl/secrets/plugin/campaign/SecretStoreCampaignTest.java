@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.campaign;
 
+import io.pawl.campaign.CampaignContract;
+import io.pawl.campaign.TransitionKind;
 import java.util.EnumSet;
 import java.util.Set;
 

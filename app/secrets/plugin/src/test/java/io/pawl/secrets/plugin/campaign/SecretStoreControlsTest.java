@@ -4,6 +4,7 @@ package io.pawl.secrets.plugin.campaign;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
+import io.pawl.campaign.Controls;
 import io.pawl.core.internal.replica.CoreBugs;
 import io.pawl.core.internal.replica.Patch;
 import java.io.IOException;

@@ -4,13 +4,13 @@ package io.pawl.secrets.plugin.campaign;
 import static java.util.stream.Collectors.toSet;
 
 import io.pawl.app.harness.PawlJvm;
+import io.pawl.campaign.cluster.Machine;
+import io.pawl.campaign.cluster.Program;
+import io.pawl.campaign.cluster.Testbed;
 import io.pawl.core.harness.MemberClient;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
-import io.pawl.secrets.plugin.campaign.cluster.Machine;
-import io.pawl.secrets.plugin.campaign.cluster.Program;
-import io.pawl.secrets.plugin.campaign.cluster.Testbed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

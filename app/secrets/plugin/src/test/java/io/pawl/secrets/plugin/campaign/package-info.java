@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The fault campaign. A seeded {@link io.pawl.secrets.plugin.campaign.Schedule} decides which
- * faults strike which members during which transitions. Start at {@link
- * io.pawl.secrets.plugin.campaign.Trial}, which runs one round.
+ * What the secret store adds to the fault campaign: its process, workloads and transitions. Start
+ * at {@link io.pawl.secrets.plugin.campaign.SecretStoreApplication}.
  */
 @NullMarked
 package io.pawl.secrets.plugin.campaign;

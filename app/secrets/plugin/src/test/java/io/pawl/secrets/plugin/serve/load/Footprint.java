@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Lists;
 import com.google.common.math.Quantiles;
+import io.pawl.campaign.check.DataFiles;
 import io.pawl.core.internal.replica.Programs;
-import io.pawl.secrets.plugin.campaign.check.DataFiles;
 import io.pawl.secrets.plugin.harness.TestNode;
 import java.io.File;
 import java.nio.file.Path;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
+import io.pawl.campaign.cluster.Disk;
+import io.pawl.campaign.cluster.Operator;
 import io.pawl.core.internal.replica.Patch;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.plugin.campaign.cluster.Disk;
-import io.pawl.secrets.plugin.campaign.cluster.Operator;
 import io.pawl.secrets.plugin.harness.TestCluster;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
 import io.pawl.secrets.plugin.harness.TestNode;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.campaign.check.DataFiles;
+import io.pawl.campaign.cluster.Disk;
 import io.pawl.domain.key.Purpose;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.plugin.campaign.check.DataFiles;
-import io.pawl.secrets.plugin.campaign.cluster.Disk;
 import io.pawl.secrets.plugin.harness.Release;
 import io.pawl.secrets.plugin.harness.TestCluster;
 import io.pawl.secrets.plugin.harness.TestCluster.Kind;

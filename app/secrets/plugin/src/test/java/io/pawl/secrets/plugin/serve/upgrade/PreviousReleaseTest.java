@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.hash.HashCode;
+import io.pawl.campaign.check.DataFiles;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.protocol.json.Json;
@@ -18,7 +19,6 @@ import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.api.Condition;
 import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.client.VaultApiClient;
-import io.pawl.secrets.plugin.campaign.check.DataFiles;
 import io.pawl.secrets.plugin.harness.PlantedNames;
 import io.pawl.secrets.plugin.harness.Release;
 import io.pawl.secrets.plugin.harness.TestCluster;

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.campaign;
+
+import static org.junit.jupiter.api.condition.OS.LINUX;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
+
+import io.pawl.campaign.bank.BankApplication;
+import io.pawl.core.internal.replica.CoreBugs;
+import io.pawl.core.internal.replica.Patch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs the campaign against the bank with a bug in the core, which the matching oracle must report.
+ */
+@Tag("controls")
+@EnabledOnOs(value = LINUX, disabledReason = "Needs namespaces and loop devices")
+final class BankControlsTest {
+  private static final String NO_OUTAGE = "bank,1,steady-state,clock-ahead";
+  private static final String RETIREMENT = "bank,1,retirement,pause";
+
+  /** Includes members on RocksDB. Under load, MVStore may overwrite the old keys by chance. */
+  private static final String REKEY = "bank,3,rekey,pause";
+
+  /** Not a bug on its own. One round of faults rarely loses just the response to a commit. */
+  private static final Patch LOST_RESPONSES =
+      Patch.of(
+          "call/Attempt",
+          "call.afterChange(doubts -> doubts.afterResponse(result, before));",
+          """
+          if (Math.random() < 0.5) throw io.pawl.domain.fault.CoreError.OUTCOME_UNKNOWN.fault("");
+          call.afterChange(doubts -> doubts.afterResponse(result, before));
+          """);
+
+  static Stream<Arguments> bugs() {
+    return Stream.of(
+        argumentSet(
+            "a read sees a mix of two states",
+            CoreBugs.MIXED_STATES,
+            NO_OUTAGE,
+            "The total of the balances"),
+        argumentSet(
+            "a watch misses changes",
+            CoreBugs.MISSED_CHANGES,
+            NO_OUTAGE,
+            "has seen the whole ledger"),
+        argumentSet(
+            "a read skips its barrier",
+            Patch.of(
+                "call/Attempt",
+                "replica.catchUp().thenRun(",
+                "CompletableFuture.completedFuture(0).thenRun("),
+            "bank,3,steady-state,partition,follower",
+            "Acknowledged transfers that are missing"),
+        argumentSet(
+            "a retry is applied again",
+            CoreBugs.NO_DEDUPLICATION.and(LOST_RESPONSES),
+            NO_OUTAGE,
+            "took effect more than once"),
+        argumentSet(
+            "an unknown outcome is reported as a failure",
+            Patch.of("Doubts", "proposal.isEmpty() && !membershipChange", "true")
+                .and(LOST_RESPONSES),
+            NO_OUTAGE,
+            "Failed transfers that took effect"),
+        argumentSet(
+            "the commit rule does not check ranges",
+            Patch.of("Read", "current.digest().equals(digest)", "true"),
+            NO_OUTAGE,
+            "The unique emails"),
+        argumentSet(
+            "a removal is dropped",
+            Patch.of("transaction/Run", "writable().addWrite(key, Optional.empty());", ""),
+            NO_OUTAGE,
+            "The index on"),
+        argumentSet(
+            "a retired key stays in the key ring",
+            Patch.of("KeyChange", "KeyTable.put(tx, ring.get().without(key));", ""),
+            RETIREMENT,
+            "Retired keys in the key ring"),
+        argumentSet(
+            "a retired key stays in a snapshot",
+            Patch.of(
+                "KeyCalls", "replica.erasure().eraseAll(attempt)", "completedFuture(List.of())"),
+            RETIREMENT,
+            "Retired keys in the snapshot"),
+        argumentSet(
+            "a rekey leaves the stores as they are",
+            Patch.of("Erasure", "store.erase();", ""),
+            REKEY,
+            "The data keys in the files"),
+        argumentSet(
+            "re-encryption damages a row",
+            CoreBugs.UNREADABLE_REENCRYPTION,
+            RETIREMENT,
+            "INTEGRITY"),
+        argumentSet(
+            "the keys of rows are not encrypted",
+            Patch.of("RowCipher", "encrypt(keys, key, SECRET)", "key")
+                .and(
+                    Patch.of(
+                        "RowCipher",
+                        "decrypt(keys, storedKey.suffix(SECRET.length()), SECRET)",
+                        "storedKey.suffix(SECRET.length())")),
+            NO_OUTAGE,
+            "Files with plaintext"),
+        argumentSet(
+            "a restarted member reuses its epoch",
+            CoreBugs.REUSED_EPOCH,
+            "bank,1,steady-state,kill",
+            "NONCE_REPEATED"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugs")
+  void the_campaign_fails(Patch bug, String scenario, String message, @TempDir Path directory)
+      throws IOException {
+    new Controls(new BankApplication(), directory).assertFails(bug, scenario, message);
+  }
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.campaign;
+
+import java.util.List;
+
+/**
+ * The life of one cluster.
+ *
+ * @param number its position in the schedule, from 1
+ * @param engines the storage engine of each member
+ */
+public record Plan(
+    int number, Application application, List<String> engines, boolean tls, List<Round> rounds) {
+
+  public boolean includes(TransitionKind transition) {
+    return rounds.stream().anyMatch(round -> round.transition() == transition);
+  }
+
+  @Override
+  public String toString() {
+    return "Cluster %s: %s on %s, %s TLS"
+        .formatted(number, application.name(), engines, tls ? "with" : "without");
+  }
+}

@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** A small application on the core, for the campaign to run. */
+@NullMarked
+package io.pawl.campaign.bank;
+
+import org.jspecify.annotations.NullMarked;

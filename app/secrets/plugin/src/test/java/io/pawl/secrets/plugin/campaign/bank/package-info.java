@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** A small application on the core, for the campaign to run. */
-@NullMarked
-package io.pawl.secrets.plugin.campaign.bank;
-
-import org.jspecify.annotations.NullMarked;
