@@ -54,18 +54,6 @@ final class GuaranteesPageTest {
   private static boolean citesTestOfCore(String row) {
     return LINK.matcher(row)
         .results()
-        .anyMatch(test -> runsOnCore(test.group(1), test.group(2), row));
-  }
-
-  /**
-   * Two tests run applications on the core, but are in the secret store's module because they share
-   * its harness for child processes. Only one of the campaign's scenarios is such an application.
-   */
-  private static boolean runsOnCore(String test, String path, String row) {
-    return switch (test) {
-      case "CampaignTest" -> row.contains("`bank` scenario");
-      case "KillPointsTest" -> true;
-      default -> !SECRET_STORE_PATH.matcher(path).find();
-    };
+        .anyMatch(test -> !SECRET_STORE_PATH.matcher(test.group(2)).find());
   }
 }
