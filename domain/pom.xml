@@ -41,7 +41,7 @@
 
   <build>
     <plugins>
-      <!-- Shares the arbitraries and the transcript runner with the tests of other modules. -->
+      <!-- Shares the arbitraries, the transcript runner and the reader of Markdown with the tests of other modules. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -54,6 +54,7 @@
             <configuration>
               <includes>
                 <include>**/arbitrary/**</include>
+                <include>**/markdown/**</include>
                 <include>**/transcript/**</include>
                 <include>**/RecordedSchema*</include>
               </includes>

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.cli.Shell;
-import io.pawl.secrets.plugin.docs.Guide;
+import io.pawl.app.docs.Guide;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

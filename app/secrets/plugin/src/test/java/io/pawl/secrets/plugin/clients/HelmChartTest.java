@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Shell;
+import io.pawl.app.docs.Guide;
 import io.pawl.ports.support.ResourceStack;
-import io.pawl.secrets.plugin.docs.Guide;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.pawl.secrets.plugin.clients;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.cli.Shell;
+import io.pawl.app.docs.Guide;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.plugin.docs.Guide;
 import io.pawl.secrets.plugin.harness.PawlKeyService;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.io.IOException;

@@ -4,8 +4,8 @@ package io.pawl.secrets.plugin.deployment;
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.markdown.Page;
 import io.pawl.ports.support.ResourceStack;
-import io.pawl.secrets.plugin.docs.Guide;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -205,7 +205,7 @@ final class SystemdClusterTest {
   }
 
   private static String installGuide(String excerpt) {
-    return Guide.block("docs/secrets/install.md", excerpt);
+    return Page.read(Path.of("docs/secrets/install.md")).commandsWith(excerpt);
   }
 
   private static String readinessCheck(Machine member) {

@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.cli.Shell;
-import io.pawl.secrets.plugin.docs.Guide;
+import io.pawl.domain.markdown.Page;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
@@ -60,7 +60,8 @@ final class Workstation {
 
   /** Returns the commands of a block, with this test's names for the image and the container. */
   String kubernetesGuide(String excerpt) {
-    return Guide.block("docs/secrets/kubernetes.md", excerpt)
+    return Page.read(Path.of("docs/secrets/kubernetes.md"))
+        .commandsWith(excerpt)
         .replace("registry.example.com/pawl", repository())
         .replace("pawl-trial", id);
   }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Reads and checks the documentation. See {@code docs/CONTRIBUTING.md}. */
+/** Checks the secret store's pages against its code. See {@code docs/CONTRIBUTING.md}. */
 @NullMarked
 package io.pawl.secrets.plugin.docs;
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.docs;
+package io.pawl.checks.docs;
+import io.pawl.domain.markdown.Page;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -173,7 +174,7 @@ final class DocumentationTest {
     return Pattern.compile("(\\w+)Guide\\(\\s*\"([^\"]+)\"\\)")
         .matcher(sourcesMatching(".*/deployment/.*\\.java"))
         .results()
-        .map(call -> Guide.block("docs/secrets/" + call.group(1) + ".md", call.group(2)))
+        .map(call -> Page.read(Path.of("docs/secrets", call.group(1) + ".md")).commandsWith(call.group(2)))
         .toList();
   }
 

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.docs;
+package io.pawl.app.docs;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.app.cli.Shell;
+import io.pawl.domain.markdown.Page;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

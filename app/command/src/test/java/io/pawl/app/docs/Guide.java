@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.docs;
+package io.pawl.app.docs;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +9,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.cli.Shell;
+import io.pawl.domain.markdown.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,18 +66,6 @@ public record Guide(List<Step> steps) {
         Lists.asList(heading, more).stream()
             .flatMap(each -> of(whole.section(each)).steps().stream())
             .toList());
-  }
-
-  /** Returns the commands of the one shell block on a page that contains the excerpt. */
-  public static String block(String page, String excerpt) {
-    List<String> matches =
-        Page.read(Path.of(page)).blocks().stream()
-            .filter(block -> block.language().startsWith("sh"))
-            .map(Page.Block::code)
-            .filter(code -> code.contains(excerpt))
-            .toList();
-    assertThat(matches).as("the blocks of %s that contain '%s'", page, excerpt).hasSize(1);
-    return matches.get(0);
   }
 
   /** Returns the second-level headings that have commands below them. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.docs;
+package io.pawl.checks.docs;
 
+import static io.pawl.domain.markdown.Page.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,15 +15,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The code snippets in the documentation are quoted verbatim from programs that are tested. */
 final class DocumentationSnippetsTest {
-  private static final Path ROOT = Path.of("../../..");
   private static final Path NOTEBOOK =
       ROOT.resolve("docs/core/notebook/src/main/java/example/notebook");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```(?:java|xml)\\n(.*?)```");
 
   @ParameterizedTest
   @CsvSource({
-    "docs/secrets/encrypt-files.md, docs/secrets/example/pom.xml, docs/secrets/example/src/main/java/example/Example.java",
-    "docs/secrets/clients.md, docs/secrets/example/pom.xml, docs/secrets/example/src/main/java/example/Payments.java",
     "docs/core/card-service.md, docs/core/card-service/pom.xml, docs/core/card-service/src/main/java/example/cards/Cards.java",
     "docs/core/property-test-an-application.md, docs/core/notebook/pom.xml, docs/core/notebook/src/test/java/example/notebook/NotebookTest.java",
   })

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.docs;
+package io.pawl.domain.markdown;
 
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.Objects.requireNonNullElse;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,8 +19,8 @@ import java.util.stream.Stream;
  *
  * @param path the path from the root of the repository
  */
-record Page(Path path, String text) {
-  static final Path ROOT =
+public record Page(Path path, String text) {
+  public static final Path ROOT =
       Stream.iterate(Path.of("").toAbsolutePath(), Path::getParent)
           .filter(directory -> Files.exists(directory.resolve("docs/README.md")))
           .findFirst()
@@ -31,13 +32,13 @@ record Page(Path path, String text) {
   private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)\\s]+)\\)");
 
   /** A fenced code block, with the {@code output} block that follows it, if any. */
-  record Block(String language, String code, String output) {
-    boolean isRunnable() {
+  public record Block(String language, String code, String output) {
+    public boolean isRunnable() {
       return language.equals("sh") && !code.startsWith("# Not tested: ");
     }
   }
 
-  static Page read(Path path) {
+  public static Page read(Path path) {
     try {
       return new Page(path, Files.readString(ROOT.resolve(path)));
     } catch (IOException e) {
@@ -46,7 +47,7 @@ record Page(Path path, String text) {
   }
 
   /** Returns the READMEs and every page in {@code docs/}. */
-  static List<Page> all() throws IOException {
+  public static List<Page> all() throws IOException {
     try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
       return Stream.concat(Stream.of("README.md", "app/README.md").map(ROOT::resolve), docs)
           .filter(file -> file.toString().endsWith(".md"))
@@ -55,18 +56,18 @@ record Page(Path path, String text) {
     }
   }
 
-  String title() {
+  public String title() {
     return inProse(HEADING).findFirst().orElseThrow();
   }
 
-  Page section(String heading) {
+  public Page section(String heading) {
     int start = text.indexOf("\n## " + heading + "\n");
     checkArgument(start >= 0, "%s has no section '%s'", path, heading);
     int end = text.indexOf("\n## ", start + 1);
     return new Page(path, text.substring(start, end < 0 ? text.length() : end));
   }
 
-  List<Block> blocks() {
+  public List<Block> blocks() {
     return BLOCK
         .matcher(text)
         .results()
@@ -76,19 +77,31 @@ record Page(Path path, String text) {
         .toList();
   }
 
+  /** Returns the commands of the one shell block that contains the excerpt. */
+  public String commandsWith(String excerpt) {
+    List<String> matches =
+        blocks().stream()
+            .filter(block -> block.language().startsWith("sh"))
+            .map(Block::code)
+            .filter(code -> code.contains(excerpt))
+            .toList();
+    assertThat(matches).as("the blocks of %s that contain '%s'", path, excerpt).hasSize(1);
+    return matches.get(0);
+  }
+
   private static String unindent(String code) {
     return code.stripTrailing().stripIndent() + "\n";
   }
 
   /** Returns the anchors that GitHub generates for the headings. */
-  List<String> anchors() {
+  public List<String> anchors() {
     return inProse(HEADING)
         .map(title -> title.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
         .toList();
   }
 
   /** Returns the targets of the relative links and images. */
-  List<Link> links() {
+  public List<Link> links() {
     return inProse(LINK)
         .map(target -> target.split("#", 2))
         .map(
@@ -100,7 +113,7 @@ record Page(Path path, String text) {
   }
 
   /** A file or directory, as a path from the root of the repository, and an optional anchor. */
-  record Link(Path target, String anchor) {}
+  public record Link(Path target, String anchor) {}
 
   private Stream<String> inProse(Pattern pattern) {
     return pattern.matcher(BLOCK.matcher(text).replaceAll("")).results().map(it -> it.group(1));

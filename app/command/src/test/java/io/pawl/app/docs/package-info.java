@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** Runs the commands in the guides. See {@code docs/CONTRIBUTING.md}. */
+@NullMarked
+package io.pawl.app.docs;
+
+import org.jspecify.annotations.NullMarked;

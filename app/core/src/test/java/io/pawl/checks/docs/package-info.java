@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** Checks the documentation. See {@code docs/CONTRIBUTING.md}. */
+@NullMarked
+package io.pawl.checks.docs;
+
+import org.jspecify.annotations.NullMarked;
