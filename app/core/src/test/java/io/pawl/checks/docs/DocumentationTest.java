@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.checks.docs;
-import io.pawl.domain.markdown.Page;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +9,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import com.google.common.graph.Traverser;
+import io.pawl.domain.markdown.Page;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +32,10 @@ final class DocumentationTest {
   /** The languages of code blocks that hold no commands. */
   private static final Set<String> LISTINGS =
       Set.of("hcl", "ini", "java", "json", "properties", "services", "text", "xml", "yaml");
+
+  /** The secret store's directories, which a reader may delete. */
+  private static final List<Path> SECRET_STORE =
+      List.of(Path.of("app/secrets"), Path.of("docs/secrets"));
 
   private static Map<Path, Page> pages;
   private static List<Page> sources;
@@ -70,7 +74,7 @@ final class DocumentationTest {
     List<String> broken = new ArrayList<>();
     for (Page page : pages.values()) {
       page.links().stream()
-          .filter(link -> !resolves(link))
+          .filter(link -> !isInDeletedDirectory(link.target()) && !resolves(link))
           .forEach(link -> broken.add(page.path() + ": " + link));
     }
 
@@ -82,10 +86,18 @@ final class DocumentationTest {
         && (link.anchor().isEmpty() || Page.read(link.target()).anchors().contains(link.anchor()));
   }
 
+  private static boolean isInDeletedDirectory(Path file) {
+    return SECRET_STORE.stream()
+        .anyMatch(
+            directory ->
+                file.startsWith(directory) && Files.notExists(Page.ROOT.resolve(directory)));
+  }
+
   @Test
   void every_docs_path_in_a_source_file_exists() {
     assertThat(sources)
         .flatMap(it -> DOCS_PATH.matcher(it.text()).results().map(MatchResult::group).toList())
+        .filteredOn(path -> !isInDeletedDirectory(Path.of(path)))
         .isNotEmpty()
         .allSatisfy(path -> assertThat(Page.ROOT.resolve(path)).exists());
   }
@@ -174,7 +186,10 @@ final class DocumentationTest {
     return Pattern.compile("(\\w+)Guide\\(\\s*\"([^\"]+)\"\\)")
         .matcher(sourcesMatching(".*/deployment/.*\\.java"))
         .results()
-        .map(call -> Page.read(Path.of("docs/secrets", call.group(1) + ".md")).commandsWith(call.group(2)))
+        .map(
+            call ->
+                Page.read(Path.of("docs/secrets", call.group(1) + ".md"))
+                    .commandsWith(call.group(2)))
         .toList();
   }
 
