@@ -9,10 +9,8 @@ import io.pawl.core.internal.node.monitor.NodeObserver;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.plugin.demo.LocalCluster;
 import io.pawl.secrets.plugin.logging.ServerLog;
 import java.io.IOException;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -108,16 +106,16 @@ final class NodeCommands {
     @Override
     protected Stream<Ready> run(Console console) throws IOException {
       openLog(isJson());
-      LocalCluster node = new LocalCluster(Map.of("dev", "mvstore"), port, NodeCommands::halt);
+      DevNode node = new DevNode(port);
       runUntilStopped(
           node,
           () -> {
-            node.start();
-            try (PawlClient pawl = PawlClient.connect(node.addresses())) {
+            node.start(NodeCommands::halt);
+            try (PawlClient pawl = PawlClient.connect(node.url())) {
               String token = InitCommand.createOperatorToken(pawl).token();
               // SecretStorePlugin.configureJvm has hidden the observer's warnings for the start.
               ServerLog.resetLevel(NodeObserver.class);
-              print(console, new Ready(node.addresses(), token));
+              print(console, new Ready(node.url(), token));
             }
           });
       return Stream.empty();

@@ -12,7 +12,7 @@ import io.pawl.app.harness.PawlJvm;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.client.ClientSettings;
 import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.plugin.demo.LocalCluster;
+import io.pawl.secrets.plugin.harness.TestCluster;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,20 +32,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the client commands against a single-node cluster. */
 final class ClusterCommandsTest {
-  private static LocalCluster cluster;
+  private static DevNode node;
 
   @TempDir private Path directory;
 
   @BeforeAll
   static void startNode() throws IOException {
-    cluster = newCluster(Map.of("n1", "mvstore"));
-    cluster.start();
-  }
-
-  private static LocalCluster newCluster(Map<String, String> engines) throws IOException {
-    return new LocalCluster(
-        engines,
-        0,
+    node = new DevNode(/* port= */ 0);
+    node.start(
         fault -> {
           throw fault;
         });
@@ -53,12 +47,11 @@ final class ClusterCommandsTest {
 
   @AfterAll
   static void stopNode() throws IOException {
-    cluster.close();
+    node.close();
   }
 
   private static String[] onCluster(String... command) {
-    return Stream.concat(
-            Stream.of(command), Stream.of("--addr", cluster.addresses(), Output.UNTIL_DEADLINE))
+    return Stream.concat(Stream.of(command), Stream.of("--addr", node.url(), Output.UNTIL_DEADLINE))
         .toArray(String[]::new);
   }
 
@@ -219,8 +212,7 @@ This describes a certificate with its name.
     pawl("allow", "app:ci", "read", "secret/billing/");
     Output created = pawl("token", "create", "ci", "--policy", "team,taem");
     try (PawlClient ci =
-        PawlClient.connect(
-            ClientSettings.of(cluster.addresses()).withToken(created.out().strip()))) {
+        PawlClient.connect(ClientSettings.of(node.url()).withToken(created.out().strip()))) {
       assertThat(ci.get("secret/billing/db")).isPresent();
 
       assertThat(pawl("deny", "ci").out())
@@ -237,7 +229,7 @@ This describes a certificate with its name.
 
   @Test
   void a_denial_that_leaves_a_token_of_that_name_working_lists_it_and_fails() {
-    try (PawlClient client = PawlClient.connect(cluster.addresses())) {
+    try (PawlClient client = PawlClient.connect(node.url())) {
       client
           .vaultApi()
           .write("auth/token/create", Map.of("policies", "default", "display_name", "nightly"));
@@ -252,7 +244,7 @@ This describes a certificate with its name.
   }
 
   private static Output exec(String option, String script) {
-    return Exec.run("--addr", cluster.addresses(), option, "--", "/bin/sh", "-c", script);
+    return Exec.run("--addr", node.url(), option, "--", "/bin/sh", "-c", script);
   }
 
   @Test
@@ -446,12 +438,13 @@ This describes a certificate with its name.
     assertThat(pawl("members", "list"))
         .matches(status -> status.code() == 0 && status.out().contains("leader"));
 
-    try (LocalCluster two = newCluster(Map.of("n2", "mvstore", "n3", "mvstore"))) {
-      two.start();
-      two.stop("n3");
-      String[] members = {"members", "list", "--addr", two.addresses()};
+    try (TestCluster two =
+        new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore", "mvstore")) {
+      String addresses = two.member(0).url() + "," + two.member(1).url();
+      two.stop(1);
+      String[] members = {"members", "list", "--addr", addresses};
       Deadline.await(() -> "the cluster loses its quorum", () -> Output.of(members).code() == 10);
-      assertThat(Output.of(members).out()).contains("n3: Unreachable.");
+      assertThat(Output.of(members).out()).contains("n2: Unreachable.");
     }
   }
 }
