@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.cli;
 
+import static com.google.common.base.Preconditions.checkState;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.pawl.app.cli.Pawl;
@@ -8,9 +9,9 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.secrets.plugin.demo.Demo;
 import io.pawl.secrets.plugin.demo.Line;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -48,10 +49,14 @@ final class DemoCommand extends PawlCommand {
     return style.on() + line.text() + Style.reset.on();
   }
 
-  private static String capture(String input, List<String> arguments) {
-    ByteArrayOutputStream output = new ByteArrayOutputStream();
-    Console console = new Console(new ByteArrayInputStream(input.getBytes(UTF_8)), output, output);
-    Pawl.run(console, arguments.toArray(String[]::new));
-    return output.toString(UTF_8);
+  private static String capture(List<String> arguments) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    Console console = new Console(InputStream.nullInputStream(), out, err);
+    int exitCode = Pawl.run(console, arguments.toArray(String[]::new));
+    String output = out.toString(UTF_8);
+    checkState(
+        exitCode == 0, "pawl %s has failed: %s%s", arguments.get(0), output, err.toString(UTF_8));
+    return output;
   }
 }

@@ -3,45 +3,61 @@ package io.pawl.secrets.plugin.demo;
 
 import static com.google.common.base.Preconditions.checkState;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 
+import com.google.common.base.Stopwatch;
+import com.google.common.collect.MoreCollectors;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import com.google.common.util.concurrent.Uninterruptibles;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.BlockingDatabase;
+import io.pawl.core.Codec;
+import io.pawl.core.DataKey;
+import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.KeyRange;
+import io.pawl.core.Keys;
+import io.pawl.core.Member;
+import io.pawl.core.Table;
 import io.pawl.core.internal.kek.KekLocation;
-import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.ports.kek.Kek;
-import io.pawl.secrets.api.ValueApi;
-import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.plugin.demo.Line.Tone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The demo's last part: a stopped leader, a key rotation, an engine swap and a tampered store. It
- * runs the same commands that a user would, and shows a result only after verifying it.
+ * makes the calls that an application would, and shows a result only after verifying it.
  */
-record ClusterTour(
-    Demo.Shell shell, Transcript transcript, LocalCluster cluster, PawlClient client) {
-  /** The prefix of every plaintext, which must never appear on disk. */
+record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript) {
+  private static final Table<String, String> NOTES = Table.of("note", Codec.UTF_8, Codec.UTF_8);
+
+  /** The prefix of every value, which must never appear on disk. */
   private static final String SECRET = "open sesame";
 
-  private static final String NAME = "app/db/password";
-  private static final String PATH = ValueApi.DEFAULT_MOUNT + NAME;
-  private static final int VALUES = 100;
+  private static final String NEW_SECRET = SECRET + ", again";
+
+  /** A row's key, which must not appear on disk either. */
+  private static final String PASSWORD = "the cave's password";
+
+  private static final int ROWS = 100;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   void play() throws IOException {
-    storeValues();
+    storeRows();
     failOver();
     rotateKey();
     swapEngine();
@@ -49,48 +65,53 @@ record ClusterTour(
     inspectDisks();
   }
 
-  private void storeValues() {
-    run(SECRET, "version 1", "put", PATH);
-    run(transaction(), VALUES + " changes", "apply");
+  private void storeRows() {
+    on("n1").run(tx -> tx.put(NOTES, PASSWORD, SECRET));
+    verify("n2", PASSWORD, SECRET);
+    transcript.show("Put a password through n1", "n2 reads \"%s\"".formatted(SECRET));
+
+    on("n2").run(tx -> IntStream.range(0, ROWS).forEach(n -> tx.put(NOTES, key(n), value(n))));
+    long rows = on("n3").read(view -> view.count(NOTES, KeyRange.all()));
+    checkState(rows == ROWS + 1, "n3 has %s rows.", rows);
+    transcript.show(
+        "Put %s rows in one transaction".formatted(ROWS), "n3 counts %s rows".formatted(rows));
   }
 
   private void failOver() {
     transcript.skipLine();
-    String leader = cluster.awaitLeader();
-    writeThrough(leader);
+    String leader = awaitLeaderSeenBy("n1");
+    String follower = leader.equals("n1") ? "n2" : "n1";
+    // A member must encrypt before and after its restart, or it could not repeat a nonce at all.
+    on(leader).run(tx -> tx.put(NOTES, leader, SECRET + " before the restart"));
     cluster.stop(leader);
-    transcript.show(
-        "Stop the leader, " + leader, "it hands over to " + cluster.awaitLeaderOtherThan(leader));
-    run(SECRET + ", again", "version 2", "put", PATH);
-    run("", SECRET + ", again", "get", PATH);
+    String successor = awaitLeaderSeenBy(follower);
+    transcript.show("Stop the leader, " + leader, "it hands over to " + successor);
+
+    on(follower).run(tx -> tx.put(NOTES, PASSWORD, NEW_SECRET));
+    transcript.show("Change the password through " + follower, "committed without " + leader);
+
     cluster.start(leader);
-    cluster.awaitConvergence();
-    writeThrough(leader);
-    long applied = cluster.awaitConvergence().get(0).applied().orElseThrow();
+    on(leader).run(tx -> tx.put(NOTES, leader, SECRET + " after the restart"));
+    verify(leader, PASSWORD, NEW_SECRET);
     transcript.show(
         Tone.SAFE,
         "Start %s again".formatted(leader),
-        "%s leads, and all members have applied entry %s"
-            .formatted(cluster.awaitLeader(), applied));
-  }
-
-  /** A member must encrypt before and after its restart, or it could not repeat a nonce at all. */
-  private void writeThrough(String node) {
-    try (PawlClient member = cluster.connect(node)) {
-      member.put("secret/written-by/" + node, SECRET);
-    }
+        "it catches up, and reads \"%s\"".formatted(NEW_SECRET));
   }
 
   private void rotateKey() {
     transcript.skipLine();
-    run("", "rotated: ", "rotate", "--purpose", "storage");
-    cluster.awaitReencryption();
-    verifyValues();
+    Keys keys = cluster.node("n1").database().keys();
+    long old = keys.active(Purpose.STORAGE).join();
+    long active = keys.rotate(Purpose.STORAGE).join();
+    transcript.show("Rotate the storage key", "key %s replaces key %s".formatted(active, old));
+
+    await(() -> rowsUnder(old, keys), rows -> rows == 0);
+    IntStream.range(0, ROWS).forEach(n -> verify("n1", key(n), value(n)));
     transcript.show(
         Tone.SAFE,
         "Wait for re-encryption",
-        "%s values read back, %s left under the old key"
-            .formatted(VALUES, client.keys().leftToReencrypt()));
+        "%s rows read back, none left under the old key".formatted(ROWS));
   }
 
   private void swapEngine() throws IOException {
@@ -98,7 +119,14 @@ record ClusterTour(
     cluster.stop("n3");
     cluster.start("n3", "mvstore");
     transcript.say("Move n3 from RocksDB to MVStore");
-    cluster.awaitConvergence();
+    String engines =
+        operator.listMembers().stream()
+            .map(member -> member.name() + " on " + member.engine())
+            .sorted()
+            .collect(joining(", "));
+    checkState(engines.contains("n3 on mvstore"), "n3 did not switch its engine: %s.", engines);
+    transcript.show("$ pawl members list", engines);
+
     Map<String, HashCode> hashes;
     long revision;
     do {
@@ -108,62 +136,116 @@ record ClusterTour(
     } while (revision != latestRevision());
     checkState(
         Set.copyOf(hashes.values()).size() == 1, "The members have different states: %s.", hashes);
-    checkState(hashes.containsKey("n3 on mvstore"), "n3 did not switch its engine.");
     hashes.forEach(
-        (member, hash) ->
+        (name, hash) ->
             transcript.show(
-                Tone.SAFE, "  " + member, "SHA-256 of all rows: %.16s".formatted(hash)));
+                Tone.SAFE, "  SHA-256 of all rows on " + name, "%.16s".formatted(hash)));
   }
 
-  private void tamper() throws IOException {
+  private void tamper() {
     transcript.skipLine();
-    MemberApi.MemberReport member;
-    try (PawlClient victim = cluster.connect("n1")) {
-      member = victim.cluster().status();
-    }
+    Operator.ListedMember victim =
+        operator.listMembers().stream()
+            .filter(member -> member.name().equals("n1"))
+            .collect(MoreCollectors.onlyElement());
     cluster.stop("n1");
-    try (Kek kek = new KekLocation.InFile(cluster.kek()).open()) {
-      StoreTampering store =
-          StoreTampering.of(cluster.home().resolve("n1").resolve(member.id()), member);
-      store.deleteValue(NAME);
+    StoreTampering store = StoreTampering.of(cluster.home().data("n1"), victim);
+    store.deleteApplicationRows();
+    try (Kek kek = openKek()) {
       transcript.show(
-          "Stop n1, and delete a secret's rows", "detected: " + store.verify(kek).sentinel());
+          "Stop n1, and delete rows on disk", "detected: " + store.verify(kek).sentinel());
     }
+
     cluster.start("n1");
-    cluster.awaitConvergence();
-    try (PawlClient repaired = cluster.connect("n1")) {
-      String text = repaired.get(PATH).orElseThrow().text();
-      checkState(text.equals(SECRET + ", again"), "n1 has the wrong content for %s.", PATH);
-      transcript.show(
-          Tone.SAFE, "Start n1 again", "it rebuilds its store, and reads \"%s\"".formatted(text));
-    }
+    verify("n1", PASSWORD, NEW_SECRET);
+    transcript.show(
+        Tone.SAFE,
+        "Start n1 again",
+        "it rebuilds its store, and reads \"%s\"".formatted(NEW_SECRET));
+  }
+
+  private void inspectDisks() throws IOException {
+    transcript.skipLine();
+    String memberId = members("n1").get(0).id();
+    cluster.stop();
+    // Raft stores the members' IDs unencrypted, so finding one shows that the search works.
+    checkState(isOnDisk(memberId), "The search did not find the ID of a member.");
+    checkState(!isOnDisk(SECRET) && !isOnDisk(PASSWORD), "A plaintext was written to disk.");
+    transcript.show(Tone.SAFE, "Search every member's files", "no plaintext");
+
+    Operator.NonceCheck check = operator.checkNonces();
+    transcript.show(
+        Tone.SAFE,
+        "$ pawl check-nonces DIR --kek KEK",
+        "%s ciphertexts, %s reused nonces".formatted(check.envelopes(), check.repeated()));
+  }
+
+  /** Returns the database as one node serves it. A node reads from its own store. */
+  private BlockingDatabase on(String node) {
+    return cluster.node(node).database().blocking();
+  }
+
+  private void verify(String node, String key, String expected) {
+    Optional<String> actual = on(node).read(view -> view.get(NOTES, key));
+    checkState(actual.equals(Optional.of(expected)), "%s has the wrong content for %s.", node, key);
+  }
+
+  private static String key(int number) {
+    return "row " + number;
+  }
+
+  private static String value(int number) {
+    return SECRET + " " + number;
+  }
+
+  private static long rowsUnder(long id, Keys keys) {
+    return keys.list().join().stream()
+        .filter(key -> key.id() == id)
+        .map(DataKey::rows)
+        .collect(MoreCollectors.onlyElement());
+  }
+
+  private List<Member> members(String node) {
+    return cluster.node(node).database().members().join();
+  }
+
+  private String awaitLeaderSeenBy(String node) {
+    return await(() -> leadersSeenBy(node), leaders -> leaders.size() == 1).get(0);
+  }
+
+  private List<String> leadersSeenBy(String node) {
+    return members(node).stream()
+        .filter(member -> member.status().filter(Member.Status::isLeader).isPresent())
+        .map(Member::name)
+        .toList();
   }
 
   private long latestRevision() {
-    return client.cluster().members().stream()
-        .mapToLong(member -> member.revision().orElse(0L))
+    return members("n1").stream()
+        .flatMap(member -> member.status().stream())
+        .mapToLong(Member.Status::revision)
         .max()
         .orElseThrow();
   }
 
   private Map<String, HashCode> hashStates() throws IOException {
     Map<String, HashCode> hashes = new TreeMap<>();
-    for (String node : Demo.ENGINES.keySet()) {
-      try (PawlClient member = cluster.connect(node)) {
-        Path backup = cluster.home().resolve(node + ".backup");
-        Files.deleteIfExists(backup);
-        var unused = member.cluster().backup(backup);
-        hashes.put(
-            node + " on " + member.cluster().status().engine().orElseThrow(), hashRows(backup));
-      }
+    for (String node : cluster.names()) {
+      Path backup = cluster.home().path().resolve(node + ".backup");
+      Files.deleteIfExists(backup);
+      cluster.node(node).backUp(backup);
+      hashes.put(node, hashRows(backup));
     }
     return hashes;
   }
 
-  /** Equal states yield different ciphertexts, so this decrypts the backup and hashes its rows. */
+  /**
+   * Equal states yield different ciphertexts, so this decrypts the backup and hashes its rows. They
+   * include the registry and the key ring, which an application cannot read.
+   */
   private HashCode hashRows(Path backup) {
     Hasher hasher = Hashing.sha256().newHasher();
-    try (Kek kek = new KekLocation.InFile(cluster.kek()).open()) {
+    try (Kek kek = openKek()) {
       SnapshotFile.verify(backup, kek::unwrap)
           .forEachRow(
               (key, row) ->
@@ -176,53 +258,12 @@ record ClusterTour(
     return hasher.hash();
   }
 
-  private void inspectDisks() throws IOException {
-    cluster.stop();
-    // The stores hold names unencrypted, so finding one shows that the search works.
-    checkState(isOnDisk(NAME), "The search did not find the name of a value.");
-    checkState(!isOnDisk(SECRET), "A plaintext was written to disk.");
-    transcript.skipLine();
-    transcript.show(Tone.SAFE, "Search every member's files", "no plaintext");
-
-    String home = cluster.home().toString();
-    String kek = cluster.kek().toString();
-    String output = shell.run("", List.of("check-nonces", home, "--kek", kek, "--json"));
-    Map<?, ?> report = (Map<?, ?>) requireNonNull(Json.read(output));
-    checkState(List.of().equals(report.get("problems")), "Unexpected report: %s", output);
-    transcript.show(
-        Tone.SAFE,
-        "$ pawl check-nonces DIR --kek KEK",
-        "%s ciphertexts, %s reused nonces"
-            .formatted(report.get("envelopes"), report.get("repeated")));
-  }
-
-  /** Runs a command against the cluster, and checks that its output contains the expected text. */
-  private void run(String input, String expected, String... command) {
-    List<String> arguments = new ArrayList<>(List.of(command));
-    arguments.addAll(List.of("--addr", cluster.addresses()));
-    String output = shell.run(input, arguments);
-    checkState(output.contains(expected), "Expected '%s' from %s: %s", expected, arguments, output);
-    transcript.show(
-        "$ pawl " + String.join(" ", command), output.lines().findFirst().orElseThrow());
-  }
-
-  private static String transaction() {
-    return Json.write(
-        new ValueApi.Transaction(
-            IntStream.range(0, VALUES)
-                .mapToObj(n -> ValueApi.Change.put("secret/app/" + n, SECRET + " " + n))
-                .toList()));
-  }
-
-  private void verifyValues() {
-    for (int n = 0; n < VALUES; n++) {
-      String plaintext = client.get("secret/app/" + n).orElseThrow().text();
-      checkState(plaintext.equals(SECRET + " " + n), "secret/app/%s has the wrong content.", n);
-    }
+  private Kek openKek() {
+    return new KekLocation.InFile(cluster.home().kek()).open();
   }
 
   private boolean isOnDisk(String ascii) throws IOException {
-    try (Stream<Path> files = Files.walk(cluster.home())) {
+    try (Stream<Path> files = Files.walk(cluster.home().path())) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         if (Files.readString(file, ISO_8859_1).contains(ascii)) {
           return true;
@@ -230,5 +271,17 @@ record ClusterTour(
       }
       return false;
     }
+  }
+
+  @CanIgnoreReturnValue
+  private static <T> T await(Supplier<T> query, Predicate<T> isDone) {
+    Stopwatch elapsed = Stopwatch.createStarted();
+    T status = query.get();
+    while (!isDone.test(status)) {
+      checkState(elapsed.elapsed().compareTo(DemoCluster.TIMEOUT) < 0, "Timed out at: %s", status);
+      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
+      status = query.get();
+    }
+    return status;
   }
 }

@@ -3,10 +3,8 @@ package io.pawl.secrets.plugin.demo;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import com.google.common.collect.ImmutableMap;
-import io.pawl.domain.fault.Fault;
+import io.pawl.core.Node;
 import io.pawl.domain.registry.NodeName;
-import io.pawl.secrets.client.PawlClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -18,9 +16,6 @@ import java.util.function.Consumer;
  * behind the registry survives. Every result comes from the run, which fails if a defense does.
  */
 public final class Demo {
-  static final ImmutableMap<String, String> ENGINES =
-      ImmutableMap.of("n1", "rocksdb", "n2", "mvstore", "n3", "rocksdb");
-
   private static final NodeName WRITER = new NodeName("alpha");
 
   private Demo() {}
@@ -28,30 +23,25 @@ public final class Demo {
   /** The command line. */
   @FunctionalInterface
   public interface Shell {
-    /** Runs {@code pawl} with this standard input, and returns its output. */
-    String run(String input, List<String> arguments);
+    /** Runs {@code pawl}, and returns its standard output. Throws if the command fails. */
+    String run(List<String> arguments);
   }
 
   /** Runs the demo on a temporary cluster. */
   public static void play(Shell shell, Consumer<Line> listener) throws IOException {
     Transcript transcript = new Transcript(listener);
-    Consumer<Fault> halt =
-        fault -> {
-          throw fault;
-        };
     AtomicBoolean isInterrupted = new AtomicBoolean();
-    try (LocalCluster cluster = new LocalCluster(ENGINES, 0, halt);
-        PawlClient client = cluster.connect()) {
+    try (DemoCluster cluster = new DemoCluster()) {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(cluster, isInterrupted)));
       transcript.heading("1. The attack: a writer keeps its AES-GCM counter in a file");
-      attack(CounterWriter.create(WRITER, cluster.home()), transcript);
+      attack(CounterWriter.create(WRITER, cluster.home().path()), transcript);
 
       transcript.heading("2. The defense: the same writer takes its epochs from Pawl's registry");
       cluster.start();
-      defend(CounterWriter.create(WRITER, cluster.home()), client, transcript);
+      defend(CounterWriter.create(WRITER, cluster.home().path()), cluster.node("n1"), transcript);
 
-      transcript.heading("3. The cluster behind the registry");
-      new ClusterTour(shell, transcript, cluster, client).play();
+      transcript.heading("3. The cluster behind the registry: an application on Pawl's core");
+      new ClusterTour(cluster, new Operator(shell, cluster), transcript).play();
     } catch (IOException | RuntimeException e) {
       if (isInterrupted.get()) {
         return; // The shutdown hook has closed the cluster, which is no failure of a defense.
@@ -62,10 +52,10 @@ public final class Demo {
     transcript.show("Study the design", "docs/core/tutorial.md");
     transcript.show("Swap a storage engine", "docs/core/add-a-storage-engine.md");
     transcript.show("Property-test an application", "docs/core/property-test-an-application.md");
-    transcript.show("Run the secret store", "pawl dev (in a checkout, app/pawl dev)");
+    transcript.show("Browse the documentation", "docs/README.md");
   }
 
-  private static void cleanUp(LocalCluster cluster, AtomicBoolean isInterrupted) {
+  private static void cleanUp(DemoCluster cluster, AtomicBoolean isInterrupted) {
     isInterrupted.set(true);
     try {
       cluster.close();
@@ -82,12 +72,12 @@ public final class Demo {
     checkState(new Attack(trustTheFile, transcript).afterRestore(writer), "The attack failed.");
   }
 
-  private static void defend(CounterWriter writer, PawlClient client, Transcript transcript)
+  private static void defend(CounterWriter writer, Node member, Transcript transcript)
       throws IOException {
     transcript.say(
         "The registry is replicated on %s members, and grants each epoch of a slot only once."
-            .formatted(client.cluster().members().size()));
-    RegisteredStartup startup = new RegisteredStartup(client, transcript);
+            .formatted(member.database().members().join().size()));
+    RegisteredStartup startup = new RegisteredStartup(member, transcript);
     startup.startWithRetry(writer);
     Attack attack = new Attack(startup, transcript);
     checkState(!attack.afterRestore(writer), "A restore leaked the password.");

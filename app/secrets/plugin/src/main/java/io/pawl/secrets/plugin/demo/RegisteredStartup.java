@@ -2,25 +2,26 @@
 package io.pawl.secrets.plugin.demo;
 
 import static com.google.common.base.Preconditions.checkState;
+import static java.util.Objects.requireNonNull;
 
-import com.google.common.base.CaseFormat;
 import com.google.common.collect.ImmutableMap;
-import io.pawl.core.internal.protocol.KeyApi;
+import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.Node;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.Purpose;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.LocalEpoch;
 import io.pawl.domain.registry.NodeId;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.registry.NodeSlot;
+import io.pawl.domain.registry.Registration;
 import io.pawl.domain.registry.RegistrationOutcome;
+import io.pawl.domain.registry.RegistrationResults;
 import io.pawl.ports.support.SystemEntropy;
-import io.pawl.secrets.client.ClusterAdmin;
-import io.pawl.secrets.client.PawlClient;
+import io.pawl.ports.system.Entropy;
 import io.pawl.secrets.plugin.demo.Line.Tone;
 import java.io.IOException;
-import java.util.HexFormat;
 import java.util.stream.IntStream;
 
 /** The defense: a writer registers its next epoch with the cluster whenever it starts. */
@@ -31,34 +32,36 @@ final class RegisteredStartup implements Attack.Startup {
           CoreError.WRITER_CLONED, RegistrationOutcome.Cloned.class,
           CoreError.SLOT_TAKEN, RegistrationOutcome.SlotCollision.class);
 
-  private final ClusterAdmin cluster;
+  private final Entropy entropy = new SystemEntropy();
+  private final ReplicatedRegistry registry;
   private final Transcript transcript;
 
   /** The registry has rows only for the cluster's keys, so the writer borrows the ID of one. */
   private final DekId key;
 
-  RegisteredStartup(PawlClient client, Transcript transcript) {
-    this.cluster = client.cluster();
+  RegisteredStartup(Node member, Transcript transcript) {
+    this.registry = ReplicatedRegistry.of(member);
     this.transcript = transcript;
-    this.key = new DekId(client.keys().active(Purpose.STORAGE).orElseThrow());
+    this.key = new DekId(member.database().keys().active(Purpose.STORAGE).join());
   }
 
   @Override
   public void start(String event, CounterWriter writer) throws IOException {
-    KeyApi.RegisterRequest request = request(writer.epoch() + 1);
-    if (!register(event, writer.name(), request)) {
-      request = request(latestEpoch(writer.name()) + 1);
-      checkState(register("  Recover: read the registry", writer.name(), request));
+    Registration request = request(writer.name(), writer.epoch() + 1);
+    if (!register(event, request)) {
+      LocalEpoch latest = registry.read(request.rowKey()).orElseThrow().lastEpoch();
+      request = request(writer.name(), latest.value() + 1);
+      checkState(register("  Recover: read the registry", request));
     }
-    writer.beginEpoch(request.epoch());
+    writer.beginEpoch(request.epoch().value());
   }
 
   /** Starts a new writer, which ignores the first response as if it had been lost. */
   void startWithRetry(CounterWriter writer) throws IOException {
-    KeyApi.RegisterRequest request = request(writer.epoch() + 1);
-    checkState(register("Start", writer.name(), request));
-    checkState(register("  Retry, as after a lost response", writer.name(), request));
-    writer.beginEpoch(request.epoch());
+    Registration request = request(writer.name(), writer.epoch() + 1);
+    checkState(register("Start", request));
+    checkState(register("  Retry, as after a lost response", request));
+    writer.beginEpoch(request.epoch().value());
   }
 
   /** Registers another name with the same 16-bit slot. Finding one takes about 65,536 tries. */
@@ -71,39 +74,25 @@ final class RegisteredStartup implements Attack.Startup {
             .findFirst()
             .orElseThrow();
     String event = "Start %s, also in slot %s".formatted(other.value(), slot);
-    checkState(!register(event, other, request(1)), "Two writers share slot %s.", slot);
+    checkState(!register(event, request(other, 1)), "Two writers share slot %s.", slot);
   }
 
   /** The incarnation exists only in memory, so a copy of the disk cannot repeat it. */
-  private KeyApi.RegisterRequest request(int epoch) {
-    byte[] incarnation = new byte[16];
-    new SystemEntropy().fill(incarnation);
-    return new KeyApi.RegisterRequest(key.value(), epoch, HexFormat.of().formatHex(incarnation));
+  private Registration request(NodeName writer, int epoch) {
+    return new Registration(key, NodeId.of(writer), new LocalEpoch(epoch), entropy.incarnation());
   }
 
   /** Shows the outcome of a registration, and returns whether the epoch was granted. */
-  private boolean register(String event, NodeName writer, KeyApi.RegisterRequest request) {
+  private boolean register(String event, Registration request) {
     String attempt = "register epoch %s: ".formatted(request.epoch());
-    try {
-      String outcome = cluster.registerWriter(writer.value(), request).outcome();
-      transcript.show(event, attempt + CaseFormat.LOWER_CAMEL.to(CaseFormat.UPPER_CAMEL, outcome));
-      return true;
-    } catch (Fault fault) {
-      Class<?> refusal = REFUSALS.get(fault.sentinel());
-      if (refusal == null) {
-        throw fault;
-      }
+    Result result = registry.register(request);
+    if (result instanceof Result.Refused refused && REFUSALS.containsKey(refused.sentinel())) {
+      Class<?> refusal = requireNonNull(REFUSALS.get(refused.sentinel()));
       transcript.show(Tone.SAFE, event, attempt + refusal.getSimpleName() + ", refused");
       return false;
     }
-  }
-
-  private int latestEpoch(NodeName writer) {
-    String slot = NodeId.of(writer).slot().toString();
-    return cluster.writers(key).stream()
-        .filter(row -> row.slot().equals(slot))
-        .findFirst()
-        .orElseThrow()
-        .last();
+    RegistrationOutcome outcome = RegistrationResults.outcomeOf(result.orThrow());
+    transcript.show(event, attempt + outcome.getClass().getSimpleName());
+    return true;
   }
 }

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.demo;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.pawl.core.internal.node.directory.Engines;
-import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.replica.store.EncryptedEngine;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
@@ -13,7 +11,6 @@ import io.pawl.ports.kek.Kek;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.SystemEntropy;
-import io.pawl.secrets.plugin.Features;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,23 +18,24 @@ import java.util.Optional;
 
 /** Edits the store of a stopped member, as an intruder without the KEK can. */
 record StoreTampering(Engine engine, Path directory, ClusterId cluster) {
+  /** The prefix of the rows whose keys are encrypted, as those of an application are. */
+  private static final Bytes ENCRYPTED_KEYS = Bytes.utf8("!!secret|");
 
-  static StoreTampering of(Path memberDirectory, MemberApi.MemberReport member) {
-    Engine engine = Engines.named(member.engine().orElseThrow());
+  static StoreTampering of(Path dataDirectory, Operator.ListedMember member) {
     return new StoreTampering(
-        engine,
-        memberDirectory.resolve("store-" + engine.name()),
-        ClusterId.parse(member.cluster().orElseThrow()));
+        Engines.named(member.engine()),
+        dataDirectory.resolve(member.id()).resolve("store-" + member.engine()),
+        ClusterId.parse(member.cluster()));
   }
 
-  /** Deletes the rows whose keys contain a name. The engine keeps its own checksums valid. */
-  void deleteValue(String name) {
+  /** Deletes the application's rows through the engine, which keeps its own checksums valid. */
+  void deleteApplicationRows() {
     try (WriterRegistryStore store = engine.open(directory)) {
       Map<Bytes, Optional<Bytes>> deletions = new HashMap<>();
       store.scan(
           Bytes.EMPTY,
           (key, row) -> {
-            if (new String(key.toArray(), ISO_8859_1).contains(name)) {
+            if (key.startsWith(ENCRYPTED_KEYS)) {
               deletions.put(key, Optional.empty());
             }
             return true;
@@ -49,7 +47,7 @@ record StoreTampering(Engine engine, Path directory, ClusterId cluster) {
   /** Opens the store as its member does, and returns why that fails. */
   Fault verify(Kek kek) {
     try {
-      new EncryptedEngine(engine, Features.CATALOG, cluster, kek, new SystemEntropy())
+      new EncryptedEngine(engine, CommitSlice.CATALOG, cluster, kek, new SystemEntropy())
           .open(directory)
           .close();
     } catch (Fault detection) {

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The temporary cluster behind {@code pawl dev} and {@code pawl demo}, and the demo's script. */
+/**
+ * The script of {@code pawl demo}, and the temporary cluster on which it runs. {@code DemoCluster}
+ * and {@code ClusterTour} use the core as an application does.
+ */
 @NullMarked
 package io.pawl.secrets.plugin.demo;
 

@@ -50,10 +50,12 @@ final class DemoControlsTest {
             "Two writers share slot"),
         argumentSet(
             "a read returns the wrong content",
-            Patch.of("ValueReads", "Optional.of(plaintext)", "Optional.of(plaintext.suffix(1))"),
-            "Expected 'open sesame, again'"),
+            Patch.of("Table", "plaintext.toArray()", "plaintext.suffix(1).toArray()"),
+            "has the wrong content for the cave's password"),
         argumentSet(
-            "re-encryption zeroes a value", CoreBugs.ZEROED_REENCRYPTION, "has the wrong content"),
+            "re-encryption zeroes a value",
+            CoreBugs.ZEROED_REENCRYPTION,
+            "has the wrong content for row"),
         argumentSet(
             "each member stores a row of its own",
             Patch.of(
