@@ -27,6 +27,7 @@ final class CoreCommands {
           new Subcommand(KEYS, "rekey", KeyCommands.Rekey.class),
           new Subcommand(KEYS, "compact", KeyCommands.Compact.class),
           new Subcommand(KEYS, "writers", KeyCommands.Writers.class),
+          new Subcommand(TOOLS, "demo", DemoCommand.class),
           new Subcommand(TOOLS, "database", DatabaseCommand.class),
           new Subcommand(TOOLS, "certs", CertsCommand.class),
           new Subcommand(TOOLS, "kek", KekCommand.class),

@@ -51,8 +51,8 @@ import picocli.CommandLine.Parameters;
           + " from the members' CA (--tls-cert): see --application-operator in `pawl certs generate`.",
       "Run `pawl help COMMAND` for a command's options."
     },
-    footer = "pawl status --addr https://127.0.0.1:8200")
-public final class Pawl extends PawlCommand {
+    footer = "pawl demo")
+public final class Pawl extends PawlCommand implements DemoCommand.Dispatcher {
   private static final Plugin PLUGIN = Plugin.installed();
 
   /** All subcommands by name, in the order in which {@code --help} lists them. */
@@ -106,6 +106,11 @@ public final class Pawl extends PawlCommand {
           ? ExitCode.CLOSED_PIPE.code()
           : fail(console, outputFailure, false);
     }
+  }
+
+  @Override
+  public int dispatch(Console console, String... args) {
+    return run(console, args);
   }
 
   /** Accepts what users type out of habit: no arguments at all, or an alias of a command. */

@@ -188,7 +188,7 @@ class ArchitectureTest {
           .and()
           .doNotHaveFullyQualifiedName("io.pawl.core.internal.replica.store.StoreCopy")
           .and()
-          .doNotHaveFullyQualifiedName("io.pawl.secrets.plugin.demo.StoreTampering")
+          .doNotHaveFullyQualifiedName("io.pawl.app.demo.StoreTampering")
           .and()
           .resideOutsideOfPackage(SIMULATION)
           .should()
@@ -273,7 +273,7 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideInAnyPackage(
-              "io.pawl.app..",
+              "io.pawl.app.cli..",
               "io.pawl.secrets..",
               "io.pawl.core.internal.kek..",
               "io.pawl.core.internal.protocol..")

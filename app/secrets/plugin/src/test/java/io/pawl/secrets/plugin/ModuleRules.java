@@ -118,7 +118,7 @@ final class ModuleRules {
           .whereLayer("core API")
           .mayOnlyAccessLayers("domain", "ports", "adapters", "protocol", "kek", "replica", "node")
           .whereLayer("core API")
-          .mayOnlyBeAccessedByLayers("simulation")
+          .mayOnlyBeAccessedByLayers("simulation", "app")
           .whereLayer("simulation")
           .mayOnlyAccessLayers("domain", "ports", "support", "replica", "core API")
           .whereLayer("simulation")
@@ -152,13 +152,10 @@ final class ModuleRules {
 
   /** Nothing that a member runs depends on the client. */
   @ArchTest
-  static final ArchRule only_the_cli_and_the_demo_use_the_client =
+  static final ArchRule only_the_cli_uses_the_client =
       noClasses()
           .that()
-          .resideOutsideOfPackages(
-              "io.pawl.secrets.client..",
-              "io.pawl.secrets.plugin.cli..",
-              "io.pawl.secrets.plugin.demo..")
+          .resideOutsideOfPackages("io.pawl.secrets.client..", "io.pawl.secrets.plugin.cli..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.pawl.secrets.client..");

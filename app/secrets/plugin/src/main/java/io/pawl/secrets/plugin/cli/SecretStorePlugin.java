@@ -52,7 +52,6 @@ public final class SecretStorePlugin implements Plugin {
   @Override
   public List<Subcommand> subcommands() {
     return List.of(
-        new Subcommand(SERVER, "demo", DemoCommand.class),
         new Subcommand(SERVER, "dev", NodeCommands.Dev.class),
         new Subcommand(SERVER, "serve", ServeCommand.class),
         new Subcommand(SERVER, "init", InitCommand.class),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.demo;
+package io.pawl.app.demo;
 
-import io.pawl.secrets.plugin.demo.Line.Tone;
+import io.pawl.app.demo.Line.Tone;
 import java.util.function.Consumer;
 
 /** Lays out the demo's output, in at most 100 columns. */

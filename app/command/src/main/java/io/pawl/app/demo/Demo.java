@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.demo;
+package io.pawl.app.demo;
 
 import static com.google.common.base.Preconditions.checkState;
 
@@ -7,7 +7,6 @@ import io.pawl.core.Node;
 import io.pawl.domain.registry.NodeName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -19,13 +18,6 @@ public final class Demo {
   private static final NodeName WRITER = new NodeName("alpha");
 
   private Demo() {}
-
-  /** The command line. */
-  @FunctionalInterface
-  public interface Shell {
-    /** Runs {@code pawl}, and returns its standard output. Throws if the command fails. */
-    String run(List<String> arguments);
-  }
 
   /** Runs the demo on a temporary cluster. */
   public static void play(Shell shell, Consumer<Line> listener) throws IOException {

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.demo;
+package io.pawl.app.demo;
 
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableMap;
+import io.pawl.app.demo.Line.Tone;
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.Node;
 import io.pawl.domain.fault.CoreError;
@@ -20,7 +21,6 @@ import io.pawl.domain.registry.RegistrationOutcome;
 import io.pawl.domain.registry.RegistrationResults;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Entropy;
-import io.pawl.secrets.plugin.demo.Line.Tone;
 import java.io.IOException;
 import java.util.stream.IntStream;
 

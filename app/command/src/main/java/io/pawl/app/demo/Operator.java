@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.demo;
+package io.pawl.app.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs {@code pawl} commands against the demo's cluster, and parses their results. */
-record Operator(Demo.Shell shell, DemoCluster cluster) {
+record Operator(Shell shell, DemoCluster cluster) {
 
   /** A running member, as {@code pawl members list} describes it. */
   record ListedMember(String name, String id, String cluster, String engine) {}

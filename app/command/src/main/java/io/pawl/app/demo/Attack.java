@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.demo;
+package io.pawl.app.demo;
 
+import io.pawl.app.demo.CounterWriter.Message;
+import io.pawl.app.demo.Line.Tone;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.secrets.plugin.demo.CounterWriter.Message;
-import io.pawl.secrets.plugin.demo.Line.Tone;
 import java.io.IOException;
 import java.util.HexFormat;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.demo;
+package io.pawl.app.demo;
 
 import io.pawl.core.Node;
 import io.pawl.core.internal.node.RunningNode;

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.cli;
+package io.pawl.app.cli;
 
 import static com.google.common.base.Preconditions.checkState;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pawl.app.cli.Pawl;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
-import io.pawl.secrets.plugin.demo.Demo;
-import io.pawl.secrets.plugin.demo.Line;
+import io.pawl.app.demo.Demo;
+import io.pawl.app.demo.Line;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +16,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;
+import picocli.CommandLine.ParentCommand;
 
 /** Runs the demo, which in turn runs commands as a user would. */
 @Command(
@@ -24,9 +24,18 @@ import picocli.CommandLine.Help.Ansi.Style;
         "Show an attack on a repeated nonce, how the registry prevents it, and what a temporary cluster survives.",
     footer = "pawl demo")
 final class DemoCommand extends PawlCommand {
+  /** Runs another command, and returns its exit code. */
+  interface Dispatcher {
+    int dispatch(Console console, String... args);
+  }
+
+  @SuppressWarnings("NullAway.Init") // Set by picocli.
+  @ParentCommand
+  private Dispatcher pawl;
+
   @Override
   protected Stream<Line> run(Console console) throws IOException {
-    Demo.play(DemoCommand::capture, line -> show(console, line));
+    Demo.play(this::capture, line -> show(console, line));
     return Stream.empty();
   }
 
@@ -49,11 +58,11 @@ final class DemoCommand extends PawlCommand {
     return style.on() + line.text() + Style.reset.on();
   }
 
-  private static String capture(List<String> arguments) {
+  private String capture(List<String> arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Console console = new Console(InputStream.nullInputStream(), out, err);
-    int exitCode = Pawl.run(console, arguments.toArray(String[]::new));
+    int exitCode = pawl.dispatch(console, arguments.toArray(String[]::new));
     String output = out.toString(UTF_8);
     checkState(
         exitCode == 0, "pawl %s has failed: %s%s", arguments.get(0), output, err.toString(UTF_8));

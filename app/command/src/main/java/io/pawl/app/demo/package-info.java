@@ -4,6 +4,6 @@
  * and {@code ClusterTour} use the core as an application does.
  */
 @NullMarked
-package io.pawl.secrets.plugin.demo;
+package io.pawl.app.demo;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.demo;
+package io.pawl.app.demo;
 
 import static com.google.common.base.Preconditions.checkState;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -12,6 +12,7 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.app.demo.Line.Tone;
 import io.pawl.core.BlockingDatabase;
 import io.pawl.core.Codec;
 import io.pawl.core.DataKey;
@@ -23,7 +24,6 @@ import io.pawl.core.Table;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.ports.kek.Kek;
-import io.pawl.secrets.plugin.demo.Line.Tone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
