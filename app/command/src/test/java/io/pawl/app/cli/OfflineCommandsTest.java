@@ -1,20 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.cli;
+package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
-import io.pawl.app.cli.Output;
+import io.pawl.core.KekSource;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.InMemoryStore;
-import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.plugin.Features;
-import io.pawl.secrets.plugin.harness.TestNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the offline commands on a node's data directory. */
 final class OfflineCommandsTest {
-  private static final String SECRET = "distinctive-plaintext";
-
   @TempDir private static Path home;
   private static Path data;
   private static Path kek;
@@ -46,15 +42,12 @@ final class OfflineCommandsTest {
    */
   @BeforeAll
   static void populateDataDirectory() throws IOException {
-    try (TestNode node = new TestNode(home).start();
-        PawlClient pawl = node.http().pawlClient()) {
+    try (LedgerNode node = new LedgerNode(home)) {
       data = node.data;
       kek = node.kek;
-      pawl.put("secret/app/a", SECRET);
-      pawl.put("secret/app/a", SECRET + 2);
-      pawl.put("secret/app/b", SECRET);
-      assertThat(pawl.cluster().takeSnapshot().index()).isPositive();
-      pawl.put("secret/app/c", SECRET);
+      List.of("app/a", "app/b", "app/c").forEach(node::put);
+      node.run("snapshot");
+      node.put("app/d");
       whileRunning = withKek("check-nonces", data.toString());
     }
   }
@@ -97,21 +90,19 @@ final class OfflineCommandsTest {
 
     assertThat(snapshot.out().lines().map(line -> line.replaceFirst(":.*", "")).distinct())
         .containsExactly(
+            "!sealed",
             "!applied",
-            "!change",
             "!cluster-version",
-            "!count",
             "!encryption",
-            "!envelope",
             "!result",
             "!revision",
-            "!value",
+            "!sealed-total",
             "!writers");
     assertThat(Output.of("inspect", "no-file").code()).isEqualTo(2);
-    assertThat(log.out()).contains("entry ", "Bootstrap", "name=app/a");
+    assertThat(log.out()).contains("entry ", "Bootstrap", "Commit");
     for (Output each : List.of(snapshot, log)) {
       assertThat(each.code()).isZero();
-      assertThat(each.out()).doesNotContain(SECRET).doesNotContain(": Bytes[");
+      assertThat(each.out()).doesNotContain(LedgerNode.SECRET, "app/a").doesNotContain(": Bytes[");
     }
   }
 
@@ -122,7 +113,7 @@ final class OfflineCommandsTest {
     InMemoryStore store = new InMemoryStore();
     Path snapshot = directory.resolve("snapshot");
     try (Kek opened = new KekLocation.InFile(kek).open()) {
-      StoreApplier applier = TestStates.bootstrap(Features.CATALOG, store, opened);
+      StoreApplier applier = TestStates.bootstrap(CommitSlice.CATALOG, store, opened);
       store.commit(
           Map.of(
               Bytes.utf8("!forgotten"),
@@ -137,7 +128,7 @@ final class OfflineCommandsTest {
   @Test
   void a_snapshot_cannot_be_read_without_its_kek() throws IOException {
     String snapshot = snapshot().toString();
-    String other = TestNode.newKek(directory.resolve("other")).toString();
+    String other = otherKek();
 
     for (String command : List.of("check-nonces", "inspect", "backup check")) {
       Output without = Output.of((command + " " + snapshot).split(" "));
@@ -171,7 +162,7 @@ final class OfflineCommandsTest {
   @Test
   void a_segment_that_cannot_be_decrypted_is_an_error_wherever_it_is() throws IOException {
     String segment = segment().toString();
-    String other = TestNode.newKek(directory.resolve("other")).toString();
+    String other = otherKek();
     String moved = Files.copy(segment(), directory.resolve(segment().getFileName())).toString();
 
     for (String command : List.of("check-nonces", "inspect")) {
@@ -179,6 +170,12 @@ final class OfflineCommandsTest {
       assertFails(Output.of(command, segment, "--kek", other), "KEK_MISMATCH: ");
       assertFails(withKek(command, moved), "FILE_UNREADABLE: ");
     }
+  }
+
+  private String otherKek() {
+    Path other = directory.resolve("other");
+    KekSource.generate(other);
+    return other.toString();
   }
 
   private static void assertFails(Output output, String sentinel) {
