@@ -11,6 +11,8 @@ public interface Transition {
   /** Creates the transition of one round. */
   interface Factory {
     /**
+     * Returns a new transition, which has not begun.
+     *
      * @param members all of them, starting with the leader
      */
     Transition create(Testbed cluster, List<Machine> members);
