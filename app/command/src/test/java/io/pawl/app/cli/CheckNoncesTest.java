@@ -4,7 +4,7 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
-import io.pawl.app.harness.Jvm;
+import io.pawl.core.harness.Jvm;
 import io.pawl.core.internal.replica.Patch;
 import io.pawl.core.internal.replica.Programs;
 import io.pawl.core.internal.replica.TestDirectories;
