@@ -28,7 +28,7 @@ public interface Application {
    *
    * @return what the clients do
    */
-  List<Workload> start(Plan plan, Testbed cluster) throws IOException;
+  List<Workload> start(Testbed cluster) throws IOException;
 
   /** Returns the transitions that it adds to those which every application goes through. */
   Map<TransitionKind, Transition.Factory> transitions();

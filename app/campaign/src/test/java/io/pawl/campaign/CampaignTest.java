@@ -13,7 +13,6 @@ final class CampaignTest extends CampaignContract {
 
   @Override
   protected Set<TransitionKind> expectedTransitions() {
-    return EnumSet.complementOf(
-        EnumSet.of(TransitionKind.ROTATION, TransitionKind.UPGRADE, TransitionKind.RESTORE));
+    return EnumSet.complementOf(EnumSet.of(TransitionKind.ROTATION, TransitionKind.RESTORE));
   }
 }

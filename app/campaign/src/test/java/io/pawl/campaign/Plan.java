@@ -12,10 +12,6 @@ import java.util.List;
 public record Plan(
     int number, Application application, List<String> engines, boolean tls, List<Round> rounds) {
 
-  public boolean includes(TransitionKind transition) {
-    return rounds.stream().anyMatch(round -> round.transition() == transition);
-  }
-
   @Override
   public String toString() {
     return "Cluster %s: %s on %s, %s TLS"

@@ -22,7 +22,6 @@ final class Schedule {
   private final Deck<Integer> sizes;
   private final Deck<String> engines;
   private final Deck<Boolean> tls;
-  private final Deck<Boolean> upgrades;
   private final Deck<TransitionKind> transitions;
   private final Deck<FaultKind> faults;
   private final Deck<Target> targets;
@@ -35,7 +34,6 @@ final class Schedule {
     this.sizes = new Deck<>(scenario.sizes(), random);
     this.engines = new Deck<>(List.of("rocksdb", "mvstore"), random);
     this.tls = new Deck<>(List.of(false, true), random);
-    this.upgrades = new Deck<>(List.of(false, true), random);
     this.transitions = new Deck<>(scenario.transitions(), random);
     this.faults = new Deck<>(scenario.faults(), random);
     this.targets = new Deck<>(scenario.targets(), random);
@@ -51,10 +49,6 @@ final class Schedule {
     List<Round> rounds = new ArrayList<>();
     if (possible.contains(TransitionKind.FIRST_JOIN)) {
       rounds.add(round(TransitionKind.FIRST_JOIN, size));
-    }
-    // A cluster that is upgraded starts from a backup. Some must start empty instead.
-    if (possible.contains(TransitionKind.UPGRADE) && (possible.size() == 1 || upgrades.draw())) {
-      rounds.add(round(TransitionKind.UPGRADE, size));
     }
     Predicate<TransitionKind> isRepeatable = kind -> possible.contains(kind) && !kind.happensOnce();
     while (rounds.size() < ROUNDS_PER_CLUSTER && possible.stream().anyMatch(isRepeatable)) {

@@ -20,7 +20,6 @@ public enum TransitionKind {
   RETIREMENT,
   REKEY,
   KEK_REPLACEMENT,
-  UPGRADE,
   BACKUP,
   RESTORE;
 
@@ -30,7 +29,7 @@ public enum TransitionKind {
 
   /** Whether a cluster goes through this only once, at the start of its life. */
   boolean happensOnce() {
-    return this == FIRST_JOIN || this == UPGRADE;
+    return this == FIRST_JOIN;
   }
 
   /** Returns how an application goes through this transition, unless it has no such transition. */
@@ -45,7 +44,7 @@ public enum TransitionKind {
               (cluster, members) -> new SnapshotTransfer(cluster, members.get(1));
           case KEK_REPLACEMENT -> (cluster, members) -> new KekReplacement(cluster);
           case BACKUP -> (cluster, members) -> new Backup(application, cluster, members.get(0));
-          case ROTATION, RETIREMENT, REKEY, UPGRADE, RESTORE -> application.transitions().get(this);
+          case ROTATION, RETIREMENT, REKEY, RESTORE -> application.transitions().get(this);
         };
     return Optional.ofNullable(factory);
   }

@@ -47,7 +47,7 @@ final class Trial {
     this.cluster = cluster;
     this.figures = figures;
     this.application = plan.application();
-    this.workloads = application.start(plan, cluster);
+    this.workloads = application.start(cluster);
   }
 
   /** Runs a round under load, and returns how the cluster recovered. */

@@ -2,7 +2,6 @@
 package io.pawl.campaign.bank;
 
 import io.pawl.campaign.Application;
-import io.pawl.campaign.Plan;
 import io.pawl.campaign.TransitionKind;
 import io.pawl.campaign.check.Workload;
 import io.pawl.campaign.cluster.Machine;
@@ -24,7 +23,7 @@ public final class BankApplication implements Application {
   }
 
   @Override
-  public List<Workload> start(Plan plan, Testbed cluster) {
+  public List<Workload> start(Testbed cluster) {
     Machine first = cluster.nextMember();
     String database =
         Node.builder()

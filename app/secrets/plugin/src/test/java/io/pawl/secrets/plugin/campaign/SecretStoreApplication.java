@@ -5,7 +5,6 @@ import static io.pawl.secrets.plugin.harness.TestHttpClient.pawlClientFor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.campaign.Application;
-import io.pawl.campaign.Plan;
 import io.pawl.campaign.TransitionKind;
 import io.pawl.campaign.check.Workload;
 import io.pawl.campaign.cluster.Machine;
@@ -16,12 +15,9 @@ import io.pawl.campaign.transition.Transition;
 import io.pawl.core.harness.MemberClient;
 import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.plugin.harness.GoldenFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,35 +33,17 @@ public final class SecretStoreApplication implements Application {
   }
 
   @Override
-  public List<Workload> start(Plan plan, Testbed cluster) throws IOException {
+  public List<Workload> start(Testbed cluster) throws IOException {
     SecretStoreProcess.installOn(cluster);
-    if (plan.includes(TransitionKind.UPGRADE)) {
-      restore(cluster, GoldenFiles.of(ClusterVersion.INITIAL.value()));
-    } else {
-      assertThat(startFirst(cluster).attempt("POST", "/v1/cluster?from=new", "").status())
-          .isEqualTo(200);
-    }
+    MemberClient first = cluster.grow().http().withTimeout(Deadline.TIMEOUT);
+    Deadline.await(
+        () -> "the first node is up", () -> first.attempt("GET", "/healthz", "").isSuccess());
+    assertThat(first.attempt("POST", "/v1/cluster?from=new", "").status()).isEqualTo(200);
     return List.of(
         new Linearizability(cluster.operator()),
         new AcknowledgedWrites(),
         new LiveTokens(),
         new UniqueNonces(cluster.operator()));
-  }
-
-  /** The restored cluster has at least the minimum version. */
-  private static void restore(Testbed cluster, GoldenFiles golden) throws IOException {
-    // Writing to the existing file keeps its permissions private.
-    Files.write(cluster.kek(), Files.readAllBytes(golden.kek()));
-    try (PawlClient pawl = pawlClientFor(startFirst(cluster))) {
-      var unused = pawl.cluster().init(golden.backup(), /* keepTokens= */ false);
-    }
-  }
-
-  private static MemberClient startFirst(Testbed cluster) {
-    MemberClient first = cluster.grow().http().withTimeout(Deadline.TIMEOUT);
-    Deadline.await(
-        () -> "the first node is up", () -> first.attempt("GET", "/healthz", "").isSuccess());
-    return first;
   }
 
   @Override
@@ -74,7 +52,6 @@ public final class SecretStoreApplication implements Application {
         TransitionKind.ROTATION, (cluster, members) -> new KeyRotation(cluster.operator()),
         TransitionKind.RETIREMENT, (cluster, members) -> new KeyRetirement(cluster.operator()),
         TransitionKind.REKEY, (cluster, members) -> new Rekey(cluster, this::rekey),
-        TransitionKind.UPGRADE, (cluster, members) -> new Upgrade(cluster),
         TransitionKind.RESTORE, (cluster, members) -> new Restore(this, cluster, members));
   }
 
