@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.replica;
+package io.pawl.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,13 +7,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.io.MoreFiles;
 import com.google.common.reflect.Reflection;
 import io.pawl.core.internal.node.directory.Engines;
+import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.store.EncryptedEngine;
+import io.pawl.core.internal.replica.store.RewritableStore;
 import io.pawl.domain.fault.StoreError;
-import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
-import io.pawl.secrets.plugin.Features;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,9 +37,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Interrupts the rewrite of a store, which has neither a snapshot nor a log to fall back on. */
 @Tag("faults")
 final class StoreRewriteTest {
-  private static final String NAME = "codename";
-  private static final Bytes KEY = Bytes.utf8("!policy|" + NAME);
-  private static final Bytes ROW = Bytes.utf8("denied");
+  private static final Bytes KEY = Bytes.utf8("key");
+  private static final Bytes ROW = Bytes.utf8("row");
+  private static final Bytes CURRENT_RING = ring(3);
 
   @TempDir Path directory;
 
@@ -44,7 +50,7 @@ final class StoreRewriteTest {
   @ParameterizedTest
   @MethodSource("engines")
   void a_crash_after_any_call_to_the_engine_loses_nothing(Engine engine) throws IOException {
-    Path home = storeWithReadableName(engine, "home");
+    Path home = outdatedStore(engine, "home");
     List<Path> crashes = new ArrayList<>();
     Step crash =
         () -> {
@@ -53,7 +59,7 @@ final class StoreRewriteTest {
           crashes.add(image);
         };
 
-    open(new Observed(engine, crash), Features.CATALOG, home).close();
+    rewrite(new Observed(engine, crash), home);
 
     assertThat(crashes)
         .anyMatch(image -> Files.exists(image.resolve("store.pawl-new")))
@@ -66,9 +72,9 @@ final class StoreRewriteTest {
   @ParameterizedTest
   @MethodSource("engines")
   void a_crash_between_the_renames_loses_nothing(Engine engine) throws IOException {
-    Path rewritten = storeWithReadableName(engine, "rewritten");
+    Path rewritten = outdatedStore(engine, "rewritten");
     assertRewrites(engine, rewritten);
-    Path home = storeWithReadableName(engine, "home");
+    Path home = outdatedStore(engine, "home");
 
     Files.move(rewritten.resolve("store"), home.resolve("store.pawl-new"));
     Files.move(home.resolve("store"), home.resolve("store.pawl-old"));
@@ -79,7 +85,7 @@ final class StoreRewriteTest {
   @ParameterizedTest
   @MethodSource("engines")
   void a_copy_that_fills_the_disk_is_deleted(Engine engine) throws IOException {
-    Path home = storeWithReadableName(engine, "home");
+    Path home = outdatedStore(engine, "home");
     Step full =
         () -> {
           if (Files.exists(home.resolve("store.pawl-new"))) {
@@ -87,35 +93,58 @@ final class StoreRewriteTest {
           }
         };
 
-    assertThatThrownBy(() -> open(new Observed(engine, full), Features.CATALOG, home))
+    assertThatThrownBy(() -> rewrite(new Observed(engine, full), home))
         .hasMessageStartingWith("STORE_UNAVAILABLE");
 
     assertThat(MoreFiles.listFiles(home)).containsExactly(home.resolve("store"));
     assertRewrites(engine, home);
   }
 
-  private Path storeWithReadableName(Engine engine, String name) throws IOException {
+  /** Returns the directory of a store whose key ring has changed. */
+  private Path outdatedStore(Engine engine, String name) throws IOException {
     Path home = directory.resolve(name);
-    try (WriterRegistryStore store = open(engine, TestStates.CATALOG, home)) {
-      store.commit(Map.of(KEY, Optional.of(ROW)));
+    try (RewritableStore store = open(engine, home)) {
+      store.commit(Map.of(KeyRingCodec.KEY, Optional.of(ring(1))));
+      store.commit(Map.of(KeyRingCodec.KEY, Optional.of(CURRENT_RING), KEY, Optional.of(ROW)));
+      assertThat(store.isOutdated()).isTrue();
     }
-    assertThat(TestDirectories.filesContaining(NAME, home)).isNotEmpty();
     return home;
   }
 
-  private static void assertRewrites(Engine engine, Path home) throws IOException {
-    try (WriterRegistryStore store = open(engine, Features.CATALOG, home)) {
-      assertThat(TestStates.rows(store)).isEqualTo(Map.of(KEY, ROW));
-    }
-    assertThat(MoreFiles.listFiles(home)).containsExactly(home.resolve("store"));
-    assertThat(TestDirectories.filesContaining(NAME, home)).isEmpty();
+  private static Bytes ring(int firstId) {
+    return KeyRingCodec.encode(
+        KeyRing.initial(key(firstId, Purpose.STORAGE), key(firstId + 1, Purpose.RAFT)));
   }
 
-  private static WriterRegistryStore open(Engine engine, Catalog catalog, Path home)
-      throws IOException {
-    return new EncryptedEngine(
-            engine, catalog, TestStates.CLUSTER, TestStates.KEK, TestStates.ENTROPY)
-        .open(Files.createDirectories(home.resolve("store")));
+  private static RingKey key(int id, Purpose purpose) {
+    return new RingKey(
+        TestStates.newKey(TestStates.KEK, id, purpose), purpose, new CreatedAt(1), 1);
+  }
+
+  private static void assertRewrites(Engine engine, Path home) throws IOException {
+    try (RewritableStore store = open(engine, home)) {
+      store.rewriteIfOutdated(() -> {});
+
+      assertThat(store.isOutdated()).isFalse();
+      assertThat(TestStates.rows(store))
+          .isEqualTo(Map.of(KeyRingCodec.KEY, CURRENT_RING, KEY, ROW));
+    }
+    assertThat(MoreFiles.listFiles(home)).containsExactly(home.resolve("store"));
+  }
+
+  private static void rewrite(Engine engine, Path home) throws IOException {
+    try (RewritableStore store = open(engine, home)) {
+      store.rewriteIfOutdated(() -> {});
+    }
+  }
+
+  private static RewritableStore open(Engine engine, Path home) throws IOException {
+    Path store = Files.createDirectories(home.resolve("store"));
+    return new RewritableStore(
+        new EncryptedEngine(
+            engine, TestStates.CATALOG, TestStates.CLUSTER, TestStates.KEK, TestStates.ENTROPY),
+        () -> store,
+        loss -> {});
   }
 
   private interface Step {
