@@ -11,7 +11,6 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.Wording;
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.registry.DekId;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +44,6 @@ record KeyChanges(HttpTransport transport) {
           ClusterError.COMPACTION_INCOMPLETE);
 
   KeyApi.RewrapResponse rewrap() {
-    requireErasingMembers();
     return retry(
         transport.connection().timeout(),
         Set.of(),
@@ -53,7 +51,6 @@ record KeyChanges(HttpTransport transport) {
   }
 
   void retire(List<DekId> keys) {
-    requireErasingMembers();
     for (int i = 0; i < keys.size(); i++) {
       String target =
           "retire?key=" + keys.get(i) + (i < keys.size() - 1 ? "&defer_erasure=true" : "");
@@ -96,20 +93,6 @@ record KeyChanges(HttpTransport transport) {
               "Re-encryption has stopped with %s ciphertexts left.", after.remaining()));
     }
     return after;
-  }
-
-  /** A member that runs Pawl 4.0 would accept the change, but leave the old keys in its files. */
-  private void requireErasingMembers() {
-    // Have the member catch up first, because it may not have applied a recent upgrade.
-    var unused = transport.revision();
-
-    int version = new OperatorClient(transport).status().clusterVersion().orElse(0);
-    if (version < ClusterVersion.V6.value()) {
-      throw OperatorWording.INSTANCE.applyTo(
-          CoreError.UPGRADE_REQUIRED.fault(
-              "Nothing was changed, because erasing old keys needs cluster version %s.",
-              ClusterVersion.V6));
-    }
   }
 
   private <T extends Record> T post(Class<T> type, String target) {

@@ -13,6 +13,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.registry.DekId;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -132,16 +134,41 @@ public class OperatorClient {
 
   /**
    * Raises the cluster version to the highest one that the members support. After that, they cannot
-   * be rolled back to an older release. Leaving version 5 includes a {@linkplain #compact
-   * compaction}.
+   * be rolled back to an older release.
    *
    * @throws Fault {@code UPGRADE_BLOCKED}, which names the members that are unreachable or run an
-   *     older release, or {@code COMPACTION_INCOMPLETE}. The call is safe to repeat
+   *     older release. The call is safe to repeat
    */
   public OperatorApi.Upgraded upgrade() {
     findServingMember();
     return transport.readWithoutFailover(
         OperatorApi.Upgraded.class, Call.of("POST", "/v1/cluster/upgrade"));
+  }
+
+  /**
+   * Refuses a cluster that this release could not open. Its members may accept a request without
+   * keeping the promises that this client makes for it, such as that of an erasure.
+   *
+   * @throws Fault {@code CLUSTER_TOO_OLD}
+   */
+  protected final void requireRecentCluster() {
+    // Have the member catch up first, because it may not have applied a recent upgrade.
+    var unused = transport.revision();
+
+    // The status of an old member may lack fields that this release requires.
+    record Status(Optional<Integer> clusterVersion) {}
+
+    ClusterVersion version =
+        transport
+            .read(Status.class, Call.get("/v1/status"))
+            .clusterVersion()
+            .map(ClusterVersion::new)
+            .orElse(ClusterVersion.INITIAL);
+    try {
+      version.requireOpenable("The cluster");
+    } catch (Fault tooOld) {
+      throw OperatorWording.INSTANCE.applyTo(tooOld);
+    }
   }
 
   /**
@@ -201,11 +228,13 @@ public class OperatorClient {
    *     needed. Those before it may then remain in the files
    */
   public void retireKeys(List<DekId> keys) {
+    requireRecentCluster();
     new KeyChanges(transport).retire(keys);
   }
 
   /** Rewraps all keys with the members' new KEK. Once this returns, no member needs the old one. */
   public KeyApi.RewrapResponse rewrapKeys() {
+    requireRecentCluster();
     return new KeyChanges(transport).rewrap();
   }
 

@@ -20,7 +20,12 @@ public enum OperatorWording implements Wording {
       case RETIRE_KEYS -> "Run `pawl keys retire`.";
       case REWRAP -> "Run `pawl kek replace`.";
       case UPGRADE -> "Run `pawl upgrade`.";
-      case UPGRADE_AND_COMPACT -> "On 4.0, run `pawl upgrade`, and then `pawl compact`.";
+      case UPGRADE_AND_COMPACT ->
+          "For a cluster, start every node on Pawl 5.0, run `pawl upgrade`, and wait until"
+              + " `pawl members list` shows cluster version 6 for every member. Then return to this"
+              + " release. For a backup, start a new cluster from it on Pawl 5.0, with"
+              + " `pawl init --from FILE --keep-tokens` or an application's `pawl database restore`."
+              + " Run `pawl upgrade` there, and take a new backup with `pawl backup create`.";
       case REMOVE_MEMBER -> "To remove a member, pass its ID to `pawl members remove`.";
       case LIST_MEMBERS -> "See `pawl members list`.";
       case RECOVER -> "To see the options, run `pawl recover` with every node's address.";

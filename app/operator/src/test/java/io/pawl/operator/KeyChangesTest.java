@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.operator;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.registry.DekId;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class KeyChangesTest {
@@ -23,6 +26,22 @@ final class KeyChangesTest {
       assertThatThrownBy(() -> new OperatorClient(transport).rekey(progress -> {}))
           .hasMessageStartingWith("DISK_SPACE_LOW")
           .hasMessageEndingWith("Run it again to finish it.");
+    }
+  }
+
+  /** An old member would report success, but leave the keys in its files. */
+  @Test
+  void no_erasure_is_requested_below_cluster_version_6() {
+    try (ScriptedMember member =
+            ScriptedMember.start(request -> ScriptedMember.json(request, 200, "{}"));
+        HttpTransport transport = new HttpTransport(Connection.onLoopback(member.address()))) {
+      member.status = "{\"cluster_version\": 5}";
+      OperatorClient operator = new OperatorClient(transport);
+
+      assertThatThrownBy(operator::rewrapKeys).hasMessageStartingWith("CLUSTER_TOO_OLD");
+      assertThatThrownBy(() -> operator.retireKeys(List.of(new DekId(7))))
+          .hasMessageStartingWith("CLUSTER_TOO_OLD");
+      assertThat(member.requests()).isEmpty();
     }
   }
 }

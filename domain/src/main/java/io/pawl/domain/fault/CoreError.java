@@ -69,15 +69,12 @@ public enum CoreError implements Sentinel {
   CLUSTER_TOO_OLD(
       Kind.CONFLICT,
       "The data is too old for this release of Pawl.",
-      "Keep this data directory. If the other members are ready on this release, move it aside, remove its member, and"
-          + " start this node with an empty one. Otherwise, run Pawl 4.0 on every node, raise the"
-          + " cluster version and compact the logs, and then install this release again."),
+      "Keep the data, and raise its cluster version with Pawl 5.0. If 5.0 refuses the data too,"
+          + " first follow the advice of that release."),
   TABLE_UNKNOWN(
       Kind.CONFLICT,
       "The data contains a table that this node does not support.",
-      "Check that the data belongs to this application. If it is a plain table of an"
-          + " application on Pawl 3.0, use that release to move its rows to a sealed table or"
-          + " remove them, and take a new backup."),
+      "Check that the data belongs to this application."),
   TRANSACTION_CONFLICT(
       Kind.CONFLICT,
       "Rows that the transaction read changed before it could commit. It had no effect.",

@@ -235,7 +235,7 @@ class CommitProperties {
 
     Cluster() {
       execute(newKeys()).orThrow();
-      execute(new Upgrade(ClusterVersion.V5, List.of())).orThrow();
+      execute(new Upgrade(ClusterVersion.MINIMUM, List.of())).orThrow();
     }
 
     void take(Step step) {

@@ -26,7 +26,6 @@ class FullRingRestoreTest {
   private static final long FIRST_NEW_ID = 10_000;
 
   private static final String COUNT = "!sealed-total|";
-  private static final String COUNT_OF_PAWL_3 = "!sealed-count:notes|";
 
   private final InMemoryMachine machine = new InMemoryMachine(CommitSlice.CATALOG);
 
@@ -76,12 +75,7 @@ class FullRingRestoreTest {
     for (long id = 1; id < size; id++) {
       keys.add(new RingKey(key(new DekId(id)), Purpose.STORAGE, TIME, id));
       if (hasCiphertexts.test(id)) {
-        machine.putCounter(
-            new ByteWriter()
-                .bytes(Bytes.utf8(id % 2 == 0 ? COUNT : COUNT_OF_PAWL_3))
-                .u32(id)
-                .toBytes(),
-            1);
+        machine.putCounter(new ByteWriter().bytes(Bytes.utf8(COUNT)).u32(id).toBytes(), 1);
       }
     }
     keys.add(new RingKey(key(new DekId(size)), Purpose.RAFT, TIME, size));

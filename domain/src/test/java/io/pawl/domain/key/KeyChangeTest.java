@@ -53,11 +53,11 @@ class KeyChangeTest {
                 key(STORAGE),
                 key(RAFT),
                 List.of(writer),
-                ClusterVersion.V5,
+                ClusterVersion.MINIMUM,
                 Optional.empty()))
         .orThrow();
 
-    assertThat(machine.view().clusterVersion()).isEqualTo(ClusterVersion.V5);
+    assertThat(machine.view().clusterVersion()).isEqualTo(ClusterVersion.MINIMUM);
     assertThat(WriterTable.get(machine.view(), writer.rowKey())).isPresent();
     assertRefused(bootstrap(NEXT, RAFT), CoreRefusal.ALREADY_BOOTSTRAPPED, 7, 8);
   }

@@ -37,15 +37,19 @@ class ClusterVersionTest {
   }
 
   @Test
-  void a_release_refuses_to_run_a_cluster_of_an_earlier_version() {
-    assertThatNoException().isThrownBy(() -> ClusterVersion.MINIMUM.requireMinimum("The cluster"));
+  void a_release_applies_the_entries_of_one_version_that_it_does_not_open() {
+    ClusterVersion previous = new ClusterVersion(5);
+
+    assertThatThrownBy(() -> previous.requireOpenable("The backup"))
+        .hasMessageStartingWith("CLUSTER_TOO_OLD: The backup has not reached cluster version 6.");
+    assertThatNoException().isThrownBy(() -> previous.requireMinimum("The cluster"));
     assertThatThrownBy(() -> new ClusterVersion(4).requireMinimum("The cluster"))
-        .hasMessageStartingWith("CLUSTER_TOO_OLD: The cluster has not reached cluster version 5.");
+        .hasMessageStartingWith("CLUSTER_TOO_OLD");
   }
 
   @Test
-  void the_application_version_that_pawl_3_0_stored_is_ignored() {
+  void the_high_byte_of_version_4_does_not_make_it_a_later_version() {
     assertThat(ClusterVersion.ofStored(0x0704)).isEqualTo(new ClusterVersion(4));
-    assertThat(ClusterVersion.ofStored(5)).isEqualTo(ClusterVersion.V5);
+    assertThat(ClusterVersion.ofStored(5)).isEqualTo(ClusterVersion.MINIMUM);
   }
 }

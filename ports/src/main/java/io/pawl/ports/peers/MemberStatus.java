@@ -18,8 +18,8 @@ import java.util.Optional;
  *     replacement
  * @param notReadyReason why the member is not ready to participate fully; empty if it is ready
  * @param certificate empty if TLS is disabled
- * @param clock empty if the member runs release 1.0. Such a status must still be readable, so that
- *     a joining node can recognize the old release and refuse to join
+ * @param clock optional, so that a joining node can read the status of a member that is too old to
+ *     report it, and refuse to join
  * @param rows empty if the member is suspended
  * @param writesRefused present while any member is known to be short of disk space or memory
  * @param warnings what an operator should attend to, although the member may be ready

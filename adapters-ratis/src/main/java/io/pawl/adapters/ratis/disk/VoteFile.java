@@ -18,7 +18,7 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 
 /**
  * The file in which a member keeps its current term and its vote, in Ratis' format. Its first line
- * is a comment with the CRC-32C of the others, except in a file from Pawl 1.1 or earlier.
+ * is a comment with the CRC-32C of the others. The oldest files lack that line.
  */
 public record VoteFile(Path file) {
   private static final int MAX_BYTES = 4096;

@@ -80,7 +80,7 @@ public final class BackupCommand extends PawlCommand {
     protected abstract Stream<? extends Record> read(Path backup, Kek kek, Console console);
 
     protected static SnapshotFile authenticate(Path file, Kek kek) {
-      return SnapshotFile.verify(file, kek::unwrap).requireSupported();
+      return SnapshotFile.verify(file, kek::unwrap).requireRestorable();
     }
 
     @Override

@@ -90,7 +90,7 @@ final class ApplicationFilesTest {
   }
 
   @Test
-  void a_directory_from_an_earlier_release_is_marked_once_its_node_is_ready(@TempDir Path directory)
+  void a_directory_without_a_kind_is_marked_once_its_node_is_ready(@TempDir Path directory)
       throws IOException {
     NodeBuilder builder = Node.builder().data(directory).kek(KekSource.file(kek)).store("mvstore");
     builder.database(builder.create());

@@ -209,8 +209,7 @@ public final class Database {
   /**
    * Raises the cluster version once all members run a newer release of Pawl, and returns that
    * version. Until this call, the members can be rolled back to the previous release. A new release
-   * of the application needs no such step. Leaving version 5 includes a {@linkplain #compact
-   * compaction}.
+   * of the application needs no such step.
    */
   public CompletableFuture<Integer> upgrade() {
     return Conversions.map(cluster.upgrade(), upgraded -> upgraded.version().value());

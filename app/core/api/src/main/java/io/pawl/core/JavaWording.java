@@ -22,9 +22,11 @@ enum JavaWording implements Wording {
       case REWRAP -> "Run `pawl kek replace`, or call `Keys.rewrap`.";
       case UPGRADE -> "Run `pawl upgrade`, or call `Database.upgrade`.";
       case UPGRADE_AND_COMPACT ->
-          "On 4.0, call `Database.upgrade`, and then `Database.compact`. If the application still runs on"
-              + " Pawl 3.0, call `Node.backUp` on that release instead, and pass the backup to"
-              + " `NodeBuilder.restore` on this one, with an empty data directory.";
+          "For a database, start every node on Pawl 5.0, call `Database.upgrade`, and wait until"
+              + " `Database.members` reports cluster version 6 for every member. Then return to this"
+              + " release. For a backup, pass it to `NodeBuilder.restore` on Pawl 5.0 with an empty"
+              + " directory, start that node, call `Database.upgrade`, and take a new backup with"
+              + " `Node.backUp`.";
       case REMOVE_MEMBER ->
           "To remove a member, pass its ID to `pawl members remove` or `Database.removeMember`.";
       case LIST_MEMBERS ->

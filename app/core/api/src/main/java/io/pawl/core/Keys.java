@@ -117,8 +117,9 @@ public final class Keys {
   }
 
   /**
-   * Says which KEK the cluster needs, and whether a replaced one can go. Empty until a cluster from
-   * Pawl 4.0 has been {@linkplain Database#upgrade upgraded}, and has then recorded its KEK.
+   * Says which KEK the cluster needs, and whether a replaced one can go. Empty until the cluster
+   * has recorded its KEK, which it does within seconds of {@linkplain Database#upgrade reaching}
+   * cluster version 6.
    */
   public CompletableFuture<Optional<KekStatus>> kekStatus() {
     return Conversions.map(calls.list(), ring -> ring.kek().map(Keys::describe));

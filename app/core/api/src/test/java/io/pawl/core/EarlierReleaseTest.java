@@ -6,128 +6,151 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.hash.HashCode;
-import com.google.common.io.Resources;
-import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.internal.node.directory.CopyMarker;
+import io.pawl.core.internal.node.directory.VersionMarker;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.ports.testkit.InMemoryKek;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * Files that applications wrote on Pawl 3.0, under the KEK of {@link Nodes}. Each backup that
- * restores has replaced the file above it, which is refused.
- *
- * <pre>
- * notebook.zip          the data directory of the tutorial's notebook, after a key rotation
- * notebook.backup       taken after starting 3.0 on that directory
- * ledger-plain.backup   an application with a sealed table, and a counter in a plain one
- * ledger.backup         at application version 1, which has moved the counter to a sealed table
- * </pre>
- */
+/** What becomes of the data directory and the backup of an application at cluster version 5. */
 @Execution(ExecutionMode.CONCURRENT)
+@SuppressWarnings("NullAway.Init")
 final class EarlierReleaseTest {
   @TempDir Path home;
 
-  @Test
-  void a_data_directory_is_refused_untouched_and_its_backup_restores() throws IOException {
-    try (Nodes nodes = new Nodes(home, 1);
-        FileSystem zip = FileSystems.newFileSystem(fixture("notebook.zip"))) {
-      Path data = nodes.data(0);
-      for (Path entry : TestDirectories.listRecursively(zip.getPath(""))) {
-        Files.copy(entry, data.resolve(entry.toString()));
-      }
-      List<Path> paths = TestDirectories.listRecursively(data);
-      Map<Path, HashCode> hashes = TestDirectories.hashes(data);
+  private GoldenCoreFiles old;
 
-      NodeBuilder standalone =
-          Node.builder()
-              .name("n0")
-              .data(data)
-              .store("mvstore")
-              .kek(new KekSource(() -> new InMemoryKek(1)));
-      assertThatThrownBy(standalone::start)
+  /** Edits the manifest, so that the copy passes for the original directory. */
+  @BeforeEach
+  void installFiles() throws IOException {
+    old = GoldenCoreFiles.of(5).copyTo(home);
+    Path manifest = old.data().resolve("pawl.internal/node");
+    Path marker = old.data().resolve("pawl.internal/created").resolve(old.manifestField("id"));
+    String json =
+        Files.readAllLines(manifest)
+            .get(0)
+            .replace(old.manifestField("fingerprint"), new CopyMarker(marker).fingerprint());
+    Files.writeString(manifest, "%s\n%08x\n".formatted(json, Bytes.utf8(json).crc32c()));
+  }
+
+  @Test
+  void the_data_directory_is_refused_and_left_untouched() throws IOException {
+    NodeBuilder builder = old.nodeIn(old.data());
+    List<Path> paths = TestDirectories.listRecursively(old.data());
+    Map<Path, HashCode> hashes = TestDirectories.hashes(old.data());
+
+    for (Runnable use :
+        List.<Runnable>of(builder::start, builder::recover, builder::forceRecovery)) {
+      assertThatThrownBy(use::run)
           .hasMessageStartingWith("CLUSTER_TOO_OLD")
-          .hasMessageContainingAll("Node.backUp", "empty data directory", "NodeBuilder.restore");
-      assertThat(TestDirectories.listRecursively(data)).hasSameElementsAs(paths);
-      assertThat(TestDirectories.hashes(data)).isEqualTo(hashes);
-
-      nodes.wipe(0);
-      nodes.expect(standalone.restore(fixture("notebook.backup")));
-      nodes.startAll();
-      assertThat(read(nodes, "note", "spare key")).contains("under the third flowerpot");
-      retireOldKeysAndRestart(nodes);
-      assertThat(read(nodes, "note", "spare key")).contains("under the third flowerpot");
-      assertThat(read(nodes, "note", "bicycle lock")).contains("2718");
+          .hasMessageContaining("start every node on Pawl 5.0, call `Database.upgrade`");
     }
+
+    assertThat(TestDirectories.listRecursively(old.data())).hasSameElementsAs(paths);
+    assertThat(TestDirectories.hashes(old.data())).isEqualTo(hashes);
+  }
+
+  /**
+   * The node then learns the version from its store, and opening that changes the store's files.
+   */
+  @Test
+  void with_a_damaged_version_file_it_is_refused_before_the_log_is_touched() throws IOException {
+    Files.writeString(versionFile(), "?");
+    Path log = Nodes.logIn(old.data());
+    Map<Path, HashCode> hashes = TestDirectories.hashes(log);
+
+    assertThatThrownBy(old.nodeIn(old.data())::start).hasMessageStartingWith("CLUSTER_TOO_OLD");
+
+    assertThat(TestDirectories.hashes(log)).isEqualTo(hashes);
+    assertThat(versionFile()).hasContent("?");
   }
 
   @Test
-  @Tag("faults")
-  void a_backup_restores_only_once_its_plain_rows_are_in_a_sealed_table() throws IOException {
-    try (Nodes nodes = new Nodes(home, 1)) {
-      assertRefusesPlainTable(nodes.builderWithoutId(0));
+  void the_backup_is_refused_and_leaves_no_database_behind() {
+    Path data = home.resolve("restored");
+    NodeBuilder empty = old.nodeIn(data);
 
-      nodes.expect(nodes.builderWithoutId(0).restore(fixture("ledger.backup")));
-      nodes.startAll();
-      retireOldKeysAndRestart(nodes);
+    assertThatThrownBy(() -> empty.restore(old.backup()))
+        .hasMessageStartingWith("CLUSTER_TOO_OLD")
+        .hasMessageContaining("pass it to `NodeBuilder.restore` on Pawl 5.0");
 
-      assertThat(read(nodes, "entry", "key")).contains("value");
-      assertThat(read(nodes, "counter", "writes")).contains("1");
-    }
+    assertThat(Node.databaseIdOf(data)).isEmpty();
+    assertThat(empty.create()).isNotEmpty();
   }
 
   @Test
-  @Tag("faults")
-  void a_directory_that_has_refused_a_backup_can_get_an_empty_database() {
-    try (Nodes nodes = new Nodes(home, 1)) {
-      assertRefusesPlainTable(nodes.builderWithoutId(0));
+  void an_empty_node_does_not_join_the_cluster() {
+    try (Nodes nodes = new Nodes(home, 2)) {
+      Node first = startAsIfRestored(nodes);
+      Node joiner = nodes.start(0, builderOf(nodes, 0));
 
-      nodes.startAll();
+      assertThatThrownBy(() -> joiner.awaitReady(Deadline.TIMEOUT))
+          .hasMessageStartingWith("CLUSTER_TOO_OLD");
 
-      assertThat(read(nodes, "entry", "key")).isEmpty();
+      assertThat(Node.databaseIdOf(nodes.data(0))).isEmpty();
+      assertThat(join(first.database().members())).hasSize(1);
     }
   }
 
-  private void assertRefusesPlainTable(NodeBuilder builder) {
-    assertThatThrownBy(() -> builder.restore(fixture("ledger-plain.backup")))
-        .hasMessageStartingWith("TABLE_UNKNOWN")
-        .hasMessageContaining("move its rows to a sealed table");
+  /** Pawl 5.0 compacts the log before it raises the version, so the snapshot is of version 5. */
+  @Test
+  void once_upgraded_its_snapshot_still_serves_a_rebuild_and_a_new_member() throws IOException {
+    try (Nodes nodes = new Nodes(home, 2)) {
+      Node first = startAsIfRestored(nodes);
+      Deadline.await(() -> awaitsUpgrade(first));
+      join(first.database().compact());
+      assertThat(join(first.database().upgrade())).isEqualTo(6);
+      Deadline.await(() -> !awaitsUpgrade(first));
+
+      nodes.stopAll();
+      TestDirectories.delete(old.data().resolve(old.manifestField("id")).resolve("store-mvstore"));
+      Node rebuilt = startAsIfRestored(nodes);
+      Node joiner = nodes.start(0, builderOf(nodes, 0));
+      joiner.awaitReady(Deadline.TIMEOUT);
+
+      join(rebuilt.database().run(GoldenCoreFiles::assertHasRows));
+      join(joiner.database().run(GoldenCoreFiles::assertHasRows));
+      Deadline.await(() -> join(joiner.database().keys().kekStatus()).isPresent());
+    }
   }
 
-  /** Both backups have two rows, which must end up counted under the new storage key. */
-  private static void retireOldKeysAndRestart(Nodes nodes) {
-    join(nodes.database(0).upgrade());
-    Keys keys = nodes.database(0).keys();
-    List<Long> active = Stream.of(Purpose.values()).map(it -> join(keys.active(it))).toList();
-    List<Long> old =
-        join(keys.list()).stream().map(DataKey::id).filter(id -> !active.contains(id)).toList();
-    assertThat(old).isNotEmpty();
-    old.forEach(id -> join(keys.retire(id)));
-
-    nodes.startAll();
-    assertThat(join(nodes.database(0).keys().list())).hasSize(2).anyMatch(key -> key.rows() == 2);
+  private static boolean awaitsUpgrade(Node node) {
+    return node.health().warnings().stream()
+        .anyMatch(warning -> warning.kind() == Warning.Kind.UPGRADE_UNFINISHED);
   }
 
-  private static Optional<String> read(Nodes nodes, String table, String key) {
-    return join(
-        nodes.database(0).transact(tx -> tx.get(Table.of(table, Codec.UTF_8, Codec.UTF_8), key)));
+  /**
+   * Starts the old database as node 1. When Pawl 5.0 restores an older backup, it writes 6 to the
+   * version file although the state is at version 5, and this release then opens the directory.
+   */
+  private Node startAsIfRestored(Nodes nodes) {
+    VersionMarker.open(this::versionFile).raiseTo(ClusterVersion.V6);
+    Node node = nodes.start(1, builderOf(nodes, 1).data(old.data()).store("mvstore"));
+    node.awaitReady(Deadline.TIMEOUT);
+    // It was standalone, so it must first replace its address in the list of members.
+    Deadline.await(() -> join(node.database().members()).get(0).address().equals(nodes.http(1)));
+    return node;
   }
 
-  private Path fixture(String name) throws IOException {
-    return Files.write(
-        home.resolve(name),
-        Resources.toByteArray(Resources.getResource("golden/pawl-3.0/" + name)));
+  private NodeBuilder builderOf(Nodes nodes, int node) {
+    return nodes
+        .builderWithoutId(node)
+        .kek(KekSource.file(old.kek()))
+        .database(Node.databaseIdOf(old.data()).orElseThrow());
+  }
+
+  private Path versionFile() {
+    return old.data().resolve("pawl.internal/version");
   }
 }

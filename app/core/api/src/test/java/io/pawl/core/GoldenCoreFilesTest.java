@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every release must read the files that an application wrote on Pawl 4.0 or later. If this test
- * fails, do not record the files again: restore compatibility.
+ * A release must read the files that an application wrote at each cluster version that it opens. If
+ * this test fails, do not record the files again: restore compatibility.
  */
 final class GoldenCoreFilesTest {
   @TempDir Path directory;

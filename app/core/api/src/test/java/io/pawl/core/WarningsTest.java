@@ -9,12 +9,10 @@ import static io.pawl.core.Warning.Kind.DISK_SPACE_LOW;
 import static io.pawl.core.Warning.Kind.KEK_REPLACEMENT_UNFINISHED;
 import static io.pawl.core.Warning.Kind.MEMBER_UNREACHABLE;
 import static io.pawl.core.Warning.Kind.ROW_LIMIT_NEAR;
-import static io.pawl.core.Warning.Kind.UPGRADE_UNFINISHED;
 import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.google.common.io.Resources;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
@@ -90,22 +88,6 @@ final class WarningsTest {
           .allMatch(it -> it.message().startsWith("n2 is unreachable at " + nodes.http(2)));
 
       nodes.start(2, builder(nodes, 2));
-      awaitWarnings(nodes.get(0));
-    }
-  }
-
-  @Test
-  void a_database_from_an_earlier_release_awaits_its_upgrade() throws IOException {
-    Path backup = home.resolve("backup");
-    Files.write(
-        backup, Resources.toByteArray(Resources.getResource("golden/pawl-3.0/ledger.backup")));
-    try (Nodes nodes = new Nodes(home, 1)) {
-      nodes.expect(nodes.builderWithoutId(0).restore(backup));
-      nodes.startAll(n -> builder(nodes, n));
-      awaitWarnings(nodes.get(0), UPGRADE_UNFINISHED);
-
-      join(nodes.database(0).upgrade());
-
       awaitWarnings(nodes.get(0));
     }
   }

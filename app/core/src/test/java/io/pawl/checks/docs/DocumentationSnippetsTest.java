@@ -43,17 +43,6 @@ final class DocumentationSnippetsTest {
         .contains("```java\n" + program.substring(program.indexOf("import ")) + "```");
   }
 
-  /** The earlier snippets are from Pawl 3.0. */
-  @Test
-  void the_last_snippet_of_the_upgrade_guide_quotes_the_notebook() throws IOException {
-    String page = Files.readString(ROOT.resolve("docs/core/upgrade-an-application.md"));
-    List<String> snippets = CODE_BLOCK.matcher(page).results().map(it -> it.group(1)).toList();
-
-    assertThat(NOTEBOOK.resolve("Notebook.java"))
-        .content()
-        .contains(snippets.get(snippets.size() - 1).split("\n\n", -1));
-  }
-
   @ParameterizedTest
   @CsvSource({
     "build-on-the-core, Shop",

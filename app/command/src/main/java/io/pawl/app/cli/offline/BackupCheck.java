@@ -27,8 +27,8 @@ import java.util.function.ObjLongConsumer;
  * @param values the number of a plug-in's values, including deleted ones. Empty for an application
  * @param tables present only for an application
  * @param ciphertexts the number of ciphertexts, in all tables
- * @param keks the IDs of the KEKs that it needs. Only a backup that an earlier release took during
- *     a KEK replacement can need two
+ * @param keks the IDs of the KEKs that it needs. Only a backup whose key ring names no KEK can need
+ *     two
  */
 public record BackupCheck(
     String file,
@@ -51,7 +51,7 @@ public record BackupCheck(
       Path file, Kek kek, Optional<String> valueTable, ObjLongConsumer<String> progress) {
     SnapshotFile backup =
         SnapshotFile.verify(file, kek::unwrap, bytes -> progress.accept("Authenticating", bytes))
-            .requireSupported();
+            .requireRestorable();
     try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(backup.cluster()))) {
       keys.load(backup.ring());
       RowVisitor visitor = new RowVisitor(keys);

@@ -66,13 +66,15 @@ final class StoredFile {
               in.readNBytes(
                   Math.max(StoredLog.SEGMENT_HEADER.length(), SnapshotFile.MAGIC.length())));
     }
+    boolean isOfLog = String.valueOf(file.getFileName()).matches(SNAPSHOT_NAME);
     if (prefix.startsWith(StoredLog.SEGMENT_HEADER)) {
       throw RequestError.FILE_UNREADABLE.fault(
           "%s is a log segment that has been renamed. Restore its original file name.", file);
-    } else if (prefix.startsWith(SnapshotFile.MAGIC)
-        || String.valueOf(file.getFileName()).matches(SNAPSHOT_NAME)) {
-      SnapshotFile.verify(file, keys.kekFor(file)::unwrap)
-          .requireSupported()
+    } else if (isOfLog || prefix.startsWith(SnapshotFile.MAGIC)) {
+      SnapshotFile snapshot = SnapshotFile.verify(file, keys.kekFor(file)::unwrap);
+      // The snapshot of a log can predate the upgrade of its cluster, so it is not held to the
+      // version that a backup needs.
+      (isOfLog ? snapshot.requireSupported() : snapshot.requireRestorable())
           .forEachRow((key, row) -> parts.accept(row(key, row)));
     } else {
       return false;

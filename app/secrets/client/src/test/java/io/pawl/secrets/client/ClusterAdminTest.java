@@ -2,7 +2,6 @@
 package io.pawl.secrets.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.ByteStreams;
@@ -63,10 +62,10 @@ class ClusterAdminTest {
     }
   }
 
-  /** These statuses lack fields that later releases require, as that of Pawl 2.0 does. */
+  /** These statuses lack fields that later releases require, as those of old members do. */
   @ParameterizedTest
-  @ValueSource(strings = {"{}", "{\"supported_version\": 3}", "{\"supported_version\": 4}"})
-  void a_restore_does_not_begin_on_a_release_before_4_0(String status, @TempDir Path directory)
+  @ValueSource(strings = {"{}", "{\"cluster_version\": 5}"})
+  void a_restore_does_not_begin_below_cluster_version_6(String status, @TempDir Path directory)
       throws IOException {
     Path backup = Files.createFile(directory.resolve("backup"));
     Path undo = directory.resolve("undo");
@@ -74,17 +73,9 @@ class ClusterAdminTest {
         PawlClient pawl = PawlClient.connect(member.address())) {
       assertThatThrownBy(
               () -> pawl.cluster().restore(backup, undo, Set.of(), (step, bytes, total) -> {}))
-          .hasMessageStartingWith("UPGRADE_REQUIRED")
-          .hasMessageContaining("Upgrade the cluster to Pawl 4.0 first");
+          .hasMessageStartingWith("CLUSTER_TOO_OLD")
+          .hasMessageContaining("run `pawl upgrade`");
       assertThat(member.requests()).isEmpty();
-    }
-  }
-
-  @Test
-  void a_restore_is_safe_on_4_0() {
-    try (ScriptedMember member = memberWithStatus("{\"supported_version\": 5}");
-        PawlClient pawl = PawlClient.connect(member.address())) {
-      assertThatCode(pawl.cluster()::requireSafeRestore).doesNotThrowAnyException();
     }
   }
 

@@ -3,7 +3,6 @@ package io.pawl.secrets.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.secrets.server.http.InMemoryApi;
 import io.pawl.secrets.server.http.Response;
 import java.io.IOException;
@@ -20,8 +19,7 @@ final class ConsoleFilesTest {
   private static final Path SOURCES = Path.of("src/main/resources/io/pawl/secrets/console");
 
   private final InMemoryApi.Client browser =
-      new InMemoryApi(List.of(), ClusterVersion.SUPPORTED, List.of(ConsoleFiles.routes()))
-          .anonymous("10.0.0.7");
+      new InMemoryApi(List.of(), List.of(ConsoleFiles.routes())).anonymous("10.0.0.7");
 
   @Test
   void every_file_is_served_with_the_security_headers() throws IOException {

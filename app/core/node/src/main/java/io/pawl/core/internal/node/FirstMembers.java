@@ -211,6 +211,7 @@ record FirstMembers(NodeStorage storage) {
       State state = storage.catalog().state(replayed);
       authorization.accept(state);
       var unused = replay.writeSnapshot(directory.source());
+      state.clusterVersion().requireOpenable("The data of " + member.id());
       if (!isComplete) {
         directory.disown(member);
         LOG.warn(

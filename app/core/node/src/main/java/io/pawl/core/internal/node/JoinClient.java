@@ -111,7 +111,7 @@ record JoinClient(NodeResources node) {
       }
       // Fetch the version again. The first status may have been stale, but the peer has passed a
       // read barrier to serve the key ring.
-      node.peers().status(peer.member()).join().versions().cluster().requireMinimum(subject);
+      node.peers().status(peer.member()).join().versions().cluster().requireOpenable(subject);
       keys.load(ring.get());
       keys.kekChoice().requireOrder(ring.get());
       return true;

@@ -76,7 +76,7 @@ public final class MemberApi {
    * @param clusterVersion the cluster version that it has applied
    * @param waiting why the member is not ready; an empty string if it is
    * @param writesRefused present while any member is known to be short of disk space or memory
-   * @param warnings absent if the member runs a release before 5.0
+   * @param warnings absent if the member is too old to report them
    */
   public record MemberReport(
       String name,
@@ -260,7 +260,8 @@ public final class MemberApi {
    * What a node checks before it joins.
    *
    * @param ring the encoded key ring with its wrapped keys; empty if the cluster has no keys yet
-   * @param kind tells an application's database from others. A release before 5.0 leaves it out
+   * @param kind tells an application's database from others. Absent if the member is too old to
+   *     report it
    */
   public record Ring(Optional<Bytes> ring, Optional<String> kind) {}
 

@@ -85,7 +85,7 @@ final class BackupTest {
 
     assertThat(state.get(DATA)).isPresent();
     assertThat(state.get(CREDENTIAL)).isEmpty();
-    assertThat(state.clusterVersion()).isEqualTo(ClusterVersion.MINIMUM);
+    assertThat(state.clusterVersion()).isEqualTo(ClusterVersion.SUPPORTED);
   }
 
   /** The backup may lack their latest epochs, so encrypting under them could repeat a nonce. */

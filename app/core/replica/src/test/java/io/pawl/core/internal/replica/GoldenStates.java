@@ -16,14 +16,9 @@ public final class GoldenStates {
 
   private GoldenStates() {}
 
-  /** The released cluster versions that this release can run, which must have golden files. */
+  /** The released cluster versions that this release opens, which must have golden files. */
   public static IntStream frozenVersions() {
-    return IntStream.rangeClosed(ClusterVersion.MINIMUM.value(), FROZEN.value());
-  }
-
-  /** The released cluster versions, each of which must have a golden backup. */
-  public static IntStream releasedVersions() {
-    return IntStream.rangeClosed(1, FROZEN.value());
+    return IntStream.rangeClosed(ClusterVersion.OLDEST_OPENABLE.value(), FROZEN.value());
   }
 
   /** The running digest, which covers every intermediate write, and a hash of the final rows. */

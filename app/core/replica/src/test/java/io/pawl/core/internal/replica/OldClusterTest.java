@@ -10,17 +10,16 @@ import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.ClusterVersion;
-import io.pawl.domain.machine.State;
-import io.pawl.domain.wire.ByteWriter;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whichever way the state of an older cluster reaches a member, the applier refuses it. */
+/**
+ * Whichever way a state below the minimum cluster version reaches a member, the applier refuses it.
+ */
 final class OldClusterTest {
   private static final ClusterVersion OLD = new ClusterVersion(4);
 
@@ -62,7 +61,7 @@ final class OldClusterTest {
   private static InMemoryStore oldStore() {
     InMemoryStore old = new InMemoryStore();
     var unused = TestStates.bootstrap(old);
-    old.commit(Map.of(State.CLUSTER_VERSION, Optional.of(OLD.writeTo(new ByteWriter()).toBytes())));
+    TestStates.setClusterVersion(old, OLD);
     return old;
   }
 

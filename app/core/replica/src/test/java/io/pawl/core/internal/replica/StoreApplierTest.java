@@ -354,6 +354,7 @@ final class StoreApplierTest {
   /** The node marks its data directory, so that an older release refuses to open it. */
   @Test
   void a_higher_cluster_version_is_announced_before_it_is_stored() {
+    TestStates.setClusterVersion(source, ClusterVersion.MINIMUM);
     State stored = TestStates.CATALOG.state(source);
     List<String> announced = new ArrayList<>();
     Supplier<StoreApplier> start =

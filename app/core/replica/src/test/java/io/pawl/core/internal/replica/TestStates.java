@@ -16,11 +16,13 @@ import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.Applier;
@@ -116,9 +118,15 @@ public final class TestStates {
             newKey(kek, 1, Purpose.STORAGE),
             newKey(kek, 2, Purpose.RAFT),
             List.of(),
-            ClusterVersion.MINIMUM,
+            ClusterVersion.SUPPORTED,
             Optional.empty()));
     return applier;
+  }
+
+  /** Overwrites the cluster version, which no command can lower. */
+  static void setClusterVersion(WriterRegistryStore store, ClusterVersion version) {
+    Bytes row = version.writeTo(new ByteWriter()).toBytes();
+    store.commit(Map.of(State.CLUSTER_VERSION, Optional.of(row)));
   }
 
   /** Applies a command as the next entry, and requires that it is accepted. */

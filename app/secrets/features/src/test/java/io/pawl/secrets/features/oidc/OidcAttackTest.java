@@ -113,7 +113,7 @@ class OidcAttackTest extends ProviderFixture {
     int loser = api.proposals().size();
     api.beforeNextProposal(() -> enable("corporate", corporate, CLI));
     allow("oidc/role/people", CLI, OTHER_PORT).expect(400);
-    // Pawl 2.0 accepted the command that has lost this race.
+    // Before cluster version 4, the command that has lost this race was accepted.
     api.commit(List.of(api.proposals().get(loser).command()));
     String pending = callback("oidc", partner, CLI);
 

@@ -77,7 +77,7 @@ final class RestoreLimitsTest {
   @Test
   void a_backup_with_a_row_beyond_the_write_limits_is_rejected_before_the_row_is_staged() {
     InMemoryApi api = new InMemoryApi(List.of(KV, new TestCommands()));
-    // Pawl 2.0 had no write limits.
+    // A row can be older than the write limits.
     api.plantRow(TABLE.concat(Bytes.wrap(new byte[WriteLimits.MAX_KEY_BYTES])), Bytes.EMPTY);
     Bytes backup = InMemoryRestore.backUp(api);
     InMemoryRestore restore = new InMemoryRestore(api, backup, /* keepTokens= */ false);

@@ -188,7 +188,7 @@ class StoredResultTest {
               rotation(Purpose.STORAGE, NEXT),
               new KeyChange.Retire(STORAGE));
       case "READS_CHANGED" ->
-          empty("008b", new Upgrade(ClusterVersion.V5, List.of()), conflictingCommit());
+          empty("008b", new Upgrade(ClusterVersion.MINIMUM, List.of()), conflictingCommit());
       case "ROW_KEY_LENGTH" ->
           empty("0088 0000000000000000 00000000000003c0", store(Bytes.EMPTY, 0));
       case "ROW_TOO_LARGE" ->

@@ -106,7 +106,6 @@ final class RestoreCommand extends SecretStoreCommand {
               "This is an application's cluster, whose data cannot be replaced while it runs."),
           "Stop the application, and run `pawl database restore` with an empty directory.");
     }
-    pawl.cluster().requireSafeRestore();
     MemberStatus current = pawl.cluster().status().toStatus();
     if (!force) {
       requireOwnBackup(current.cluster());

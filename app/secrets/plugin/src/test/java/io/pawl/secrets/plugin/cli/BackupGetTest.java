@@ -142,7 +142,7 @@ final class BackupGetTest {
 
   @ParameterizedTest
   @MethodSource("io.pawl.core.internal.replica.GoldenStates#frozenVersions")
-  void reads_the_backups_of_every_release(int version) throws IOException {
+  void reads_the_golden_backups(int version) throws IOException {
     GoldenFiles golden = GoldenFiles.of(version);
     // Overwriting a generated KEK keeps the file's permissions private.
     Path kek =

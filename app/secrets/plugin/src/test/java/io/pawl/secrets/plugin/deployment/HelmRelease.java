@@ -30,7 +30,7 @@ final class HelmRelease implements AutoCloseable {
   /**
    * Part of the output of {@code pawl members list}. It omits the version of a member that is down.
    */
-  record Member(String id, Optional<Integer> supportedVersion) {}
+  record Member(String id, Optional<String> version) {}
 
   record Members(List<Member> members) {}
 

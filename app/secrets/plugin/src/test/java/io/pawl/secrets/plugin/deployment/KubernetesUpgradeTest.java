@@ -3,7 +3,6 @@ package io.pawl.secrets.plugin.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.machine.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Installs the previous release with its own image and chart, and upgrades it to this one. */
 @Tag("deployment")
 final class KubernetesUpgradeTest {
+  private static final String PREVIOUS = "5.0.0";
+
   @Test
   void an_upgrade_fails_no_write_and_can_be_rolled_back(@TempDir Path home) throws IOException {
     try (HelmRelease release = new HelmRelease(home)) {
@@ -27,18 +28,12 @@ final class KubernetesUpgradeTest {
           () -> workstation.run("REVISION=1\n" + workstation.kubernetesGuide("helm rollback"));
 
       writes.assertUndisturbedBy("Upgrade", upgrade);
-      assertThatMembersSupport(release, ClusterVersion.SUPPORTED);
+      assertThat(releasesOf(release)).hasSize(3).doesNotContain(PREVIOUS);
 
       writes.assertUndisturbedBy("Rollback", rollback);
-      assertThatMembersSupport(release, ClusterVersion.V5);
+      assertThat(releasesOf(release)).hasSize(3).containsOnly(PREVIOUS);
 
-      writes.assertUndisturbedBy(
-          "Upgrade with a new cluster version",
-          () -> {
-            upgrade.run();
-            assertThat(release.operate("pawl upgrade"))
-                .contains("upgraded: cluster version " + ClusterVersion.SUPPORTED.value());
-          });
+      writes.assertUndisturbedBy("Second upgrade", upgrade);
       writes.assertUndisturbedBy("Setting the database ID", release::setDatabaseId);
       assertThat(release.memberIds()).isEqualTo(members);
       assertThat(release.operate("pawl get secret/app/db/password")).isEqualTo("s3cret");
@@ -56,9 +51,7 @@ final class KubernetesUpgradeTest {
     workstation.useCheckout(Workstation.currentCheckout());
   }
 
-  private static void assertThatMembersSupport(HelmRelease release, ClusterVersion version) {
-    assertThat(release.members())
-        .hasSize(3)
-        .allSatisfy(member -> assertThat(member.supportedVersion()).contains(version.value()));
+  private static List<String> releasesOf(HelmRelease release) {
+    return release.members().stream().map(member -> member.version().orElseThrow()).toList();
   }
 }

@@ -5,12 +5,11 @@ import io.pawl.core.internal.protocol.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /**
  * The files that a real node wrote at one cluster version. Its data directory, snapshot and backup
- * hold the same state, except for the tables that a backup omits. For a version below the minimum,
- * only the backup remains.
+ * hold the same state, except for the tables that a backup omits. For a version that this release
+ * refuses, only the files for {@code OldDataTest} remain.
  *
  * @param root the directory that contains them
  */
@@ -23,14 +22,13 @@ public record GoldenFiles(int clusterVersion, Path root) {
    *
    * @param fingerprint of the state, see {@link
    *     io.pawl.secrets.plugin.state.GoldenHistories#fingerprint}
-   * @param backupFingerprint empty before cluster version 4, when a backup had every row
    * @param token may read {@link #VALUE}
    * @param ciphertext of {@link #PLAINTEXT}, under the transit key {@code k}
    */
   public record Expected(
       String cluster,
       String fingerprint,
-      Optional<String> backupFingerprint,
+      String backupFingerprint,
       String token,
       String ciphertext) {}
 

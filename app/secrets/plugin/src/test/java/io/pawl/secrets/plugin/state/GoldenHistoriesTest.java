@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * cluster version.
  */
 class GoldenHistoriesTest {
-  /** Only the backups of earlier releases have these. */
+  /** No command writes these any more. */
   private static final ImmutableSet<String> OBSOLETE_TABLES =
       ImmutableSet.of("!predecessors", "!restore-fence", "!successor");
 

@@ -179,15 +179,11 @@ public final class InMemoryApi {
   }
 
   public InMemoryApi(List<Feature> features) {
-    this(features, ClusterVersion.SUPPORTED);
-  }
-
-  public InMemoryApi(List<Feature> features, ClusterVersion version) {
-    this(features, version, List.of());
+    this(features, List.of());
   }
 
   /** Starts a cluster that also serves other routes, which take precedence over the APIs. */
-  public InMemoryApi(List<Feature> features, ClusterVersion version, List<Routes> otherRoutes) {
+  public InMemoryApi(List<Feature> features, List<Routes> otherRoutes) {
     this.features = features;
     this.otherRoutes = otherRoutes;
     MEMBERS.forEach(member -> nodes.add(start(member, new InMemoryStore())));
@@ -200,7 +196,7 @@ public final class InMemoryApi {
                 keys.storage(),
                 keys.raft(),
                 keys.cohort(),
-                version,
+                ClusterVersion.SUPPORTED,
                 Optional.empty())));
     nodes.forEach(this::adoptKeys);
   }

@@ -14,8 +14,8 @@ import java.util.Optional;
  * Records whether a database belongs to an application or to the secret store. A node of the other
  * kind would rebuild the store before it met a log entry that it cannot apply.
  *
- * <p>The record is the name of an empty file, so it has no content that could be damaged. A
- * directory from before Pawl 5.0 has no record until its member has once been ready.
+ * <p>The record is the name of an empty file, so it has no content that could be damaged. A missing
+ * record is written once the member is ready.
  */
 record KindMarker(Path directory) {
 

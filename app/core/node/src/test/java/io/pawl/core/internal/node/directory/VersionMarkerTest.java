@@ -43,13 +43,13 @@ final class VersionMarkerTest {
   @Test
   void a_flipped_bit_never_passes_for_a_newer_version_and_is_repaired() throws IOException {
     Path file = directory.resolve("version");
-    open(file).raiseTo(ClusterVersion.MINIMUM);
+    open(file).raiseTo(ClusterVersion.SUPPORTED);
     byte[] intact = Files.readAllBytes(file);
 
     for (int bit = 0; bit < intact.length * Byte.SIZE; bit++) {
       byte[] damaged = intact.clone();
       damaged[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
-      open(Files.write(file, damaged)).raiseTo(ClusterVersion.MINIMUM);
+      open(Files.write(file, damaged)).raiseTo(ClusterVersion.SUPPORTED);
 
       assertThat(file).hasBinaryContent(intact);
     }

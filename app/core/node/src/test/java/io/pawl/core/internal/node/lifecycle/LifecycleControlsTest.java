@@ -65,7 +65,7 @@ final class LifecycleControlsTest {
   static Stream<Arguments> guesses() {
     return Stream.of(
         argumentSet(
-            "an empty node that finds no cluster creates one, as in Pawl 4.0",
+            "an empty node that finds no cluster creates one",
             Patch.of(
                 "Lifecycle",
                 "Transition.to(new Empty(expect(Event.NotFound.class, event).reason()))",
@@ -75,10 +75,10 @@ final class LifecycleControlsTest {
                     : Transition.to(new Initializing(), new Create(Optional.empty()))
                 """)),
         argumentSet(
-            "a node opens any database, as in Pawl 4.0",
+            "a node opens any database",
             Patch.of("ExpectedDatabase", "return accepts(cluster)", "return true")),
         argumentSet(
-            "an empty node joins any database, as in Pawl 4.0",
+            "an empty node joins any database",
             Patch.of("Lifecycle", " || !settings.database().accepts(peer.cluster())", "")),
         argumentSet(
             "a forced recovery keeps the ID",

@@ -64,7 +64,7 @@ final class SimulatedNode implements Platform {
   /** A bit for each node that is configured as a peer. */
   int peers = Simulation.EVERYONE;
 
-  /** If false, the node takes whatever its path leads to for its own directory, as Pawl 4.0 did. */
+  /** If false, the node takes whatever its path leads to for its own directory. */
   boolean checksDirectory = true;
 
   /** Wraps each deletion of files, so that a simulation can check it. */

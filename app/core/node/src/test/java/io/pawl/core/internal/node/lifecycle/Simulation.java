@@ -70,7 +70,7 @@ final class Simulation {
     return simulation;
   }
 
-  /** Lets every node delete by path, as Pawl 4.0 did. */
+  /** Lets every node delete by path. */
   void disableDirectoryChecks() {
     nodes.forEach(node -> node.checksDirectory = false);
   }

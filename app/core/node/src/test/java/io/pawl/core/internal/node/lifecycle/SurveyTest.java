@@ -170,7 +170,7 @@ final class SurveyTest {
             state.equals("following") ? Optional.of("n2") : Optional.empty(),
             1,
             "engine",
-            new MemberStatus.Versions("", ClusterVersion.V5, ClusterVersion.V5),
+            new MemberStatus.Versions("", ClusterVersion.MINIMUM, ClusterVersion.MINIMUM),
             "file",
             List.of(),
             List.of("keyless", "skewed").contains(state) ? Optional.of(state) : Optional.empty(),

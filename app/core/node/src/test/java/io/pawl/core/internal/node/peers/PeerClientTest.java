@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
 final class PeerClientTest {
-  /** Pawl 1.0 lets a member advertise such an address. */
+  /** A peer's response can contain such an address. */
   @Test
   void a_member_with_an_invalid_address_counts_as_unreachable() {
     PeerClient peers = new PeerClient(new HttpPeerTransport(null, Problem.NODE_SENTINELS));

@@ -117,9 +117,7 @@ public record KekChoice(Kek configured, ClusterId cluster) {
     }
     if (!awaitsRewrap(ring) && !former.contains(idOf(oldKek()))) {
       throw KekError.KEKS_SWAPPED.fault(
-          "The cluster needs KEK %s, which is configured as the new one. It has no record of KEK %s, which is configured as the old one."
-              + " If a release before 5.0 has already replaced that KEK, remove it from the configuration, and do not swap the two."
-              + " A member's log may still need it, so keep a copy until the cluster version has been raised.",
+          "The cluster needs KEK %s, which is configured as the new one. It has no record of KEK %s, which is configured as the old one.",
           newKek().id(), oldKek().id());
     }
   }

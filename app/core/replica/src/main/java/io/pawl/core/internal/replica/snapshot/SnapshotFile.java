@@ -51,7 +51,7 @@ import java.util.function.LongConsumer;
  * </pre>
  *
  * <p>The rows are in the order of their keys, except in the snapshots that an application's members
- * write for their logs from cluster version 6.
+ * write for their logs.
  */
 public final class SnapshotFile {
   /** The magic number at the start of every snapshot. */
@@ -127,6 +127,17 @@ public final class SnapshotFile {
   public SnapshotFile requireSupported() {
     clusterVersion.requireSupported(file.toString());
     return this;
+  }
+
+  /**
+   * Returns this backup, if this release can restore it. That is stricter than {@link
+   * #requireSupported}, because no log follows a backup that could raise its cluster version.
+   *
+   * @throws Fault {@code RELEASE_TOO_OLD} or {@code CLUSTER_TOO_OLD}
+   */
+  public SnapshotFile requireRestorable() {
+    clusterVersion.requireOpenable("The backup");
+    return requireSupported();
   }
 
   /**

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class UpgradesTest {
-  private static final ClusterVersion OLD = ClusterVersion.V5;
+  private static final ClusterVersion OLD = ClusterVersion.MINIMUM;
   private static final ClusterVersion NEW = ClusterVersion.V6;
 
   private final ScriptedReplica member = new ScriptedReplica(TestStates.CATALOG);
@@ -64,18 +64,6 @@ final class UpgradesTest {
         });
 
     assertThatThrownBy(this::upgrade).hasMessageContaining("DISK_SPACE_LOW");
-  }
-
-  @Test
-  void version_5_is_left_only_after_every_member_has_compacted_its_log() {
-    member.peers.n3.onCompaction =
-        () -> {
-          throw StoreError.DISK_SPACE_LOW.fault("");
-        };
-
-    assertThatThrownBy(this::upgrade).hasMessageContainingAll("COMPACTION_INCOMPLETE", "n3");
-    member.log.catchUp();
-    assertThat(member.state().clusterVersion()).isEqualTo(OLD);
   }
 
   /** A member of the old release would halt on it. */

@@ -2,7 +2,6 @@
 package io.pawl.core.internal.replica.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
@@ -15,17 +14,15 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Upgrade;
-import io.pawl.domain.registry.DekId;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekReplacement;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The keys of a cluster from Pawl 4.0, whose key ring does not name its KEK. */
+/** A cluster can be upgraded to version 6, and then stop before its key ring names its KEK. */
 final class UpgradedKeysTest {
   private static final Kek OLD = TestStates.KEK;
   private static final Kek NEW = new InMemoryKek(2);
@@ -40,28 +37,14 @@ final class UpgradedKeysTest {
             TestStates.newKey(OLD, 1, Purpose.STORAGE),
             TestStates.newKey(OLD, 2, Purpose.RAFT),
             List.of(),
-            ClusterVersion.V5,
+            ClusterVersion.MINIMUM,
             Optional.empty()));
     member.restart(new KekReplacement(NEW, OLD));
     member.peers.all.forEach(peer -> peer.keks = List.of(NEW, OLD));
   }
 
   @Test
-  void calls_that_promise_an_erasure_are_refused_until_the_upgrade() {
-    DekId old = member.rotate(Purpose.STORAGE);
-    member.runJobs();
-    KeyRing before = member.ring();
-
-    for (CompletableFuture<?> call :
-        List.of(member.keys.retire(old), member.keys.rewrap(), member.keys.rekey(progress -> {}))) {
-      assertThatThrownBy(() -> member.await(call)).hasMessageContaining("UPGRADE_REQUIRED");
-    }
-    assertThat(member.ring()).isEqualTo(before);
-    assertThat(before.kek()).isEmpty();
-  }
-
-  @Test
-  void a_rotation_uses_the_old_kek_even_before_the_upgrade() {
+  void a_rotation_uses_the_old_kek_even_before_that_is_recorded() {
     member.await(member.keys.rotate(Purpose.RAFT));
     member.log.catchUp();
 

@@ -45,8 +45,7 @@ final class EncryptedStoreProperties {
   }
 
   @Property(tries = 50)
-  void it_behaves_like_the_store_below_it_across_restarts_and_other_secret_tables(
-      @ForAll("catalogs") Catalog earlier,
+  void it_behaves_like_the_store_below_it_across_restarts(
       @ForAll("catalogs") Catalog catalog,
       @ForAll("commits") List<Map<Bytes, Optional<Bytes>>> commits,
       @ForAll("keys") Bytes from,
@@ -55,7 +54,7 @@ final class EncryptedStoreProperties {
     InMemoryStore disk = new InMemoryStore();
     for (Map<Bytes, Optional<Bytes>> commit : commits) {
       model.commit(commit);
-      TestStates.open(disk, earlier, KEK).commit(commit);
+      TestStates.open(disk, catalog, KEK).commit(commit);
     }
 
     WriterRegistryStore store = TestStates.open(disk, catalog, KEK);

@@ -12,8 +12,6 @@ import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.core.internal.replica.transaction.ApplyListener;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.machine.ClusterVersion;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.io.IOException;
@@ -125,7 +123,7 @@ final class LayeredStoreTest {
   }
 
   @Test
-  void a_snapshot_has_the_same_rows_and_loses_their_order_only_from_version_6() {
+  void an_applications_snapshot_has_the_same_rows_in_another_order() {
     var unused = TestStates.bootstrap(CommitSlice.CATALOG, store.rows(), TestStates.KEK);
     StoreApplier applier =
         new StoreApplier(
@@ -136,9 +134,6 @@ final class LayeredStoreTest {
             0,
             version -> {},
             ApplyListener.NONE);
-    assertThat(keysInSnapshotOf(applier)).isSorted();
-
-    TestStates.apply(applier, new Upgrade(ClusterVersion.V6, List.of()));
 
     List<Bytes> inOrder = List.copyOf(TestStates.rows(encrypted).keySet());
     assertThat(keysInSnapshotOf(applier))

@@ -23,7 +23,6 @@ import io.pawl.ports.kek.KekReplacement;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.InMemoryKek;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,16 +105,6 @@ final class RewritableStoreTest {
     assertThat(store.isOutdated()).isFalse();
     assertThat(wrappedKey()).isNotEqualTo(firstKey);
     assertIntact();
-  }
-
-  /** Pawl 4.0 would take an additional row for corruption. */
-  @Test
-  void a_store_whose_ring_names_no_kek_has_only_the_rows_that_pawl_4_knows() {
-    InMemoryStore disk = new InMemoryStore();
-
-    var unused = TestStates.bootstrap(TestStates.open(disk, TestStates.KEK));
-
-    assertThat(disk.get(EncryptedStore.FIRST_RING)).isEmpty();
   }
 
   @Test

@@ -130,7 +130,7 @@ final class SecretKeysTest {
   }
 
   @Test
-  void a_deleted_row_fails_a_listing_and_gets_no_valid_digest_from_a_rewrite() {
+  void a_deleted_row_fails_a_listing_and_a_restart() {
     store.commit(Map.of(key(1), Optional.of(Bytes.EMPTY)));
     Bytes storedKey =
         rows(disk).keySet().stream().filter(RowCipher::isEncrypted).findAny().orElseThrow();
@@ -139,7 +139,8 @@ final class SecretKeysTest {
 
     assertThatThrownBy(() -> store.scan(key(0), (key, row) -> true))
         .hasMessageStartingWith("STORE_CORRUPTED");
-    assertThatThrownBy(() -> TestStates.open(disk, KEK)).hasMessageStartingWith("STORE_CORRUPTED");
+    assertThatThrownBy(() -> TestStates.open(disk, CATALOG, KEK))
+        .hasMessageStartingWith("STORE_CORRUPTED");
   }
 
   @Test

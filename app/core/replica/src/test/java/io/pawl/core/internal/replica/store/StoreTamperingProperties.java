@@ -13,8 +13,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.key.KeyChange;
-import io.pawl.domain.machine.ClusterVersion;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -38,7 +36,7 @@ import net.jqwik.api.Provide;
 class StoreTamperingProperties {
   private static final long EARLIER_PERIOD = KeyChange.ScheduleRotation.MIN_PERIOD;
 
-  /** The rows on the disk before the last two commands, and afterwards. */
+  /** The rows on the disk before the last command, and afterwards. */
   private static final Map<Bytes, Bytes> EARLIER;
 
   private static final Map<Bytes, Bytes> CURRENT;
@@ -48,7 +46,6 @@ class StoreTamperingProperties {
     StoreApplier applier = TestStates.bootstrap(open(disk, KEK));
     TestStates.apply(applier, new KeyChange.ScheduleRotation(EARLIER_PERIOD));
     EARLIER = rows(disk);
-    TestStates.apply(applier, new Upgrade(ClusterVersion.V6, List.of()));
     TestStates.apply(applier, new KeyChange.ScheduleRotation(0));
     CURRENT = rows(disk);
   }

@@ -104,7 +104,7 @@ final class Coverage {
     record(opcode(code));
     if (code > LAST_UNGATED_OPCODE) {
       assertThat(command.since())
-          .as("since() of %s, which release 4.0 cannot decode", command)
+          .as("since() of %s, which is newer than the minimum cluster version", command)
           .isNotEqualTo(ClusterVersion.MINIMUM);
     }
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pawl 1.0 emptied the files with a member's vote and configuration if its disk was full. */
+/** A full disk or a failing one can empty the files with a member's vote and configuration. */
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class LostVoteTest {

@@ -211,8 +211,7 @@ final class LiveRestoreTest {
   @ParameterizedTest
   @MethodSource("io.pawl.core.internal.replica.GoldenStates#frozenVersions")
   @Tag("faults")
-  void a_backup_of_an_earlier_release_restores_after_its_keys_have_been_retired(int version)
-      throws IOException {
+  void a_golden_backup_restores_after_its_keys_have_been_retired(int version) throws IOException {
     GoldenFiles golden = GoldenFiles.of(version);
     try (TestNode node = new TestNode(directory);
         PawlClient pawl = node.http().pawlClient()) {

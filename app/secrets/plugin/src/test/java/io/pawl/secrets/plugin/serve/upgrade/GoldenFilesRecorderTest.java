@@ -32,7 +32,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +75,7 @@ final class GoldenFilesRecorderTest {
                     new GoldenFiles.Expected(
                         cluster.toString(),
                         GoldenHistories.fingerprint(store),
-                        Optional.of(backupFingerprint(store)),
+                        backupFingerprint(store),
                         token,
                         ciphertext))
                 + "\n");

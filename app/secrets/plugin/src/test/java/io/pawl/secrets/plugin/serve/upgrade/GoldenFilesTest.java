@@ -2,17 +2,12 @@
 package io.pawl.secrets.plugin.serve.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.hash.HashCode;
-import com.google.common.io.MoreFiles;
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.adapters.ratis.disk.SyncMark;
 import io.pawl.adapters.ratis.disk.VoteFile;
 import io.pawl.core.internal.kek.KekLocation;
-import io.pawl.core.internal.node.directory.CopyMarker;
 import io.pawl.core.internal.node.directory.VersionMarker;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.GoldenStates;
@@ -22,7 +17,6 @@ import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.store.WriterRegistryStore;
@@ -30,7 +24,6 @@ import io.pawl.ports.testkit.InMemoryStore;
 import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.plugin.Features;
 import io.pawl.secrets.plugin.harness.GoldenFiles;
-import io.pawl.secrets.plugin.harness.Release;
 import io.pawl.secrets.plugin.harness.TestNode;
 import io.pawl.secrets.plugin.state.GoldenHistories;
 import java.io.ByteArrayOutputStream;
@@ -39,26 +32,21 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every release must read the files of the previous one, and the backups of all earlier ones. If
- * this test fails, do not record the files again: restore compatibility.
+ * Every release must read the files of the previous one. If this test fails, do not record the
+ * files again: restore compatibility.
  */
 @Execution(ExecutionMode.CONCURRENT)
 final class GoldenFilesTest {
-  private static final GoldenFiles UPGRADED = GoldenFiles.of(4);
-
   @TempDir Path directory;
 
   static Stream<GoldenFiles> versions() {
@@ -69,7 +57,7 @@ final class GoldenFilesTest {
   @MethodSource("versions")
   void the_log_the_snapshot_and_the_backup_load_to_the_recorded_state(GoldenFiles golden)
       throws IOException {
-    TestNode node = nodeWithKekOf(golden);
+    TestNode node = nodeWithKekOf(golden, directory);
     TestDirectories.copy(golden.data(), node.data);
     ClusterId cluster = ClusterId.parse(golden.expected().cluster());
     String expected = golden.expected().fingerprint();
@@ -85,10 +73,7 @@ final class GoldenFilesTest {
 
       Map<Path, String> files =
           Map.of(
-              golden.snapshot(),
-              expected,
-              golden.backup(),
-              golden.expected().backupFingerprint().orElse(expected));
+              golden.snapshot(), expected, golden.backup(), golden.expected().backupFingerprint());
       files.forEach(
           (file, fingerprint) -> {
             InMemoryStore loaded = new InMemoryStore();
@@ -102,7 +87,7 @@ final class GoldenFilesTest {
   @ParameterizedTest
   @MethodSource("versions")
   void the_store_is_intact(GoldenFiles golden) throws IOException {
-    TestNode node = nodeWithKekOf(golden);
+    TestNode node = nodeWithKekOf(golden, directory);
     TestDirectories.copy(golden.data(), node.data);
 
     try (WriterRegistryStore store = node.openStore(ClusterId.parse(golden.expected().cluster()))) {
@@ -114,7 +99,7 @@ final class GoldenFilesTest {
   @ParameterizedTest
   @MethodSource("versions")
   void the_files_with_checksums_are_intact(GoldenFiles golden) throws IOException {
-    TestNode node = nodeWithKekOf(golden);
+    TestNode node = nodeWithKekOf(golden, directory);
     TestDirectories.copy(golden.data(), node.data);
 
     try (Kek kek = new KekLocation.InFile(node.kek).open()) {
@@ -128,23 +113,18 @@ final class GoldenFilesTest {
         .isEqualTo(golden.clusterVersion());
   }
 
-  static Stream<GoldenFiles> backups() {
-    return GoldenStates.releasedVersions().mapToObj(GoldenFiles::of);
-  }
-
   @ParameterizedTest
-  @MethodSource("backups")
+  @MethodSource("versions")
   @Tag("faults")
   void a_node_restores_the_backup_and_serves_its_data(GoldenFiles golden) throws IOException {
-    try (TestNode node = nodeWithKekOf(golden);
+    try (TestNode node = nodeWithKekOf(golden, directory);
         PawlClient pawl = node.http().pawlClient()) {
       node.engine = "rocksdb";
       node.launch();
 
       var unused = pawl.cluster().init(golden.backup(), /* keepTokens= */ true);
 
-      assertThat(pawl.cluster().status().clusterVersion())
-          .contains(Math.max(golden.clusterVersion(), ClusterVersion.MINIMUM.value()));
+      assertThat(pawl.cluster().status().clusterVersion()).contains(golden.clusterVersion());
       assertServes(golden, node, pawl);
     }
   }
@@ -155,7 +135,7 @@ final class GoldenFilesTest {
   @Tag("faults")
   void a_node_recovers_the_data_directory_and_serves_its_data(GoldenFiles golden)
       throws IOException {
-    try (TestNode node = nodeWithKekOf(golden);
+    try (TestNode node = nodeWithKekOf(golden, directory);
         PawlClient pawl = node.http().pawlClient()) {
       TestDirectories.copy(golden.data(), node.data);
       node.launch();
@@ -166,101 +146,7 @@ final class GoldenFilesTest {
     }
   }
 
-  /** The directory is from Pawl 3.0. Pawl 4.0 has upgraded it, but has not compacted its log. */
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void a_log_with_older_entries_is_refused_and_left_untouched(boolean isMarkerDamaged)
-      throws IOException {
-    try (TestNode node = nodeWithKekOf(UPGRADED)) {
-      installAsOriginal(UPGRADED, node);
-      if (isMarkerDamaged) {
-        Files.writeString(node.data.resolve("pawl.internal/version"), "?");
-      }
-      Map<Path, HashCode> before = TestDirectories.hashes(node.data);
-
-      assertThatThrownBy(node::launch).hasMessageStartingWith("CLUSTER_TOO_OLD");
-
-      assertThat(TestDirectories.hashes(node.data)).isEqualTo(before);
-    }
-  }
-
-  /** Follows the advice of {@code CLUSTER_TOO_OLD}. */
-  @Test
-  @Tag("upgrade")
-  void once_the_previous_release_has_compacted_that_log_the_cluster_runs_and_can_be_joined(
-      @TempDir Path other) throws IOException {
-    try (TestNode node = nodeWithKekOf(UPGRADED);
-        TestNode joiner = new TestNode(other);
-        PawlClient pawl = node.http().pawlClient();
-        PawlClient joined = joiner.http().pawlClient()) {
-      installAsOriginal(UPGRADED, node);
-      node.jvmOptions = PreviousReleaseTest.JVM_OPTIONS;
-      node.release = Release.previous();
-      node.start();
-      var unused = pawl.cluster().compact();
-      node.kill();
-
-      deleteStore(node);
-      node.release = null;
-      node.jvmOptions = null;
-      node.launch();
-      assertServes(UPGRADED, node, pawl);
-
-      joiner.name = "n2";
-      joiner.kek = node.kek;
-      joiner.join = List.of(node.httpAddress());
-      joiner.launch();
-      assertServes(UPGRADED, joiner, joined);
-    }
-  }
-
-  @Test
-  @Tag("upgrade")
-  void a_node_that_joins_the_previous_release_does_not_receive_its_older_entries(
-      @TempDir Path other) throws IOException {
-    try (TestNode node = nodeWithKekOf(UPGRADED);
-        TestNode joiner = new TestNode(other);
-        PawlClient joined = joiner.http().pawlClient()) {
-      installAsOriginal(UPGRADED, node);
-      node.jvmOptions = PreviousReleaseTest.JVM_OPTIONS;
-      node.release = Release.previous();
-      node.start();
-
-      joiner.name = "n2";
-      joiner.kek = node.kek;
-      joiner.join = List.of(node.httpAddress());
-      joiner.launch();
-
-      assertServes(UPGRADED, joiner, joined);
-    }
-  }
-
-  @Test
-  void a_damaged_snapshot_does_not_hide_the_older_entries() throws IOException {
-    try (TestNode node = nodeWithKekOf(UPGRADED)) {
-      installAsOriginal(UPGRADED, node);
-      Path segments = TestDirectories.largestFile(node.data, "raft-meta").getParent();
-      Path snapshots = Files.createDirectory(requireNonNull(segments).resolveSibling("sm"));
-      Files.writeString(snapshots.resolve("snapshot.1_5"), "damaged");
-
-      assertThatThrownBy(node::launch).hasMessageStartingWith("CLUSTER_TOO_OLD");
-    }
-  }
-
-  private static void deleteStore(TestNode node) throws IOException {
-    MoreFiles.deleteRecursively(node.memberDirectory().resolve("store-" + node.engine));
-  }
-
-  private static void installAsOriginal(GoldenFiles golden, TestNode node) throws IOException {
-    TestDirectories.copy(golden.data(), node.data);
-    Path marker =
-        node.data.resolve("pawl.internal/created").resolve(node.memberDirectory().getFileName());
-    String fingerprint = new CopyMarker(marker).fingerprint();
-    node.editManifest(json -> json.replaceFirst("\\d+ at [^\"]+", fingerprint));
-  }
-
-  private static void assertServes(GoldenFiles golden, TestNode node, PawlClient pawl)
-      throws IOException {
+  static void assertServes(GoldenFiles golden, TestNode node, PawlClient pawl) throws IOException {
     GoldenFiles.Expected expected = golden.expected();
     node.awaitReady();
     assertThat(
@@ -288,7 +174,7 @@ final class GoldenFilesTest {
     assertThat(plaintext.toString(UTF_8)).isEqualTo(GoldenFiles.PLAINTEXT);
   }
 
-  private TestNode nodeWithKekOf(GoldenFiles golden) throws IOException {
+  static TestNode nodeWithKekOf(GoldenFiles golden, Path directory) throws IOException {
     TestNode node = new TestNode(directory);
     node.engine = "mvstore";
     // Writing to the node's own file keeps its permissions private.

@@ -4,15 +4,12 @@ package io.pawl.secrets.plugin.serve.upgrade;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.hash.HashCode;
 import io.pawl.campaign.check.DataFiles;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
-import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.testkit.Deadline;
@@ -46,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Upgrades a cluster from the real previous release to this one, with TLS and under load. {@link
- * RollingUpgradeTest} covers the same procedure without needing a second build.
+ * RollingUpgradeTest} also raises the cluster version, and needs no second build.
  */
 @Tag("upgrade")
 @SuppressWarnings("NullAway.Init") // Each test starts its own cluster.
@@ -96,28 +93,21 @@ final class PreviousReleaseTest {
   }
 
   @Test
-  void no_write_is_lost_and_a_rollback_works_until_the_cluster_version_is_raised()
-      throws IOException {
+  void an_upgrade_and_a_rollback_lose_no_write() throws IOException {
     startCluster(previous);
     List<String> ids = memberIds();
     try (load) {
       startLoad();
       useFeatures();
       rollFollowers(current);
-      assertThatThrownBy(() -> operator.cluster().upgrade())
-          .hasMessageContaining("UPGRADE_BLOCKED");
       rollTheRest(current);
 
       rollFollowers(previous);
-      assertThatThrownBy(() -> operator.cluster().upgrade())
-          .hasMessageContaining("UPGRADE_BLOCKED");
       rollTheRest(previous);
 
       rollTheRest(current);
       assertThat(operator.cluster().upgrade())
-          .isEqualTo(new OperatorApi.Upgraded(ClusterVersion.SUPPORTED.value(), true));
-      assertRollbackIsRefused(0);
-      assertRollbackIsRefused(1);
+          .isEqualTo(new OperatorApi.Upgraded(ClusterVersion.SUPPORTED.value(), false));
     }
     assertNoWriteIsLost();
     for (int i = 0; i < cluster.size(); i++) {
@@ -296,25 +286,6 @@ final class PreviousReleaseTest {
     return response.body().isEmpty()
         ? VaultApiClient.Data.EMPTY
         : new VaultApiClient.Data((Map<?, ?>) requireNonNull(Json.read(response.body())));
-  }
-
-  private void assertRollbackIsRefused(int member) throws IOException {
-    TestNode node = cluster.node(member);
-    Deadline.await(
-        () -> node.name + " has applied the upgrade",
-        () ->
-            node.http().status().clusterVersion().orElseThrow()
-                == ClusterVersion.SUPPORTED.value());
-    cluster.stop(member);
-    Map<Path, HashCode> files = TestDirectories.hashes(node.data);
-
-    node.release = previous;
-    cluster.start(member);
-
-    assertThat(node.awaitExit()).isNotZero();
-    assertThat(node.output()).contains("RELEASE_TOO_OLD");
-    assertThat(TestDirectories.hashes(node.data)).isEqualTo(files);
-    start(member, current);
   }
 
   private List<String> memberIds() {

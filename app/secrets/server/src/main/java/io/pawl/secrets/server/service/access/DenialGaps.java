@@ -107,7 +107,7 @@ record DenialGaps(String given, NamedPrincipal denied, State state, long now) {
                 TokenTable.isUsable(state, token, now) && !token.identity().isSuspendedIn(state));
   }
 
-  /** Pawl 2.0 recorded a person without their role, so they may have used any of the method's. */
+  /** An old record names a person without their role, so they may have used any of the method's. */
   private boolean isAmong(List<String> creators) {
     List<String> ofMethod =
         creators.stream().filter(creator -> creator.startsWith(denied.method())).toList();

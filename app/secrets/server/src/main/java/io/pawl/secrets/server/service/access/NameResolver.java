@@ -181,7 +181,7 @@ record NameResolver(Principals principals) {
             .filter(it -> it.shortNames().anyMatch(given::equals))
             .findFirst()
             .orElseThrow(() -> unknown(given));
-    // Pawl 2.0 created such an application when a command named a person who was signed out.
+    // An old cluster may have such an application, from a command that meant a signed-out person.
     if (found.kind() != Kind.PERSON && looksLikeDisplayName(given)) {
       throw AccessError.PRINCIPAL_AMBIGUOUS.fault(
           "%s may mean the %s, or a person with no login on record, whom you can name as auth/METHOD/sub:SUBJECT.",

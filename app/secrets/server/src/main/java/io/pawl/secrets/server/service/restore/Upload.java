@@ -50,6 +50,7 @@ final class Upload implements AutoCloseable {
   private long received;
   private long stagedRows;
   private long backupRevision;
+  private ClusterVersion backupVersion = ClusterVersion.INITIAL;
 
   /** The latest batch and the offset of its part, for a request that is retried. */
   private @Nullable Stage latest;
@@ -97,6 +98,9 @@ final class Upload implements AutoCloseable {
             rows.add(new Row(key, reencrypt(key, row, backup, sealer)));
           }
         });
+    if (isLast) {
+      backupVersion.requireOpenable("The backup"); // The oldest backups have no version row.
+    }
     for (Row row : rows) {
       requireWithinLimits(row);
       stagedRows += slices.tableOf(row.key()).map(table -> table.weightOf(row.key())).orElse(1);
@@ -119,10 +123,12 @@ final class Upload implements AutoCloseable {
     if (key.equals(State.REVISION)) {
       backupRevision = Rows.number(row);
     } else if (key.equals(State.CLUSTER_VERSION)) {
-      ClusterVersion version = State.readClusterVersion(row);
-      version.requireSupported("The backup");
-      if (version.isAfter(clusterVersion)) {
-        throw CoreError.UPGRADE_REQUIRED.fault("The backup needs cluster version %s.", version);
+      backupVersion = State.readClusterVersion(row);
+      backupVersion.requireOpenable("The backup");
+      backupVersion.requireSupported("The backup");
+      if (backupVersion.isAfter(clusterVersion)) {
+        throw CoreError.UPGRADE_REQUIRED.fault(
+            "The backup needs cluster version %s.", backupVersion);
       }
     } else if (PolicyTable.suspends(key, row, terms.operator())) {
       // The current denials survive, so with those of the backup, no operator might be left.

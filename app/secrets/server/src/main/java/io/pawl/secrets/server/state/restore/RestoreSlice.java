@@ -33,10 +33,21 @@ public final class RestoreSlice implements Slice, EnvelopeOwner {
   private static final List<Class<? extends Command>> SURVIVING_CORE_COMMANDS =
       List.of(Noop.class, Upgrade.class, ExpireResults.class, KeyChange.class, KekChange.class);
 
+  /**
+   * Nothing reads or writes these, but a long-lived cluster may still have rows in them. Without a
+   * declaration, its backups and recoveries would fail with {@code TABLE_UNKNOWN}.
+   */
+  private static final List<TableSpec> OBSOLETE_TABLES =
+      Stream.of("!predecessors", "!restore-fence", "!successor")
+          .map(Bytes::utf8)
+          .map(TableSpec::index)
+          .toList();
+
   @Override
   public void declare(Schema schema) {
     schema.command(RestoreChange.OPCODE, in -> RestoreChange.read(in, schema.slices()));
     schema.tables(TableSpec.Content.CLUSTER, RestoreTable.tables());
+    schema.tables(TableSpec.Content.CLUSTER, OBSOLETE_TABLES);
     schema.refusals(RestoreRefusal.values());
   }
 
