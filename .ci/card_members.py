@@ -122,10 +122,6 @@ class Member:
         (database,) = re.findall(r"^Database ID: (\w+)$", pawl("database", *command, *options), re.M)
         return database
 
-    def read_database_id(self):
-        manifest = (self.data / "pawl.internal" / "node").read_text()
-        return re.search(r'"cluster":"([0-9a-f]{16})', manifest)[1]
-
     def operate(self, *command):
         """Runs a command of pawl against this member, with the member's own certificate."""
         options = [
