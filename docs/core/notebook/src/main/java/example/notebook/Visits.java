@@ -15,8 +15,8 @@ public final class Visits {
 
   public static void main(String[] args) {
     Path kek = Path.of("kek"); // The data is unreadable without this key.
-    NodeBuilder builder =
-        Node.builder().data(Path.of("data")).kek(KekSource.file(kek)).store("mvstore");
+    NodeBuilder builder = Node.builder().data(Path.of("data")).kek(KekSource.file(kek));
+    builder.store(System.getProperty("store", "mvstore"));
     if (List.of(args).contains("create")) { // Only once. Starting never creates a database.
       KekSource.generate(kek);
       builder.create();

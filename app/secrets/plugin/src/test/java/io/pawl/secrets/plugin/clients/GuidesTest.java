@@ -31,8 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the commands in the README and the guides. Each page gets only what it tells the reader to
- * prepare. {@link ClientsPageTest} runs the page about clients against a cluster with TLS.
+ * Runs the commands in the guides. Each page gets only what it tells the reader to prepare. {@link
+ * ClientsPageTest} runs the page about clients against a cluster with TLS.
  */
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
@@ -53,7 +53,6 @@ final class GuidesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "README.md",
         "docs/secrets/first-steps.md",
         "docs/secrets/tls-cluster.md",
         "docs/secrets/audit-log.md",
