@@ -116,7 +116,7 @@ final class GuidesTest {
   void kek() throws IOException {
     startVault();
 
-    Guide.of("docs/secrets/kek.md").run(shell());
+    Guide.of("docs/core/kek.md").run(shell());
   }
 
   @Test
