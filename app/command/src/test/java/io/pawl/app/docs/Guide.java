@@ -86,6 +86,11 @@ public record Guide(List<Step> steps) {
             .toList());
   }
 
+  /** Returns this guide followed by another one, which continues in the same shell. */
+  public Guide andThen(Guide next) {
+    return new Guide(Stream.concat(steps.stream(), next.steps.stream()).toList());
+  }
+
   /**
    * Runs the steps as one script, in a directory that has {@code docs/}, and checks their output.
    * Background jobs are stopped afterward.

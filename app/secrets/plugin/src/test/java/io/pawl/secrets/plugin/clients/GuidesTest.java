@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.io.Closer;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.cli.Shell;
+import io.pawl.app.docs.DevelopmentVault;
 import io.pawl.app.docs.Guide;
-import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.features.jwt.io.TestIssuer;
 import io.pawl.secrets.features.login.io.TestProvider;
 import io.pawl.secrets.features.oidc.TestOpenIdProvider;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
 import io.pawl.secrets.plugin.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +56,6 @@ final class GuidesTest {
         "docs/secrets/tls-cluster.md",
         "docs/secrets/audit-log.md",
         "docs/secrets/backup-and-restore.md",
-        "docs/secrets/certificates.md",
         "docs/secrets/install.md",
         "docs/secrets/members.md",
         "docs/secrets/move-data.md",
@@ -113,10 +111,18 @@ final class GuidesTest {
 
   @Test
   @ResourceLock(FIXED_PORTS)
+  void certificates() throws IOException {
+    Guide.of("docs/core/certificates.md")
+        .andThen(Guide.of("docs/secrets/certificates.md"))
+        .run(shell());
+  }
+
+  @Test
+  @ResourceLock(FIXED_PORTS)
   void kek() throws IOException {
     startVault();
 
-    Guide.of("docs/core/kek.md").run(shell());
+    Guide.of("docs/core/kek.md").andThen(Guide.of("docs/secrets/kek.md")).run(shell());
   }
 
   @Test
@@ -195,12 +201,8 @@ final class GuidesTest {
   }
 
   private void startVault() {
-    String address = "127.0.0.1:" + TestHttpClient.freePort();
-    Shell.Job vault =
-        shell().start("vault server -dev -dev-root-token-id=root -dev-listen-address=" + address);
-    servers.register(vault::close);
-    Deadline.await(vault::output, () -> vault.output().contains("Root Token:"));
-    environment.putAll(Map.of("VAULT_ADDR", "http://" + address, "VAULT_TOKEN", "root"));
+    DevelopmentVault vault = servers.register(new DevelopmentVault(shell()));
+    environment.putAll(vault.environment());
   }
 
   private Shell shell() {
