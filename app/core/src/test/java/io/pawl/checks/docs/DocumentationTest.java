@@ -195,7 +195,7 @@ final class DocumentationTest {
 
   private static List<Page> guides() {
     return pages.values().stream()
-        .filter(page -> page.path().toString().matches("README.md|docs/(core|secrets)/.*"))
+        .filter(page -> page.path().toString().matches("README.md|docs/(core|secrets)/[^/]*"))
         .toList();
   }
 

@@ -51,7 +51,7 @@ final class ServeCommandTest {
   }
 
   private static String referencePage() throws IOException {
-    return Files.readString(Path.of("../../../docs/reference/configuration.md"));
+    return Files.readString(Path.of("../../../docs/secrets/reference/configuration.md"));
   }
 
   @Test

@@ -38,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("clients")
 @ExtendWith(Servers.Shared.class)
 final class VaultDifferentialTest {
-  private static final Path INTENDED = Path.of("../../../docs/reference/vault-compatibility.md");
+  private static final Path INTENDED =
+      Path.of("../../../docs/secrets/reference/vault-compatibility.md");
   private static final TestIssuer ISSUER = TestIssuer.ec("1");
   private static final String SERVICE_ACCOUNT = "system:serviceaccount:shop:web";
 

@@ -46,7 +46,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Authentication and access control with mutual TLS, as described in docs/reference/api.md. */
+/**
+ * Authentication and access control with mutual TLS, as described in docs/secrets/reference/api.md.
+ */
 @ParameterizedClass
 @EnumSource(TlsProvider.class)
 @SuppressWarnings("NullAway.Init") // NullAway does not know that start() runs first.

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** The OpenAPI description of the native API. */
 final class OpenApi {
-  static final String NAME = "docs/reference/openapi.yaml";
+  static final String NAME = "docs/secrets/reference/openapi.yaml";
   static final Path FILE = Path.of("../../..", NAME);
 
   private static final String VARIABLE = "\\{\\w+}";
