@@ -30,6 +30,7 @@ public record Page(Path path, String text) {
       Pattern.compile("(?ms)^ *```([^\n]*)\n(.*?)^ *```$(?:\\s*```output\n(.*?)^ *```$)?");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
   private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)\\s]+)\\)");
+  private static final Pattern LISTING = Pattern.compile("(?s)<pre>\\n(.*?)\\n *\\* </pre>");
 
   /** A fenced code block, with the {@code output} block that follows it, if any. */
   public record Block(String language, String code, String output) {
@@ -109,6 +110,21 @@ public record Page(Path path, String text) {
                 new Link(
                     parts[0].isEmpty() ? path : path.resolveSibling(parts[0]).normalize(),
                     parts.length == 2 ? parts[1] : ""))
+        .toList();
+  }
+
+  /** Returns the {@code <pre>} blocks in the Javadoc of the classes that this page links to. */
+  public List<String> linkedListings() {
+    return links().stream()
+        .filter(link -> link.target().toString().endsWith(".java"))
+        .flatMap(link -> LISTING.matcher(read(link.target()).text()).results())
+        .map(
+            listing ->
+                listing
+                    .group(1)
+                    .replaceAll("(?m)^ *\\* ?", "")
+                    .replaceAll(",? see \\{@link \\w+}", "")
+                    .replaceAll("(?m) +$", ""))
         .toList();
   }
 

@@ -26,7 +26,7 @@ import picocli.CommandLine;
  * failures.
  */
 public abstract class CommandLineContract {
-  protected static Stream<CommandLine> withSubcommands(CommandLine commandLine) {
+  private static Stream<CommandLine> withSubcommands(CommandLine commandLine) {
     return Stream.concat(
         Stream.of(commandLine),
         commandLine.getSubcommands().values().stream()
@@ -34,8 +34,21 @@ public abstract class CommandLineContract {
             .flatMap(CommandLineContract::withSubcommands));
   }
 
-  protected static String example(CommandLine commandLine) {
+  private static String example(CommandLine commandLine) {
     return String.join(" ", commandLine.getCommandSpec().usageMessage().footer());
+  }
+
+  /** Returns the rows that the tables of commands in the reference must have, in order. */
+  protected static Stream<String> referenceRows() {
+    return withSubcommands(Pawl.commandLine())
+        .skip(1)
+        .filter(commandLine -> commandLine.getSubcommands().isEmpty())
+        .map(
+            commandLine ->
+                "| `%s` | %s |\n"
+                    .formatted(
+                        example(commandLine),
+                        commandLine.getCommandSpec().usageMessage().description()[0]));
   }
 
   @Test

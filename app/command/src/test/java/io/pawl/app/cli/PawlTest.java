@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.markdown.Page;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** Tests the {@code pawl} command without a plug-in. */
@@ -12,5 +15,11 @@ final class PawlTest extends CommandLineContract {
     assertThat(Pawl.commandLine().getSubcommands())
         .containsKeys("status", "members", "backup", "rekey", "database", "certs", "kek")
         .doesNotContainKeys("serve", "init", "get", "login");
+  }
+
+  @Test
+  void the_reference_matches_the_help_of_every_command() {
+    assertThat(Page.read(Path.of("docs/reference/cli.md")).text())
+        .contains(referenceRows().collect(joining()));
   }
 }

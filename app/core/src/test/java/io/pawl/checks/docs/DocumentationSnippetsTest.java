@@ -4,6 +4,7 @@ package io.pawl.checks.docs;
 import static io.pawl.domain.markdown.Page.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.markdown.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,17 @@ final class DocumentationSnippetsTest {
     assertThat(CODE_BLOCK.matcher(Files.readString(ROOT.resolve(page))).results())
         .hasSize(2)
         .allSatisfy(block -> assertThat(sources).contains(block.group(1)));
+  }
+
+  @Test
+  void the_documented_layouts_match_the_javadoc() {
+    Page page = Page.read(Path.of("docs/reference/formats.md"));
+    // Classes in a table are only linked. The others are also quoted.
+    Page prose = new Page(page.path(), page.text().replaceAll("(?m)^\\|.*", ""));
+
+    assertThat(prose.linkedListings())
+        .isNotEmpty()
+        .allSatisfy(layout -> assertThat(page.text()).contains("```\n" + layout + "\n```"));
   }
 
   /** The tutorial compiles and runs this program. */

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.plugin.cli;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.CommandLineContract;
 import io.pawl.app.cli.Output;
-import io.pawl.app.cli.Pawl;
 import io.pawl.app.cli.command.ExitCode;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.pawl.domain.markdown.Page;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,20 +65,10 @@ final class SecretStorePluginTest extends CommandLineContract {
   }
 
   @Test
-  void the_cli_reference_matches_the_help_of_every_command() throws IOException {
-    Path page = Path.of("../../../docs/reference/cli.md");
-    String rows =
-        withSubcommands(Pawl.commandLine())
-            .skip(1)
-            .filter(commandLine -> commandLine.getSubcommands().isEmpty())
-            .map(
-                commandLine ->
-                    "| `%s` | %s |\n"
-                        .formatted(
-                            example(commandLine),
-                            commandLine.getCommandSpec().usageMessage().description()[0]))
-            .collect(Collectors.joining());
+  void the_reference_matches_the_help_of_every_command_that_the_core_lacks() {
+    String core = Page.read(Path.of("docs/reference/cli.md")).text();
 
-    assertThat(Files.readString(page)).contains(rows);
+    assertThat(Page.read(Path.of("docs/secrets/reference/cli.md")).text())
+        .contains(referenceRows().filter(row -> !core.contains(row)).collect(joining()));
   }
 }

@@ -20,6 +20,7 @@ import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.Slices;
 import io.pawl.domain.machine.Upgrade;
+import io.pawl.domain.markdown.Page;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.wire.Bytes;
@@ -34,11 +35,8 @@ import io.pawl.secrets.server.state.mount.MountChange;
 import io.pawl.secrets.server.state.policy.Policy;
 import io.pawl.secrets.server.state.policy.PolicyChange;
 import io.pawl.secrets.server.state.token.Token;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -48,23 +46,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks docs/reference/formats.md against the code. */
+/** Checks the documented tables and opcodes against the secret store's state machine. */
 class FormatsPageTest {
-  private static final Path REFERENCE = Path.of("../../..", "docs", "reference");
+  private static final List<Page> PAGES =
+      Stream.of("docs/reference/formats.md", "docs/secrets/reference/formats.md")
+          .map(page -> Page.read(Path.of(page)))
+          .toList();
 
   @Test
-  void the_documented_layouts_match_the_javadoc() throws IOException {
-    String page = page();
-    // Classes in a table are only linked. The others are also quoted.
-    List<String> quoted = layoutsLinkedFrom(page.replaceAll("(?m)^\\|.*", ""));
-
-    assertThat(quoted)
-        .isNotEmpty()
-        .allSatisfy(layout -> assertThat(page).contains("```\n" + layout + "\n```"));
-  }
-
-  @Test
-  void the_documented_tables_are_exactly_the_stored_ones() throws IOException {
+  void the_documented_tables_are_exactly_the_stored_ones() {
     TestState state = TestState.bootstrapped(Features.CATALOG);
     state.execute(new Register(KeyFixtures.registration(KeyFixtures.STORAGE, 1)));
     state.execute(write(ValueFixtures.put("a".repeat(512)), ValueFixtures.put("b".repeat(512))));
@@ -113,7 +103,10 @@ class FormatsPageTest {
     Stream.of("state", "batch|", "batches", "envelopes", "taken", "cursor", "kept")
         .forEach(table -> state.putCounter("!restore-" + table, 1));
     state.putCounter("!restored", 1);
-    String layouts = String.join("\n", layoutsLinkedFrom(page()));
+    String layouts =
+        PAGES.stream()
+            .flatMap(page -> page.linkedListings().stream())
+            .collect(Collectors.joining("\n"));
     assertThat(new TreeSet<>(findAll("(?m)^\"(![a-z|-]+)\"", layouts)))
         .isEqualTo(
             state.rows().keySet().stream()
@@ -125,8 +118,8 @@ class FormatsPageTest {
   }
 
   @Test
-  void the_documented_opcodes_of_each_slice_are_those_that_it_decodes() throws IOException {
-    String page = page();
+  void the_documented_opcodes_of_each_slice_are_those_that_it_decodes() {
+    String page = PAGES.stream().map(Page::text).collect(Collectors.joining());
     assertOpcodes(page, Features.CATALOG.slices());
     assertOpcodes(page, CommitSlice.CATALOG.slices());
   }
@@ -141,26 +134,6 @@ class FormatsPageTest {
           .containsExactlyInAnyOrderElementsOf(
               RecordedSchema.of(slice, slices).opcodes().stream().map("%02x"::formatted).toList());
     }
-  }
-
-  /** Returns the layouts in the Javadoc of the classes that the Markdown links to. */
-  private static List<String> layoutsLinkedFrom(String markdown) throws IOException {
-    List<String> layouts = new ArrayList<>();
-    for (String source : findAll("\\((\\.\\./[^)]*\\.java)\\)", markdown)) {
-      String code = Files.readString(REFERENCE.resolve(source));
-      for (String layout : findAll("(?s)<pre>\\n(.*?)\\n *\\* </pre>", code)) {
-        layouts.add(
-            layout
-                .replaceAll("(?m)^ *\\* ?", "")
-                .replaceAll(",? see \\{@link \\w+}", "")
-                .replaceAll("(?m) +$", ""));
-      }
-    }
-    return layouts;
-  }
-
-  private static String page() throws IOException {
-    return Files.readString(REFERENCE.resolve("formats.md"));
   }
 
   private static List<String> findAll(String pattern, String text) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.cli;
+package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,31 +8,36 @@ import io.pawl.app.cli.command.Plugin;
 import io.pawl.core.Wordings;
 import io.pawl.domain.fault.Recommendations;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.wire.Sentinels;
+import io.pawl.domain.markdown.Page;
 import io.pawl.operator.OperatorWording;
-import io.pawl.secrets.api.Problems;
-import io.pawl.secrets.plugin.cli.command.SecretCliError;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.pawl.operator.Responses;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class ErrorReferenceTest {
-  private static final Path PAGE = Path.of("../../..", "docs", "reference", "errors.md");
-  private static final Sentinels ALL =
-      Problems.SENTINELS.with(CliError.values()).with(SecretCliError.values());
+/** Checks the error reference against the enums that declare the errors. */
+public class ErrorReferenceTest {
+  /** The pages of the reference. A plug-in's test appends its own. */
+  protected Stream<String> pages() {
+    return Stream.of("docs/reference/errors.md");
+  }
+
+  /** The errors that the pages must list, in order. */
+  protected Stream<Sentinel> errors() {
+    return Responses.CORE.sentinels().with(CliError.values()).stream();
+  }
 
   /** Clients depend on the names and scripts on the exit codes, so changing either breaks them. */
   @Test
-  void the_page_lists_every_sentinel() throws IOException {
-    assertThat(Files.readAllLines(PAGE))
+  void the_pages_list_every_sentinel() {
+    assertThat(pages().flatMap(page -> Page.read(Path.of(page)).text().lines()))
         .filteredOn(line -> line.startsWith("| `"))
-        .containsExactlyElementsOf(ALL.stream().map(ErrorReferenceTest::row).toList());
+        .containsExactlyElementsOf(errors().map(ErrorReferenceTest::row).toList());
   }
 
   @Test
   void descriptions_and_remedies_are_complete_sentences() {
-    assertThat(ALL.stream())
+    assertThat(errors())
         .allSatisfy(
             error -> {
               assertThat(error.description()).matches("[A-Z].*\\.").isNotEqualTo(error.remedy());
