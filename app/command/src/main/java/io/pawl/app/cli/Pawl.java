@@ -208,9 +208,12 @@ public final class Pawl extends PawlCommand implements DemoCommand.Dispatcher {
     String variable =
         "PAWL" + Ascii.toUpperCase(option.longestName().substring(1)).replace('-', '_');
     String value = Strings.emptyToNull(System.getenv(variable));
-    return value != null && String.join(" ", option.description()).contains("Default: $" + variable)
-        ? value
-        : null;
+    if (value == null) {
+      return null;
+    }
+    // The option's own description() interpolates the default, and so would call this method again.
+    String description = String.join(" ", option.toBuilder().description());
+    return description.contains("Default: $" + variable) ? value : null;
   }
 
   private static String help(CommandLine commandLine) {
