@@ -8,9 +8,9 @@ import time
 from pathlib import Path
 from typing import NamedTuple
 
-from clusters import MEMBERS, Cluster, Etcd, progress, url
-from load import HOST, MEMBERS_CA, Failure, Request, per_second, percentile_ms, run
-from report import Table
+from clusters import HOST, MEMBERS, MEMBERS_CA, Cluster, Etcd, url
+from report import Request, Table, per_second, percentile_ms
+from script import Failure, progress, run
 from turns import alternate, settle, take_turns
 
 CHECKOUT = Path(__file__).resolve().parents[2]
@@ -87,15 +87,14 @@ class Instances(Cluster):
 
 
 class OnPawl(Instances):
-    def __init__(self, class_path, launcher, name="Pawl", engine="rocksdb"):
+    def __init__(self, class_path, name="Pawl", engine="rocksdb"):
         super().__init__(class_path)
         self.name = name
         self.engine = engine
-        self.launcher = launcher
 
     def start(self):
         kek = self.path("all", ".kek")
-        run(self.launcher, "kek", "generate", kek)
+        run(LAUNCHER, "kek", "generate", kek)
         first = MEMBERS[0]
         create = self.command("create", name=first, data=self.path(first), kek=kek, engine=self.engine)
         database = run(*create).strip()
@@ -136,9 +135,9 @@ def build():
     return f"{target / 'classes'}:{(target / 'classpath').read_text()}"
 
 
-def clusters(launcher):
+def clusters():
     class_path = build()
-    return [OnPawl(class_path, launcher), OnEtcd(class_path)]
+    return [OnPawl(class_path), OnEtcd(class_path)]
 
 
 class Case(NamedTuple):

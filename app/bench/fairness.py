@@ -4,9 +4,9 @@ import statistics
 from concurrent.futures import ThreadPoolExecutor
 
 import embedded
-from clusters import MEMBERS, progress
-from load import per_second
-from report import Table
+from clusters import ENGINES, MEMBERS
+from report import Table, per_second
+from script import progress
 from turns import alternate
 
 CALLERS_PER_MEMBER = 4
@@ -17,9 +17,9 @@ STAMPS = 60
 IDLE_WATCHES = 10_000
 
 
-def clusters(launcher, engines):
+def clusters():
     class_path = embedded.build()
-    return [embedded.OnPawl(class_path, launcher, name, engine) for name, engine in engines.items()]
+    return [embedded.OnPawl(class_path, name, engine) for name, engine in ENGINES.items()]
 
 
 def on_every_member(cluster, *command):

@@ -2,6 +2,24 @@
 
 import statistics
 from collections import defaultdict
+from typing import NamedTuple
+
+
+class Request(NamedTuple):
+    """A completed request. Times are in microseconds."""
+
+    template: int
+    due: int
+    latency: int
+
+
+def per_second(requests):
+    return len(requests) * 1e6 / max(request.due + request.latency for request in requests)
+
+
+def percentile_ms(requests, percent):
+    latencies = sorted(request.latency for request in requests)
+    return latencies[len(latencies) * percent // 100] / 1000
 
 
 class Table:

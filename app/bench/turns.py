@@ -2,7 +2,7 @@
 
 import time
 
-from clusters import progress
+from script import progress
 
 # The share of one CPU below which the clusters count as idle, and how long to wait for that.
 IDLE_CPU = 0.3

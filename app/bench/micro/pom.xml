@@ -25,8 +25,17 @@
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
-      <artifactId>pawl-secrets-plugin</artifactId>
-      <version>${project.version}</version>
+      <artifactId>pawl-adapters-mvstore</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-adapters-rocksdb</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-node</artifactId>
     </dependency>
     <dependency>
       <groupId>io.pawl</groupId>

@@ -1,28 +1,14 @@
 """Builds and runs the load generator, load.c."""
 
 import struct
-import subprocess
 from pathlib import Path
-from typing import NamedTuple
 
-HOST = "127.0.0.1"
-MEMBERS_CA = "certs/members-ca.pem"
+from clusters import HOST, MEMBERS_CA
+from report import Request
+from script import Failure, run
 
 # Stands for a secret's name in a request.
 NAME = "#" * 16
-
-
-class Failure(Exception):
-    """The benchmark cannot produce a valid result."""
-
-
-def run(*command, stdin=b""):
-    """Runs a command to completion, and returns its standard output."""
-    done = subprocess.run([str(word) for word in command], input=stdin, capture_output=True)
-    if done.returncode != 0:
-        output = (done.stdout[-500:] + done.stderr).decode(errors="replace")
-        raise Failure(f"{command[0]} exited with {done.returncode}:\n{output}")
-    return done.stdout.decode()
 
 
 def build():
@@ -32,14 +18,6 @@ def build():
         run("cc", "-O2", "-Wall", "-o", "load", source, "-lssl", "-lcrypto", "-lnghttp2")
     except (Failure, FileNotFoundError) as failure:
         raise Failure(f"{failure}\nRun: apt-get install gcc libnghttp2-dev libssl-dev") from failure
-
-
-class Request(NamedTuple):
-    """A completed request. Times are in microseconds."""
-
-    template: int
-    due: int
-    latency: int
 
 
 def generate(port, protocol, templates, connections, names=1, count=0, rate=0, seconds=0):
@@ -54,15 +32,6 @@ def generate(port, protocol, templates, connections, names=1, count=0, rate=0, s
     arguments = port, MEMBERS_CA, protocol, connections, names, count, rate, seconds
     output = run("./load", *arguments, stdin=stdin)
     return [Request(*map(int, line.split())) for line in output.splitlines()]
-
-
-def per_second(requests):
-    return len(requests) * 1e6 / max(request.due + request.latency for request in requests)
-
-
-def percentile_ms(requests, percent):
-    latencies = sorted(request.latency for request in requests)
-    return latencies[len(latencies) * percent // 100] / 1000
 
 
 def http_template(method, path, body="", token=None):

@@ -13,6 +13,10 @@ import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.store.CachedStore;
 import io.pawl.core.internal.replica.store.EncryptedEngine;
 import io.pawl.core.internal.replica.store.MonitoredStore;
+import io.pawl.domain.commit.Commit;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.commit.Write;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.machine.Command;
@@ -29,14 +33,11 @@ import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.testkit.InMemoryKek;
-import io.pawl.secrets.features.kv.state.ValueChange;
-import io.pawl.secrets.features.kv.state.ValueName;
-import io.pawl.secrets.features.kv.state.Write;
-import io.pawl.secrets.plugin.Features;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -54,9 +55,9 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Applies log entries that overwrite random secrets, and reports the time for each write. As on a
- * member, the store is cached, monitored and encrypted, and commits are not synced. The proposals
- * have no guards.
+ * Applies log entries that overwrite random rows, and reports the time for each write. As on a
+ * member, the store is cached, monitored and encrypted, and commits are not synced. Each write is a
+ * transaction that has read nothing.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -66,6 +67,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 5, time = 2)
 public class ApplierBenchmark {
   private static final ClusterId CLUSTER = new ClusterId(1, 2);
+  private static final Bytes TABLE = SealedRows.prefixOf("rows");
   private static final int VALUE_BYTES = 256;
   private static final int BATCH = 32;
 
@@ -74,7 +76,7 @@ public class ApplierBenchmark {
   String engine;
 
   @Param("200000")
-  int secrets;
+  int rows;
 
   private final SplittableRandom random = new SplittableRandom(1);
   private Path directory;
@@ -89,10 +91,10 @@ public class ApplierBenchmark {
     Entropy entropy = new SystemEntropy();
     directory = Files.createTempDirectory("pawl-benchmark");
     WriterRegistryStore encrypted =
-        new EncryptedEngine(Engines.named(engine), Features.CATALOG, CLUSTER, kek, entropy)
+        new EncryptedEngine(Engines.named(engine), CommitSlice.CATALOG, CLUSTER, kek, entropy)
             .open(directory);
     store = new CachedStore(new MonitoredStore(encrypted, corruption -> {}, System::nanoTime));
-    applier = new StoreApplier(Features.CATALOG, CLUSTER, store, kek::unwrap);
+    applier = new StoreApplier(CommitSlice.CATALOG, CLUSTER, store, kek::unwrap);
 
     UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(CLUSTER));
     KeyChange.Bootstrap bootstrap =
@@ -104,8 +106,8 @@ public class ApplierBenchmark {
         Bytes.wrap(
             Sealers.withRandomKey(bootstrap.storage().id())
                 .seal(new byte[VALUE_BYTES], new byte[0]));
-    for (int first = 0; first < secrets; first += BATCH) {
-      write(IntStream.range(first, Math.min(first + BATCH, secrets)));
+    for (int first = 0; first < rows; first += BATCH) {
+      write(IntStream.range(first, Math.min(first + BATCH, rows)));
     }
     store.sync();
   }
@@ -119,14 +121,14 @@ public class ApplierBenchmark {
   /** One write in each entry, as from a single client. */
   @Benchmark
   public List<Result> single() {
-    return write(random.ints(1, 0, secrets));
+    return write(random.ints(1, 0, rows));
   }
 
   /** Several writes in each entry, as under load. */
   @Benchmark
   @OperationsPerInvocation(BATCH)
   public List<Result> batched() {
-    return write(random.ints(BATCH, 0, secrets));
+    return write(random.ints(BATCH, 0, rows));
   }
 
   @CanIgnoreReturnValue
@@ -135,10 +137,8 @@ public class ApplierBenchmark {
   }
 
   private Command put(int number) {
-    ValueName name = new ValueName("app/" + number);
-    return new Write(
-        System.currentTimeMillis(),
-        List.of(new ValueChange.Put(name, ValueChange.Condition.NONE, "text/plain", envelope)));
+    Write write = new Write(TABLE.concat(Bytes.utf8("app/" + number)), Optional.of(envelope));
+    return new Commit(/* reads= */ List.of(), List.of(write), /* applyWeight= */ 0);
   }
 
   private Proposal propose(Command command) {

@@ -20,7 +20,7 @@ final class BenchmarksTest {
             .forks(0)
             .warmupIterations(0)
             .measurementIterations(1)
-            .param("secrets", "100")
+            .param("rows", "100")
             .shouldFailOnError(true)
             .verbosity(VerboseMode.SILENT)
             .build();
