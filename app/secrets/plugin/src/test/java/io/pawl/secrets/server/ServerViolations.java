@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.server.http;
+package io.pawl.secrets.server;
 
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.domain.key.ClusterId;

@@ -1,7 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.cycle;
-
-/** One of three classes that form a cycle. */
-public interface Paper {
-  Rock beats();
-}
