@@ -204,7 +204,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
@@ -272,6 +272,12 @@
       <dependency>
         <groupId>io.pawl</groupId>
         <artifactId>pawl-core</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.pawl</groupId>
+        <artifactId>pawl-core-checks</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

@@ -110,8 +110,19 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>io.pawl</groupId>
           <artifactId>pawl-core</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.pawl</groupId>
+          <artifactId>pawl-core-checks</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

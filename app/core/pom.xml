@@ -13,9 +13,14 @@
   <packaging>pom</packaging>
 
   <name>Pawl :: core checks</name>
-  <description>Checks the core's declared API. It depends on the whole core, so "-pl app/core -am" builds the core without the secret store.</description>
+  <description>Checks the core's architecture and its declared API. It depends on the whole core, so "-pl app/core -am" builds the core without the secret store.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.pawl</groupId>
       <artifactId>pawl-adapters-mvstore</artifactId>
@@ -48,6 +53,17 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>testResources</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
@@ -65,6 +81,26 @@
             <goals>
               <goal>test</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Shares the architecture rules with the modules that are built on the core. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>rules</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>io/pawl/checks/architecture/*.class</include>
+                <include>allowlist.txt</include>
+                <include>archunit.properties</include>
+              </includes>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -153,7 +153,7 @@
         </dependency>
         <dependency>
           <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
+          <artifactId>archunit</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -195,6 +195,12 @@
         <dependency>
           <groupId>io.pawl</groupId>
           <artifactId>pawl-features</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.pawl</groupId>
+          <artifactId>pawl-core-checks</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -4,26 +4,21 @@ package io.pawl.checks;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
-import com.google.common.graph.Traverser;
+import io.pawl.checks.architecture.Sources;
 import io.pawl.core.internal.node.NodeViolations;
 import io.pawl.domain.visibility.Api;
 import io.pawl.domain.visibility.Internal;
-import java.io.File;
-import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.nio.file.Files;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -38,54 +33,53 @@ final class VisibilityTest {
           "io.pawl.adapters.ratis.PatchedRpc",
           "io.pawl.adapters.ratis.StandaloneRpc");
 
-  private static final Pattern CORE_SOURCE =
-      Pattern.compile(
-          ".*\\.src\\.main\\.java\\.(io\\.pawl\\.(?:domain|ports|adapters|core)\\.[\\w.]+)\\.java");
+  /** The secret store's sources are not read, so that the result is the same without them. */
+  private static final Set<String> USED_BY_THE_SECRET_STORE =
+      Set.of(
+          "io.pawl.core.internal.node.directory.CopyMarker",
+          "io.pawl.core.internal.replica.snapshot.SnapshotHeader",
+          "io.pawl.core.internal.replica.store.Caches",
+          "io.pawl.ports.support.AsyncSemaphore");
 
   /** A string literal is no use, because it can name a package-private class too. */
   private static final Pattern CLASS_NAME =
       Pattern.compile("(?<!\")(io\\.pawl(?:\\.[a-z]\\w*)+)\\.[A-Z]\\w*");
 
-  private static final List<Class<?>> core = new ArrayList<>();
-  private static final Set<String> namedByOtherPackages = new HashSet<>();
-
-  @BeforeAll
-  static void readSources() throws IOException, ClassNotFoundException {
-    for (File file :
-        Traverser.forTree(VisibilityTest::children).breadthFirst(new File("../../.."))) {
-      String path = file.getPath().replace(File.separatorChar, '.');
-      if (file.isFile() && (path.endsWith(".java") || path.contains("META-INF.services"))) {
-        String source = Files.readString(file.toPath());
-        CLASS_NAME
-            .matcher(source)
-            .results()
-            .filter(name -> !source.contains("\npackage " + name.group(1) + ";"))
-            .forEach(name -> namedByOtherPackages.add(name.group()));
-      }
-      var name = CORE_SOURCE.matcher(path);
-      if (name.matches()) {
-        core.add(Class.forName(name.group(1), false, VisibilityTest.class.getClassLoader()));
-      }
-    }
-  }
-
-  /** Skips build output, which other tests are changing, and Git's files. */
-  private static List<File> children(File file) {
-    File[] children = file.listFiles((directory, name) -> !name.matches("target|\\.git"));
-    return children == null ? List.of() : List.of(children);
-  }
+  private final List<Class<?>> core =
+      CoreSources.FILES.keySet().stream()
+          .filter(name -> !name.endsWith("package-info"))
+          .<Class<?>>map(CoreSources::load)
+          .toList();
 
   @Test
   void an_internal_type_is_public_only_if_another_package_needs_it() {
-    assertThat(needlesslyPublic(core, namedByOtherPackages))
+    assertThat(needlesslyPublic(core, namedOutsideTheSecretStore()))
         .as("Types that can be package-private")
-        .containsExactlyInAnyOrderElementsOf(CREATED_BY_A_LIBRARY);
+        .containsExactlyInAnyOrderElementsOf(
+            Sets.union(CREATED_BY_A_LIBRARY, USED_BY_THE_SECRET_STORE));
   }
 
   @Test
   void a_needlessly_public_type_is_detected() {
-    assertThat(needlesslyPublic(List.of(Allowlist.class, NodeViolations.class), Set.of()))
+    assertThat(needlesslyPublic(List.of(CoreSources.class, NodeViolations.class), Set.of()))
         .containsExactly(NodeViolations.class.getName());
+  }
+
+  private static Set<String> namedOutsideTheSecretStore() {
+    return Sources.FILES.stream()
+        .filter(Sources.isBelow("*/secrets").negate())
+        .filter(file -> file.toString().endsWith(".java") || file.toString().contains("META-INF"))
+        .map(CoreSources::read)
+        .flatMap(VisibilityTest::foreignClassesIn)
+        .collect(toSet());
+  }
+
+  private static Stream<String> foreignClassesIn(String source) {
+    return CLASS_NAME
+        .matcher(source)
+        .results()
+        .filter(name -> !source.contains("\npackage " + name.group(1) + ";"))
+        .map(MatchResult::group);
   }
 
   /** A caller can use a type without naming it, so one in a public signature counts as needed. */

@@ -1,16 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.checks.architecture;
 
-import com.tngtech.archunit.core.domain.JavaClass;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.stream.Collectors.toSet;
+
+import com.google.common.io.Resources;
 import com.tngtech.archunit.thirdparty.org.objectweb.asm.ClassReader;
 import com.tngtech.archunit.thirdparty.org.objectweb.asm.ClassVisitor;
+import com.tngtech.archunit.thirdparty.org.objectweb.asm.ClassWriter;
 import com.tngtech.archunit.thirdparty.org.objectweb.asm.MethodVisitor;
 import com.tngtech.archunit.thirdparty.org.objectweb.asm.Opcodes;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * What ArchUnit does not import from a class file. It uses the copy of ASM in ArchUnit, so that the
@@ -20,14 +25,47 @@ import java.util.List;
  * @param strings its string literals
  */
 record Bytecode(List<String> casts, List<String> strings) {
-  static Bytecode of(JavaClass type) {
+  private static final Pattern PAWL_CLASS = Pattern.compile("io/pawl/[\\w/$-]+");
+
+  static Bytecode of(String className) {
     Bytecode found = new Bytecode(new ArrayList<>(), new ArrayList<>());
-    try (InputStream file = type.getSource().orElseThrow().getUri().toURL().openStream()) {
-      new ClassReader(file).accept(found.new Collector(), ClassReader.SKIP_DEBUG);
+    new ClassReader(fileOf(className)).accept(found.new Collector(), ClassReader.SKIP_DEBUG);
+    return found;
+  }
+
+  /** Returns the names of Pawl's classes that a class uses. */
+  static Set<String> pawlClassesIn(String className) {
+    ClassWriter copy = new ClassWriter(0);
+    new ClassReader(fileOf(className)).accept(new WithoutNesting(copy), ClassReader.SKIP_DEBUG);
+    return PAWL_CLASS
+        .matcher(new String(copy.toByteArray(), ISO_8859_1))
+        .results()
+        .map(name -> name.group().replace('/', '.'))
+        .collect(toSet());
+  }
+
+  private static byte[] fileOf(String className) {
+    try {
+      return Resources.toByteArray(Resources.getResource(className.replace('.', '/') + ".class"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return found;
+  }
+
+  /** Drops the tables of nested classes, which name an enclosing class even if it is not used. */
+  private static final class WithoutNesting extends ClassVisitor {
+    WithoutNesting(ClassVisitor next) {
+      super(Opcodes.ASM9, next);
+    }
+
+    @Override
+    public void visitNestHost(String host) {}
+
+    @Override
+    public void visitNestMember(String member) {}
+
+    @Override
+    public void visitInnerClass(String name, String outerName, String innerName, int access) {}
   }
 
   private final class Collector extends ClassVisitor {

@@ -2,45 +2,43 @@
 package io.pawl.checks.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 
-import com.google.common.io.Resources;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.PackageMatcher;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * The package patterns and class names in the rules, which the compiler does not check. Write each
- * one as a whole string that starts with {@code io.pawl}, so that {@link #unmatched} finds it.
+ * one as a whole string that starts with {@code io.pawl}, so that {@link #in} finds it.
  */
-final class RuleNames {
+public final class RuleNames {
   private RuleNames() {}
 
-  /** Matches the classes with these fully qualified names, which need not be visible. */
-  static DescribedPredicate<JavaClass> named(String... names) {
+  /**
+   * Matches classes by the pattern of their package, or by the full name of their top-level class,
+   * which need not be visible.
+   */
+  public static DescribedPredicate<JavaClass> named(String... names) {
     List<String> all = List.of(names);
-    return describe("named " + all, type -> all.contains(type.getName()));
+    return resideInAnyPackage(names)
+        .or(belongTo(describe("named", type -> all.contains(type.getName()))))
+        .as("named %s", all);
   }
 
-  /** Returns the patterns and names in a class of rules that match none of the given classes. */
-  static Stream<String> unmatched(Class<?> rules, JavaClasses classes) {
-    JavaClass compiled =
-        new ClassFileImporter()
-            .importUrl(Resources.getResource(rules.getName().replace('.', '/') + ".class"))
-            .get(rules);
-    return Bytecode.of(compiled).strings().stream()
-        .filter(string -> string.startsWith("io.pawl."))
-        .filter(name -> !classes.contain(name) && !matchesAPackage(name, classes));
+  /** Returns the patterns and names in a class of rules. */
+  static Stream<String> in(Class<?> rules) {
+    return Bytecode.of(rules.getName()).strings().stream()
+        .filter(string -> string.startsWith("io.pawl."));
   }
 
-  /** A pattern with alternatives never counts, because one of them could hide a stale one. */
-  private static boolean matchesAPackage(String pattern, JavaClasses classes) {
-    return !pattern.contains("|")
-        && classes.stream()
-            .map(JavaClass::getPackageName)
-            .anyMatch(PackageMatcher.of(pattern)::matches);
+  /** A pattern with alternatives counts as stale, because one of them could hide a stale one. */
+  static boolean isStale(String name) {
+    return name.contains("|")
+        || (!Sources.CLASSES.contains(name)
+            && Sources.PACKAGES.stream().noneMatch(PackageMatcher.of(name)::matches));
   }
 }

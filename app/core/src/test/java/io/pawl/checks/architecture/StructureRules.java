@@ -11,7 +11,6 @@ import com.google.common.graph.Graphs;
 import com.google.common.graph.MutableGraph;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
@@ -22,14 +21,12 @@ import java.util.stream.Stream;
 
 /**
  * Limits how much code must be understood at once. A nested class counts as part of its top-level
- * class. Part of {@link ArchitectureTest}.
+ * class.
  */
 final class StructureRules {
-  @ArchTest
   static final ArchRule packages_have_no_cycles =
       slices().matching("io.pawl.(**)").should().beFreeOfCycles();
 
-  @ArchTest
   static final ArchRule a_cycle_is_a_pair_or_a_sealed_family =
       classes().should(new FormOnlySmallCycles());
 

@@ -2,54 +2,85 @@
 package io.pawl.checks.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.containAnyCodeUnitsThat;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.have;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static io.pawl.checks.architecture.RuleNames.named;
+import static io.pawl.checks.architecture.Uses.never;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.InstanceofCheck;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaConstructor;
-import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.lang.ArchRule;
+import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.jobs.Proposer;
+import io.pawl.core.internal.replica.store.BatchWriter;
+import io.pawl.core.internal.replica.store.CachedStore;
+import io.pawl.core.internal.replica.store.EncryptedStore;
+import io.pawl.core.internal.replica.store.RewritableStore;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.support.InterceptedStore;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** How commands are dispatched and change the state. Part of {@link ArchitectureTest}. */
-final class CommandRules {
+/** The one path of a write: from a proposal, through the state machine, to the store. */
+public final class WriteRules {
+  private static final DescribedPredicate<JavaClass> CORE =
+      named("io.pawl.ports..", "io.pawl.adapters..", "io.pawl.core..");
 
-  /** A name, so that these rules compile without the feature. */
-  private static final String VALUE_CHANGE = "io.pawl.secrets.features.kv.state.ValueChange";
+  /**
+   * The core does not authorize commands. Code that serves callers must add a guard to each of its
+   * proposals, so it may propose only in the place that does so.
+   */
+  public static final ArchRule only_the_core_proposes_without_a_guard =
+      classes()
+          .that()
+          .resideOutsideOfPackages(
+              "io.pawl.ports..",
+              "io.pawl.adapters..",
+              "io.pawl.core",
+              "io.pawl.core.internal.node..",
+              "io.pawl.core.internal.replica..",
+              "io.pawl.core.simulation..")
+          .should(never("propose without a guard", WriteRules::proposesDirectly));
 
-  @ArchTest
+  /**
+   * A job proposes without a guard, so it must act only on the replicated state, and never for a
+   * request. Check that before making an exception.
+   */
+  public static final ArchRule only_the_replica_runs_jobs =
+      classes()
+          .that()
+          .resideOutsideOfPackage("io.pawl.core.internal.replica..")
+          .should(never("schedule a job", access -> access.getName().equals("onLeader")));
+
   static final ArchRule only_the_state_machine_creates_a_command_transaction =
-      noClasses()
+      classes()
           .that()
           .doNotBelongToAnyOf(StateMachine.class)
-          .should()
-          .accessTargetWhere(
-              describe(
-                  "it creates a transaction",
-                  access ->
-                      access.getTargetOwner().isEquivalentTo(CommandTransaction.class)
-                          && access.getName().equals(JavaConstructor.CONSTRUCTOR_NAME)));
+          .should(never("create a transaction", WriteRules::createsTransaction));
 
   /** A query may be given a transaction as its {@link State}, and must not write to it. */
-  @ArchTest
   static final ArchRule no_state_is_cast_to_a_command_transaction =
       classes()
-          .that(
-              containAnyCodeUnitsThat(describe("use a transaction", CommandRules::usesTransaction)))
+          .that(containAnyCodeUnitsThat(describe("use a transaction", WriteRules::usesTransaction)))
           .should(have(describe("no cast to a transaction", type -> !castsToTransaction(type))));
 
-  @ArchTest
   static final ArchRule no_state_is_tested_for_being_a_command_transaction =
       codeUnits()
           .should(
@@ -59,25 +90,69 @@ final class CommandRules {
                       code ->
                           testedTypes(code).noneMatch(equivalentTo(CommandTransaction.class)))));
 
-  /** Behavior that differs by command is an abstract method, which the compiler checks. */
-  @ArchTest
   static final ArchRule no_instanceof_ladder_dispatches_commands =
-      codeUnits()
-          .should(
-              have(
-                  describe(
-                      "instanceof checks for at most one kind of command",
-                      code ->
-                          testedTypes(code)
-                                  .filter(
-                                      assignableTo(Command.class).or(assignableTo(VALUE_CHANGE)))
-                                  .count()
-                              <= 1)));
+      noInstanceofLadderOver(assignableTo(Command.class));
 
-  private CommandRules() {}
+  /**
+   * Replicas stay identical only if every write comes from the log or a snapshot. The decorators
+   * pass on the applier's writes, and the simulation corrupts stores on purpose.
+   */
+  public static final ArchRule only_the_applier_writes_to_the_store =
+      classes()
+          .that()
+          .doNotBelongToAnyOf(
+              StoreApplier.class,
+              BatchWriter.class,
+              InterceptedStore.class,
+              CachedStore.class,
+              RewritableStore.class,
+              EncryptedStore.class)
+          .and(
+              not(
+                  named(
+                      "io.pawl.core.internal.replica.store.StoreCopy",
+                      "io.pawl.core.simulation..")))
+          .should(never("commit to a store", WriteRules::commitsToAStore));
 
-  private static Stream<JavaClass> testedTypes(JavaCodeUnit code) {
-    return code.getInstanceofChecks().stream().map(InstanceofCheck::getRawType).distinct();
+  private WriteRules() {}
+
+  /** Behavior that differs by command is an abstract method, which the compiler checks. */
+  public static ArchRule noInstanceofLadderOver(DescribedPredicate<JavaClass> commands) {
+    return codeUnits()
+        .should(
+            have(
+                describe(
+                    "instanceof checks for at most one kind of command",
+                    code -> testedTypes(code).filter(commands).count() <= 1)));
+  }
+
+  /**
+   * Recognizes the API, the calls behind it, and any other method of the core that promises the
+   * result of a command. A {@link Proposer} is safe, because its creator decides on the guard.
+   */
+  private static boolean proposesDirectly(JavaAccess<?> access) {
+    JavaClass owner = access.getTargetOwner();
+    String where = owner.getPackageName();
+    if (where.equals("io.pawl.core") || where.equals("io.pawl.core.internal.replica.call")) {
+      return true;
+    }
+    return CORE.test(owner)
+        && !owner.isEquivalentTo(Proposer.class)
+        && promisesAResult(access.getTarget());
+  }
+
+  private static boolean promisesAResult(AccessTarget target) {
+    if (!(target.resolveMember().orElse(null) instanceof JavaMethod method)) {
+      return false;
+    }
+    Set<JavaClass> returned = method.getReturnType().getAllInvolvedRawTypes();
+    return returned.stream().anyMatch(equivalentTo(CompletableFuture.class))
+        && returned.stream().anyMatch(equivalentTo(Result.class));
+  }
+
+  private static boolean createsTransaction(JavaAccess<?> access) {
+    return access.getName().equals(JavaConstructor.CONSTRUCTOR_NAME)
+        && access.getTargetOwner().isEquivalentTo(CommandTransaction.class);
   }
 
   private static boolean usesTransaction(JavaCodeUnit code) {
@@ -91,6 +166,15 @@ final class CommandRules {
   }
 
   private static boolean castsToTransaction(JavaClass type) {
-    return Bytecode.of(type).casts().contains(CommandTransaction.class.getName());
+    return Bytecode.of(type.getName()).casts().contains(CommandTransaction.class.getName());
+  }
+
+  private static Stream<JavaClass> testedTypes(JavaCodeUnit code) {
+    return code.getInstanceofChecks().stream().map(InstanceofCheck::getRawType).distinct();
+  }
+
+  private static boolean commitsToAStore(JavaAccess<?> access) {
+    return access.getName().equals("commit")
+        && access.getTargetOwner().isAssignableTo(WriterRegistryStore.class);
   }
 }

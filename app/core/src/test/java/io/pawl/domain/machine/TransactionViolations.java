@@ -1,11 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.machine;
 
-/** Creates a transaction that belongs to no command. */
-public final class TransactionViolations {
+import io.pawl.domain.commit.Claim;
+import io.pawl.domain.commit.Commit;
+
+/** Writes outside a command or to a read-only state, and dispatches with {@code instanceof}. */
+final class TransactionViolations {
   private TransactionViolations() {}
 
   static CommandTransaction create(WriteBuffer buffer, Slices slices) {
     return new CommandTransaction(buffer, slices, 1, WriteBuffer::excess);
+  }
+
+  static void castsState(State state, Command command) {
+    var unused = command.decide((CommandTransaction) state);
+  }
+
+  static boolean testsState(State state) {
+    return state instanceof CommandTransaction;
+  }
+
+  static boolean dispatchesCommands(Command command) {
+    return command instanceof Commit || command instanceof Claim;
   }
 }

@@ -1,34 +1,35 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica;
 
-import io.pawl.app.cli.command.CliError;
-import io.pawl.core.internal.node.RunningNode;
-import io.pawl.domain.machine.Slice;
-import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.features.kv.KvFeature;
-import io.pawl.secrets.server.Server;
-import java.net.http.HttpClient;
-import java.util.ServiceLoader;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import io.pawl.adapters.ratis.OfflineLog;
+import io.pawl.checks.architecture.Sources;
+import io.pawl.core.internal.node.NodeViolations;
+import io.pawl.domain.seal.SecretAccess;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.store.WriterRegistryStore;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 
-/** A part of the core that knows about HTTP, the client and a feature, and discovers plug-ins. */
+/** A part of the replica that depends outward, writes to the store, and reveals a key. */
 public interface CoreViolations {
-  HttpClient http();
+  OfflineLog adapter();
 
-  PawlClient client();
+  NodeViolations node();
 
-  Server server();
+  /** Stands for the secret store, which is not on the core's class path. */
+  Sources outsider();
 
-  RunningNode node();
+  default void commits(WriterRegistryStore store) {
+    store.commit(Map.of());
+  }
 
-  KvFeature feature();
+  default Consumer<Map<Bytes, Optional<Bytes>>> committer(WriterRegistryStore store) {
+    return store::commit;
+  }
 
-  CliError command();
-
-  ServiceLoader<Slice> plugIns();
-
-  default CompletableFuture<?> usesTheJdksTimer(CompletableFuture<?> future) {
-    return future.orTimeout(1, TimeUnit.SECONDS);
+  default byte[] revealsAKey(SecretBytes key) {
+    return key.toArray(SecretAccess.granted());
   }
 }

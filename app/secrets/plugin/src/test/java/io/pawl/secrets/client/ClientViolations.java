@@ -4,6 +4,6 @@ package io.pawl.secrets.client;
 import io.pawl.ports.log.Applier;
 
 /** Reaches the state machine, although only through a port. */
-public interface ClientViolations {
+interface ClientViolations {
   Applier applier();
 }

@@ -1,29 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.secrets.server;
 
+import com.nimbusds.jwt.SignedJWT;
 import io.pawl.adapters.ratis.OfflineLog;
-import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.WriterRegistryStore;
-import io.pawl.secrets.plugin.ArchitectureViolationsTest;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.Consumer;
+import io.pawl.core.Node;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.secrets.client.PawlClient;
+import io.pawl.secrets.features.kv.KvFeature;
+import org.bouncycastle.asn1.x500.X500Name;
 
-/** Violates three rules: it uses an adapter, commits to the store, and forms a package cycle. */
-public final class StoreViolations {
-  static final Class<?> CYCLE = ArchitectureViolationsTest.class;
+/** A server that knows what only the wiring and the subcommands may, and has an unlisted error. */
+interface ServerViolations {
+  PawlClient client();
 
-  private StoreViolations() {}
-
-  static Consumer<Map<Bytes, Optional<Bytes>>> committer(WriterRegistryStore store) {
-    return store::commit;
+  default KvFeature feature() {
+    return new KvFeature();
   }
 
-  static void commit(WriterRegistryStore store, Path log, ClusterId cluster) {
-    if (new OfflineLog(log, cluster).canRebuildStore()) {
-      store.commit(Map.of());
-    }
-  }
+  Node coreApi();
+
+  OfflineLog adapter();
+
+  X500Name subject();
+
+  SignedJWT token();
+
+  record Unlisted(String name, Sentinel.Definition definition) implements Sentinel {}
 }

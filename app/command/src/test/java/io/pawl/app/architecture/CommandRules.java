@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static io.pawl.checks.architecture.RuleNames.named;
+import static io.pawl.checks.architecture.Uses.neverDependOn;
+
+import com.tngtech.archunit.lang.ArchRule;
+import io.pawl.checks.architecture.ClientRules;
+import io.pawl.operator.Responses;
+
+/** What the operator's client and the {@code pawl} command may use. */
+final class CommandRules {
+  /** A plug-in is in no layer, so the command cannot depend on one. */
+  static final ArchRule modules_depend_only_on_lower_ones =
+      layeredArchitecture()
+          .consideringOnlyDependenciesInAnyPackage("io.pawl..")
+          .ensureAllClassesAreContainedInArchitecture()
+          .optionalLayer("shared")
+          .definedBy(
+              "io.pawl.domain..",
+              "io.pawl.ports.kek",
+              "io.pawl.ports.log",
+              "io.pawl.ports.peers",
+              "io.pawl.ports.store",
+              "io.pawl.ports.system",
+              "io.pawl.ports.support..",
+              "io.pawl.core.internal.protocol..")
+          .optionalLayer("node")
+          .definedBy(
+              "io.pawl.adapters..",
+              "io.pawl.core",
+              "io.pawl.core.internal.kek..",
+              "io.pawl.core.internal.node..",
+              "io.pawl.core.internal.replica..")
+          .layer("operator")
+          .definedBy("io.pawl.operator..")
+          .layer("command")
+          .definedBy("io.pawl.app..")
+          .whereLayer("operator")
+          .mayOnlyAccessLayers("shared")
+          .whereLayer("command")
+          .mayOnlyAccessLayers("shared", "node", "operator");
+
+  /** The offline commands read a member's log. */
+  static final ArchRule only_the_subcommands_depend_on_adapters =
+      classes()
+          .that()
+          .resideOutsideOfPackage("io.pawl.app.cli..")
+          .should(neverDependOn(resideInAPackage("io.pawl.adapters..")));
+
+  static final ArchRule the_client_does_not_reach_the_state_machine =
+      ClientRules.doNotReachTheStateMachine("io.pawl.operator..");
+
+  static final ArchRule the_client_knows_its_own_errors =
+      ClientRules.errorsAreListedIn(Responses.CORE.sentinels(), named("io.pawl.operator.."));
+
+  /** The launcher puts it on the class path only for {@code pawl certs}. */
+  static final ArchRule only_the_certs_command_uses_bouncy_castle =
+      classes()
+          .that(
+              not(
+                  named(
+                      "io.pawl.app.cli.certs.CertificateAuthority",
+                      "io.pawl.app.cli.certs.CertificateDirectory")))
+          .should(neverDependOn(resideInAPackage("org.bouncycastle..")));
+
+  private CommandRules() {}
+}

@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The rules of the architecture, which ArchUnit checks in the bytecode. Start at {@link
+ * io.pawl.checks.architecture.HexagonRules}.
+ */
+@NullMarked
+package io.pawl.checks.architecture;
+
+import org.jspecify.annotations.NullMarked;
