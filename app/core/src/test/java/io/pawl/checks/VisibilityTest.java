@@ -36,7 +36,6 @@ final class VisibilityTest {
   /** The secret store's sources are not read, so that the result is the same without them. */
   private static final Set<String> USED_BY_THE_SECRET_STORE =
       Set.of(
-          "io.pawl.core.internal.node.directory.CopyMarker",
           "io.pawl.core.internal.replica.snapshot.SnapshotHeader",
           "io.pawl.core.internal.replica.store.Caches",
           "io.pawl.ports.support.AsyncSemaphore");
