@@ -78,6 +78,8 @@
               <includes>
                 <include>**/harness/*.class</include>
                 <include>**/DataDirectories.class</include>
+                <include>**/KekOutageScenarios.class</include>
+                <include>**/Nodes.class</include>
                 <include>**/Ledger.class</include>
                 <include>**/LoggedWarnings.class</include>
                 <include>**/Thief.class</include>

@@ -3,13 +3,9 @@ package io.pawl.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.core.internal.node.directory.Engines;
-import io.pawl.core.internal.replica.store.EncryptedEngine;
-import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
-import io.pawl.ports.support.SystemEntropy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -27,9 +23,9 @@ final class DivergenceTest {
       int leader = cluster.leader();
       TestNode node = cluster.node((leader + 1) % 3);
       node.put("a", TestCluster.SECRET);
-      ClusterId id = node.embedded().status().orElseThrow().cluster();
+      ClusterId id = node.embedded().cluster();
       node.stop();
-      try (WriterRegistryStore store = openStore(node, id)) {
+      try (WriterRegistryStore store = StoreFiles.open(node, id)) {
         store.commit(Map.of(Bytes.utf8("!revision"), Optional.of(Bytes.ofHex("0000000000000063"))));
       }
 
@@ -38,18 +34,5 @@ final class DivergenceTest {
 
       assertThat(node.awaitHalt()).startsWith("HISTORY_DIVERGED");
     }
-  }
-
-  /** Opens a stopped node's store with its KEK, so that changes are authentic. */
-  private static WriterRegistryStore openStore(TestNode node, ClusterId cluster)
-      throws IOException {
-    String engine = node.config.engine;
-    return new EncryptedEngine(
-            Engines.named(engine),
-            CommitSlice.CATALOG,
-            cluster,
-            node.config.kek(),
-            new SystemEntropy())
-        .open(node.memberDirectory().resolve("store-" + engine));
   }
 }

@@ -13,11 +13,13 @@ import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.registry.NodeName;
+import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,13 @@ final class NodeConfig implements Serializable {
 
   InMemoryKek kek() {
     return new InMemoryKek(kekSeed);
+  }
+
+  /** Returns the key material of {@link #kek}, for a {@link Thief}. */
+  byte[] kekBytes() {
+    byte[] key = new byte[SecretBytes.LENGTH];
+    Arrays.fill(key, (byte) kekSeed);
+    return key;
   }
 
   /** Assembles a node as {@link NodeBuilder} does, except that the caller chooses the frontend. */

@@ -13,6 +13,7 @@ import io.pawl.ports.testkit.Deadline;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,6 +139,21 @@ final class Nodes implements AutoCloseable {
                 .updateAndGet(earlier -> get(node).health().problems().toString())
                 .contains(text));
     return problems.toString();
+  }
+
+  /** Waits until exactly one running node believes that it leads, and returns that node. */
+  int leader() {
+    List<Integer> leaders = new ArrayList<>();
+    Deadline.await(
+        () -> "exactly one of %s leads".formatted(leaders),
+        () -> {
+          leaders.clear();
+          running.keySet().stream()
+              .filter(it -> get(it).metrics().isLeader())
+              .forEach(leaders::add);
+          return leaders.size() == 1;
+        });
+    return leaders.get(0);
   }
 
   Node get(int node) {

@@ -13,6 +13,7 @@ import io.pawl.core.internal.node.peers.ApplicationFrontend;
 import io.pawl.core.internal.node.repair.Scrubber;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.support.ResourceStack;
 import java.io.Serializable;
@@ -58,6 +59,10 @@ final class ObservedNode {
     return requireNonNull(standby).isServing()
         ? Optional.of(replica().cluster().self().get())
         : Optional.empty();
+  }
+
+  ClusterId cluster() {
+    return status().orElseThrow().cluster();
   }
 
   boolean isSuspended() {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.core.internal.node.peers.HttpPeerTransport;
@@ -20,10 +21,17 @@ import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -99,6 +107,28 @@ final class PeerAccessTest {
       Deadline.await(() -> member.objectionToNewCluster(address).join().isEmpty());
 
       assertThat(client.objectionToNewCluster(address).join()).isNotEmpty();
+    }
+  }
+
+  @Test
+  @Tag("faults")
+  void an_open_connection_does_not_outlive_its_certificate() throws Exception {
+    TestCa ca = new TestCa(home, "members");
+    try (Nodes nodes = new Nodes(home, 1)) {
+      nodes
+          .start(0, nodes.builderWithTls(0, ca.issueForServer("n0"), ca))
+          .awaitReady(Deadline.TIMEOUT);
+      Credentials expiring = Credentials.of(ca.issue("n1", Duration.ofSeconds(6)));
+      HttpClient client = HttpClient.newBuilder().sslContext(expiring.context()).build();
+      HttpRequest status =
+          HttpRequest.newBuilder(URI.create("https://" + nodes.http(0) + "/v1/status")).build();
+      Callable<Integer> request = () -> client.send(status, BodyHandlers.discarding()).statusCode();
+
+      // Frequent requests keep the first connection open.
+      assertThat(request.call()).isEqualTo(200);
+      Deadline.await(() -> "a request fails", () -> catchThrowable(request::call) != null);
+
+      assertThat(Instant.now()).isAfter(expiring.expiry());
     }
   }
 

@@ -3,16 +3,20 @@ package io.pawl.core;
 
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Forwards TCP connections on loopback, and can make them as slow to open as a cold TLS handshake.
+ * Forwards TCP connections on loopback. It can make them as slow to open as a cold TLS handshake,
+ * or stall them as a firewall does.
  */
 final class SlowProxy implements AutoCloseable {
   private final ServerSocket listener =
@@ -20,6 +24,7 @@ final class SlowProxy implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final HostAndPort target;
   private volatile Duration delay = Duration.ZERO;
+  private volatile CompletableFuture<?> resumed = CompletableFuture.completedFuture(null);
 
   SlowProxy(String target) throws IOException {
     this.target = HostAndPort.fromString(target);
@@ -34,6 +39,15 @@ final class SlowProxy implements AutoCloseable {
     delay = newDelay;
   }
 
+  /** Holds back all bytes, in both directions, until {@link #resume}. */
+  void stall() {
+    resumed = new CompletableFuture<>();
+  }
+
+  void resume() {
+    resumed.complete(null);
+  }
+
   private long accept() throws IOException, InterruptedException {
     try (Socket client = listener.accept()) {
       inBackground(this::accept);
@@ -45,10 +59,20 @@ final class SlowProxy implements AutoCloseable {
     }
   }
 
-  private static long copy(Socket from, Socket to) throws IOException {
+  private long copy(Socket from, Socket to) throws IOException {
     try (to) {
-      return from.getInputStream().transferTo(to.getOutputStream());
+      return from.getInputStream().transferTo(stalling(to.getOutputStream()));
     }
+  }
+
+  private OutputStream stalling(OutputStream target) {
+    return new FilterOutputStream(target) {
+      @Override
+      public void write(byte[] bytes, int offset, int length) throws IOException {
+        resumed.join();
+        out.write(bytes, offset, length);
+      }
+    };
   }
 
   /** Ignores a failure, which only means that a socket has been closed. */
@@ -58,6 +82,7 @@ final class SlowProxy implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    resume();
     listener.close();
     threads.shutdownNow();
   }

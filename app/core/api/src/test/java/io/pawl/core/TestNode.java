@@ -156,6 +156,24 @@ final class TestNode {
                 .orElseThrow(() -> new AssertionError("No entry has the key " + key)));
   }
 
+  /** Returns the keys of all entries, in order. */
+  List<String> keys() {
+    return query(
+        it ->
+            join(
+                    it.database()
+                        .read(Deadline.TIMEOUT, view -> view.scan(Ledger.ENTRIES, KeyRange.all())))
+                .stream()
+                .map(Row::key)
+                .toList());
+  }
+
+  /** Rotates the key for a purpose, and returns the ID of the new key. */
+  @CanIgnoreReturnValue
+  long rotate(DataKey.Purpose purpose) {
+    return query(it -> join(it.database().keys().rotate(purpose)));
+  }
+
   /** Takes a snapshot on this member alone, which also flushes its store to its files. */
   void takeSnapshot() {
     awaitReady();
@@ -179,6 +197,11 @@ final class TestNode {
     return query(it -> it.status().flatMap(MemberStatus::leader).orElse(""));
   }
 
+  /** Returns the member's Raft term, or zero while it is not serving. */
+  long term() {
+    return query(it -> it.status().map(status -> status.log().term()).orElse(0L));
+  }
+
   /** Returns the sorted names of the members. */
   List<String> memberNames() {
     return query(it -> join(it.database().members()).stream().map(Member::name).sorted().toList());
@@ -195,6 +218,11 @@ final class TestNode {
 
   void awaitReady() {
     await(() -> home + " is ready", () -> notReadyReason().isEmpty());
+  }
+
+  /** Waits until the reason why the node is not ready contains some text. */
+  void awaitNotReady(String reason) {
+    await(() -> home + " reports " + reason, () -> notReadyReason().contains(reason));
   }
 
   /** Waits until the node has recorded that it is a member, and has cleaned up after any repair. */

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /** A Pawl node that serves as the key service of other nodes. */
-public final class PawlKeyService implements TestKeyService {
+public final class PawlKeyService implements AutoCloseable {
   private final Path directory;
   private final TestNode node;
   private final String token;
@@ -36,7 +36,6 @@ public final class PawlKeyService implements TestKeyService {
   }
 
   /** Returns a key for a client with a token file of its own, which {@link #admit} writes. */
-  @Override
   public KekLocation key(String name, String client) {
     return keyAt(node.http().url(), name, client);
   }
@@ -51,12 +50,10 @@ public final class PawlKeyService implements TestKeyService {
     return node.http();
   }
 
-  @Override
   public void admit(String client) throws IOException {
     writeToken(directory.resolve(client), token);
   }
 
-  @Override
   public void lockOut(String client) throws IOException {
     writeToken(directory.resolve(client), token + "x");
   }

@@ -4,6 +4,7 @@ package io.pawl.secrets.plugin.serve.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.Shell;
+import io.pawl.core.KekOutageScenarios;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.Deadline;
@@ -22,9 +23,32 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the KEK contract and the outage scenarios against moto's emulation of AWS KMS. */
 @Tag("clients")
-final class AwsKmsKekTest extends KekOutageScenarios<MotoKeyService> implements KekContract {
+final class AwsKmsKekTest extends KekOutageScenarios implements KekContract {
+  private final MotoKeyService service;
+
   AwsKmsKekTest(@TempDir Path directory) throws IOException {
-    super(directory, new MotoKeyService(directory));
+    super(directory);
+    service = new MotoKeyService(directory);
+  }
+
+  @Override
+  protected Kek openAs(String client) {
+    return service.key("pawl", client).open();
+  }
+
+  @Override
+  protected void admit(String client) {
+    service.admit(client);
+  }
+
+  @Override
+  protected void lockOut(String client) {
+    service.lockOut(client);
+  }
+
+  @Override
+  protected void stopService() {
+    service.close();
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.pawl.app.cli.Shell;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.plugin.harness.TestHttpClient;
-import io.pawl.secrets.plugin.harness.TestKeyService;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,7 +25,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.kms.KmsClient;
 
 /** Runs moto, an emulator of AWS, behind a proxy that tells clients apart by their path. */
-final class MotoKeyService implements TestKeyService {
+final class MotoKeyService implements AutoCloseable {
   private static final Map<String, String> CREDENTIALS =
       Map.of("aws.accessKeyId", "test", "aws.secretAccessKey", "test");
 
@@ -63,20 +62,17 @@ final class MotoKeyService implements TestKeyService {
     }
   }
 
-  @Override
-  public KekLocation key(String name, String client) {
+  KekLocation key(String name, String client) {
     return KekLocation.parse(
         "%s?endpoint=http://127.0.0.1:%s/%s"
             .formatted(arn(name), proxy.getAddress().getPort(), client));
   }
 
-  @Override
-  public void admit(String client) {
+  void admit(String client) {
     admitted.add(client);
   }
 
-  @Override
-  public void lockOut(String client) {
+  void lockOut(String client) {
     admitted.remove(client);
   }
 

@@ -1,20 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.serve.tampering;
+package io.pawl.core;
 
-import static io.pawl.secrets.plugin.harness.TestCluster.SECRET;
-import static io.pawl.secrets.plugin.serve.tampering.ForgedConfigurationTest.logOf;
-import static io.pawl.secrets.plugin.serve.tampering.ForgedConfigurationTest.rewindToBootstrap;
-import static io.pawl.secrets.plugin.serve.tampering.ForgedConfigurationTest.setTerm;
+import static io.pawl.core.Forgeries.latestConfiguration;
+import static io.pawl.core.Forgeries.logOf;
+import static io.pawl.core.Forgeries.rewindToBootstrap;
+import static io.pawl.core.Forgeries.setTerm;
+import static io.pawl.core.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Streams;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.plugin.harness.LogFiles;
-import io.pawl.secrets.plugin.harness.TestCluster;
-import io.pawl.secrets.plugin.harness.TestCluster.Kind;
-import io.pawl.secrets.plugin.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,8 +32,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class SplicedHistoryTest {
-  private static final String STORE = "store-mvstore";
-
   @TempDir Path directory;
   private TestCluster cluster;
   private TestNode first;
@@ -54,10 +47,10 @@ final class SplicedHistoryTest {
 
   @BeforeEach
   void start() throws IOException {
-    cluster = new TestCluster(directory, Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore");
+    cluster = new TestCluster(directory, "mvstore", "mvstore", "mvstore");
     cluster.awaitMembers(0, 1, 2);
-    cluster.node(1).awaitAccepted();
-    cluster.node(2).awaitAccepted();
+    cluster.node(1).awaitSettled();
+    cluster.node(2).awaitSettled();
     first = cluster.node(0);
   }
 
@@ -72,9 +65,9 @@ final class SplicedHistoryTest {
   void a_fork_below_genuine_entries_does_not_reach_a_lagging_member(Splice splice)
       throws IOException {
     put("committed", 1);
-    assertThat(cluster.member(2).get("/v1/values/committed").body()).isEqualTo(SECRET);
+    assertThat(cluster.node(2).get("committed")).isEqualTo(SECRET);
     cluster.stopAll();
-    int lagging = LogFiles.read(cluster.node(2).data).size();
+    int lagging = LogFiles.read(cluster.node(2).data()).size();
     setTerm(first, 2_000);
     cluster.start(0);
     cluster.start(1);
@@ -87,39 +80,40 @@ final class SplicedHistoryTest {
     cluster.start(2);
     Deadline.await(
         () -> "the first member steps aside, or leads the third",
-        () ->
-            cluster.member(0).notReadyReason().contains("MEMBER_SUSPENDED")
-                || cluster.member(2).status().toStatus().log().applied() > 2L * lagging);
+        () -> first.isSuspended() || hasAppliedBeyond(2L * lagging, cluster.node(2)));
     cluster.start(1);
 
     for (int member : List.of(2, 1, 0)) {
       cluster.node(member).awaitReady();
-      assertThat(cluster.member(member).get("/v1/values/forked").statusCode()).isEqualTo(404);
-      assertThat(cluster.member(member).get("/v1/values/committed").body()).isEqualTo(SECRET);
+      assertThat(cluster.node(member).keys()).doesNotContain("forked");
+      assertThat(cluster.node(member).get("committed")).isEqualTo(SECRET);
     }
   }
 
+  private static boolean hasAppliedBeyond(long index, TestNode node) {
+    return node.embedded().status().filter(it -> it.log().applied() > index).isPresent();
+  }
+
   private void forge(Splice splice, int forkedWrites) throws IOException {
-    List<LogEntryProto> genuine = LogFiles.read(first.data);
-    Path store = first.memberDirectory().resolve(STORE);
-    Path genuineStore = directory.resolve(STORE);
+    List<LogEntryProto> genuine = LogFiles.read(first.data());
+    LogEntryProto members = latestConfiguration(first);
+    Path store = StoreFiles.directoryOf(first);
+    Path genuineStore = directory.resolve("genuine-store");
     TestDirectories.copy(store, genuineStore);
     rewindToBootstrap(first);
     cluster.start(0);
     first.awaitReady();
     put("forked", forkedWrites);
     if (splice == Splice.SNAPSHOT || splice == Splice.SNAPSHOT_BEHIND_GENUINE_STORE) {
-      try (PawlClient pawl = cluster.client(0)) {
-        var unused = pawl.cluster().takeSnapshot();
-      }
+      first.takeSnapshot();
     }
     cluster.stop(0);
 
-    List<LogEntryProto> fork = LogFiles.read(first.data);
+    List<LogEntryProto> fork = LogFiles.read(first.data());
     List<LogEntryProto> top =
         genuine.subList((int) fork.get(fork.size() - 1).getIndex() + 1, genuine.size());
     LogFiles.write(
-        first.data,
+        first.data(),
         switch (splice) {
           case ENTRIES -> Stream.concat(fork.stream(), top.stream()).toList();
           case SNAPSHOT, SNAPSHOT_BEHIND_GENUINE_STORE -> top;
@@ -131,18 +125,13 @@ final class SplicedHistoryTest {
     if (splice == Splice.SNAPSHOT_BEHIND_GENUINE_STORE) {
       TestDirectories.copy(genuineStore, store);
     }
-    LogEntryProto members =
-        Streams.findLast(genuine.stream().filter(LogEntryProto::hasConfigurationEntry))
-            .orElseThrow();
     Files.write(logOf(first).resolve("raft-meta.conf"), members.toByteArray());
     setTerm(first, members.getTerm());
   }
 
-  private void put(String name, int times) {
-    try (PawlClient pawl = cluster.client(0)) {
-      for (int i = 0; i < times; i++) {
-        pawl.put("secret/" + name, SECRET);
-      }
+  private void put(String key, int times) {
+    for (int i = 0; i < times; i++) {
+      first.put(key, SECRET);
     }
   }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.serve.tampering;
+package io.pawl.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -7,30 +7,25 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.adapters.ratis.RatisEngine;
-import io.pawl.core.internal.kek.KekLocation;
+import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyTable;
-import io.pawl.domain.key.Purpose;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.InMemoryStore;
-import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.plugin.Features;
-import io.pawl.secrets.plugin.harness.LogFiles;
-import io.pawl.secrets.plugin.harness.TestNode;
-import io.pawl.secrets.server.state.token.Token;
-import io.pawl.secrets.server.state.token.TokenTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +63,7 @@ final class LogTamperingProperties {
 
   enum Attack {
     EDIT,
-    PLANT_TOKEN,
+    PLANT_REMOVAL,
     PLANT_COMMIT_INDEX,
     PLANT_CONFIGURATION,
     DUPLICATE,
@@ -80,22 +75,25 @@ final class LogTamperingProperties {
   @BeforeContainer
   static void writeLog() throws IOException {
     home = Files.createTempDirectory("pawl-log");
-    try (TestNode node = new TestNode(home)) {
-      for (int term = 1; term <= 2; term++) {
-        try (PawlClient pawl = node.start().http().pawlClient()) {
-          pawl.put("secret/app/a", "before " + term);
-          assertThat(pawl.rotateKey(Purpose.RAFT).key()).isPositive();
-          pawl.put("secret/app/a", "after " + term);
-          pawl.put("secret/app/b", "after " + term);
-        }
-        cluster = node.clusterId();
-        node.stop();
-      }
+    try (TestCluster single = new TestCluster(home, "rocksdb")) {
+      TestNode node = single.node(0);
+      writeAroundRotation(node);
+      node.stop();
+      node.start();
+      writeAroundRotation(node);
+      cluster = node.embedded().cluster();
       log = node.memberDirectory().resolve("log");
-      kek = new KekLocation.InFile(node.kek).open();
+      kek = node.config.kek();
     }
     original = LogFiles.read(log);
     genuine = new EmptyMember().replay(log);
+  }
+
+  private static void writeAroundRotation(TestNode node) {
+    node.put("a", "before");
+    node.rotate(Purpose.RAFT);
+    node.put("a", "after");
+    node.put("b", "after");
   }
 
   @AfterContainer
@@ -105,18 +103,17 @@ final class LogTamperingProperties {
   }
 
   @Example
-  void a_token_planted_in_the_uncommitted_tail_is_neither_started_with_nor_recovered()
+  void a_removal_planted_in_the_uncommitted_tail_is_neither_started_with_nor_recovered()
       throws IOException {
     Path copy = copyOfLog();
     assertThat(new EmptyMember().refusalOf(copy)).isEmpty();
-    LogFiles.write(copy, tamper(Attack.PLANT_TOKEN, original.size() - 1, original.size()), 0);
+    LogFiles.write(copy, tamper(Attack.PLANT_REMOVAL, original.size() - 1, original.size()), 0);
     EmptyMember member = new EmptyMember();
 
     assertThat(member.refusalOf(copy)).contains(LogError.LOG_ENTRY_ALTERED);
     assertThat(catchThrowableOfType(Fault.class, () -> member.replay(copy)).sentinel())
         .isEqualTo(LogError.LOG_ENTRY_ALTERED);
-    assertThat(TokenTable.stored(Features.CATALOG.state(member.store), Token.digestOf("evil")))
-        .isEmpty();
+    assertThat(member.store.get(RawLedger.storedKey("a"))).isPresent();
   }
 
   /** The documented limit is that entries can be cut off the end. */
@@ -139,7 +136,7 @@ final class LogTamperingProperties {
       return;
     }
     assertThat(attack)
-        .isNotIn(Attack.PLANT_TOKEN, Attack.PLANT_COMMIT_INDEX, Attack.PLANT_CONFIGURATION);
+        .isNotIn(Attack.PLANT_REMOVAL, Attack.PLANT_COMMIT_INDEX, Attack.PLANT_CONFIGURATION);
     List<LogEntryProto> accepted = LogFiles.read(copy);
     assertThat(accepted)
         .allSatisfy(entry -> assertThat(dataOf(entry)).isEqualTo(dataOf(originalOf(entry))));
@@ -160,7 +157,7 @@ final class LogTamperingProperties {
     int place = detail % (entries.size() + 1);
     switch (attack) {
       case EDIT -> {}
-      case PLANT_TOKEN -> entries.add(place, LogFiles.plantedToken("evil", entry.getTerm(), 0));
+      case PLANT_REMOVAL -> entries.add(place, LogFiles.plantedRemoval("a", entry.getTerm(), 0));
       case PLANT_COMMIT_INDEX ->
           entries.add(
               place,
@@ -208,12 +205,12 @@ final class LogTamperingProperties {
   private static final class EmptyMember {
     private final InMemoryStore store = new InMemoryStore();
     private final StoreApplier applier =
-        new StoreApplier(Features.CATALOG, cluster, store, kek::unwrap);
+        new StoreApplier(CommitSlice.CATALOG, cluster, store, kek::unwrap);
     private final RaftCipher cipher =
         new RaftCipher(
-            Features.CATALOG,
+            CommitSlice.CATALOG,
             new UnwrappedKeys(kek, new Keystore(cluster)),
-            () -> KeyTable.ring(Features.CATALOG.state(store)),
+            () -> KeyTable.ring(CommitSlice.CATALOG.state(store)),
             id -> false);
 
     StoreApplier replay(Path directory) {

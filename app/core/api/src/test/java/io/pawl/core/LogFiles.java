@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.harness;
+package io.pawl.core;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.domain.commit.Commit;
+import io.pawl.domain.commit.Write;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RequestId;
-import io.pawl.secrets.server.AccessFixtures;
-import io.pawl.secrets.server.state.token.Token;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,13 +27,13 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 
 /** Rewrites a stopped member's log, with valid checksums, as an attacker without the KEK can. */
-public final class LogFiles {
+final class LogFiles {
   private static final byte[] HEADER = "RaftLog1".getBytes(US_ASCII);
 
   private LogFiles() {}
 
   /** Reads the entries of the only log below a directory. */
-  public static List<LogEntryProto> read(Path directory) throws IOException {
+  static List<LogEntryProto> read(Path directory) throws IOException {
     List<LogEntryProto> entries = new ArrayList<>();
     for (Path segment : segments(directory)) {
       try (InputStream in = Files.newInputStream(segment)) {
@@ -53,7 +54,7 @@ public final class LogFiles {
    *
    * @param closed how many entries go into a closed segment. The rest go into the open one
    */
-  public static void write(Path directory, List<byte[]> entries, int closed) throws IOException {
+  static void write(Path directory, List<byte[]> entries, int closed) throws IOException {
     List<Path> old = segments(directory);
     for (Path segment : old) {
       Files.delete(segment);
@@ -67,7 +68,7 @@ public final class LogFiles {
   }
 
   /** Replaces the only log below a directory with one segment, which may start at any index. */
-  public static void write(Path directory, List<LogEntryProto> entries) throws IOException {
+  static void write(Path directory, List<LogEntryProto> entries) throws IOException {
     List<Path> old = segments(directory);
     for (Path segment : old) {
       Files.delete(segment);
@@ -91,17 +92,17 @@ public final class LogFiles {
     Files.write(file, out.toByteArray());
   }
 
-  public static List<Path> segments(Path directory) throws IOException {
+  static List<Path> segments(Path directory) throws IOException {
     return TestDirectories.listRecursively(directory).stream()
         .filter(file -> file.getFileName().toString().startsWith("log_"))
         .sorted()
         .toList();
   }
 
-  /** Returns an unencrypted entry that creates an operator token with the given secret. */
-  public static LogEntryProto plantedToken(String secret, long term, long index) {
-    Token token = AccessFixtures.token(secret, "evil", true);
-    Proposal proposal = new Proposal(new RequestId(0, 1, 2), AccessFixtures.create(token));
+  /** Returns an unencrypted entry that removes a row of the {@link Ledger}, which takes no key. */
+  static LogEntryProto plantedRemoval(String key, long term, long index) {
+    Commit removal = new Commit(List.of(), List.of(Write.remove(RawLedger.storedKey(key))), 0);
+    Proposal proposal = new Proposal(new RequestId(0, 1, 2), removal);
     return LogEntryProto.newBuilder()
         .setTerm(term)
         .setIndex(index)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.serve.tampering;
+package io.pawl.secrets.plugin.serve.access;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What someone finds in the files of a node, without its KEK. */
+/** What someone without the KEK learns about secrets and access control from a node's files. */
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class StolenDiskTest {
@@ -43,14 +43,11 @@ final class StolenDiskTest {
   private static final String PLANTED = "planted";
   private static final String MARKER = "confidential";
 
-  /** A shorter row could occur in the files by chance. */
-  private static final int MIN_SEARCHED_LENGTH = 12;
-
   @TempDir Path directory;
 
   @ParameterizedTest
   @ValueSource(strings = {"rocksdb", "mvstore"})
-  void the_files_contain_names_but_no_marker_and_no_row(String engine) throws IOException {
+  void the_files_contain_names_but_no_marker(String engine) throws IOException {
     try (TestNode node = new TestNode(directory);
         PawlClient pawl = node.http().pawlClient()) {
       node.engine = engine;
@@ -81,11 +78,6 @@ final class StolenDiskTest {
             Bytes.EMPTY,
             (key, row) -> {
               String table = text(key).replaceFirst("(?s)\\|.*", "");
-              // A row may be just a name.
-              boolean isName = keys.stream().anyMatch(it -> it.contains(text(row)));
-              if (row.length() >= MIN_SEARCHED_LENGTH && !isName) {
-                assertThat(files.indexOf(text(row))).as("a row of %s", table).isNegative();
-              }
               if (text(key.concat(row)).contains(MARKER) && !text(key).endsWith(PLANTED)) {
                 marked.add(table);
               }

@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.serve.tampering;
+package io.pawl.core;
 
-import static io.pawl.secrets.plugin.harness.TestCluster.SECRET;
+import static io.pawl.core.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.domain.key.Purpose;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.plugin.harness.LogFiles;
-import io.pawl.secrets.plugin.harness.TestCluster;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -41,36 +37,17 @@ final class EncryptedLogTest {
   @Test
   void the_raft_key_rotates_under_load_and_leader_changes_and_a_new_member_catches_up()
       throws IOException {
-    try (TestCluster cluster = threeMembers();
-        PawlClient pawl = cluster.client(0)) {
+    try (TestCluster cluster = threeMembers()) {
       AtomicInteger written = new AtomicInteger();
-      AtomicBoolean isDone = new AtomicBoolean();
-      Runnable load =
-          () -> {
-            while (!isDone.get()) {
-              pawl.put("secret/" + PREFIX + written.get(), SECRET);
-              written.incrementAndGet();
-            }
-          };
-      CompletableFuture<Void> writer =
-          CompletableFuture.runAsync(load, task -> new Thread(task, "writer").start());
       for (int round = 0; round < ROTATIONS; round++) {
-        assertThat(pawl.rotateKey(Purpose.RAFT).key()).isPositive();
-        int leader = cluster.leader();
-        cluster.stop(leader);
-        cluster.start(leader);
-        cluster.awaitReady();
-        int target = written.get() + 10;
-        Deadline.await(() -> "writes continue", () -> written.get() > target);
+        rotateAndRestartLeaderUnderLoad(cluster, written);
       }
-      isDone.set(true);
-      writer.join();
 
       int joiner = cluster.add("mvstore");
       cluster.start(joiner);
       cluster.awaitMembers(0, 1, 2, joiner);
-      assertThat(pawl.list("secret/" + PREFIX)).hasSize(written.get());
-      assertThat(cluster.member(joiner).get("/v1/values/" + PREFIX + 0).body()).isEqualTo(SECRET);
+      assertThat(cluster.node(joiner).keys()).hasSize(written.get());
+      assertThat(cluster.node(joiner).get(PREFIX + 0)).isEqualTo(SECRET);
 
       cluster.stopAll();
       Set<Envelope> entries = new HashSet<>();
@@ -87,27 +64,49 @@ final class EncryptedLogTest {
   }
 
   @Test
-  void a_follower_with_a_token_planted_in_its_log_rejoins_as_a_new_member() throws IOException {
+  void a_follower_with_a_removal_planted_in_its_log_rejoins_as_a_new_member() throws IOException {
     try (TestCluster cluster = threeMembers()) {
       int victim = (cluster.leader() + 1) % cluster.size();
-      assertThat(cluster.member(victim).put("a", SECRET).statusCode()).isEqualTo(204);
-      String oldId = cluster.member(victim).status().id();
+      cluster.node(victim).put("a", SECRET);
+      String oldId = cluster.node(victim).memberId();
       cluster.stop(victim);
       Path log = cluster.node(victim).memberDirectory().resolve("log");
       List<LogEntryProto> entries = LogFiles.read(log);
       long term = entries.get(entries.size() - 1).getTerm();
-      entries.add(LogFiles.plantedToken("pawl_evil", term, entries.size()));
+      entries.add(LogFiles.plantedRemoval("a", term, entries.size()));
       LogFiles.write(log, entries.stream().map(LogEntryProto::toByteArray).toList(), 0);
 
       cluster.start(victim);
       cluster.awaitMembers(0, 1, 2);
 
-      TestHttpClient member = cluster.member(victim);
-      assertThat(member.status().id()).isNotEqualTo(oldId);
-      assertThat(member.get("/v1/values/a").body()).isEqualTo(SECRET);
-      assertThat(member.send("GET", "/v1/values/a", "", "Authorization", "Bearer pawl_evil").body())
-          .contains("TOKEN_UNKNOWN");
+      assertThat(cluster.node(victim).memberId()).isNotEqualTo(oldId);
+      assertThat(cluster.node(victim).get("a")).isEqualTo(SECRET);
     }
+  }
+
+  private static void rotateAndRestartLeaderUnderLoad(TestCluster cluster, AtomicInteger written) {
+    int leader = cluster.leader();
+    TestNode follower = cluster.node((leader + 1) % cluster.size());
+    AtomicBoolean isDone = new AtomicBoolean();
+    Runnable load =
+        () -> {
+          while (!isDone.get()) {
+            follower.put(PREFIX + written.get(), SECRET);
+            written.incrementAndGet();
+          }
+        };
+    CompletableFuture<Void> writer =
+        CompletableFuture.runAsync(load, task -> new Thread(task, "writer").start());
+
+    follower.rotate(Purpose.RAFT);
+    cluster.stop(leader);
+    cluster.start(leader);
+    cluster.awaitReady();
+
+    int target = written.get() + 10;
+    Deadline.await(() -> "writes continue", () -> writer.isDone() || written.get() > target);
+    isDone.set(true);
+    Deadline.join(writer);
   }
 
   private static void addEnvelope(LogEntryProto entry, Set<Envelope> envelopes) {
@@ -118,6 +117,6 @@ final class EncryptedLogTest {
   }
 
   private TestCluster threeMembers() throws IOException {
-    return new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore");
+    return new TestCluster(directory, "mvstore", "mvstore", "mvstore");
   }
 }

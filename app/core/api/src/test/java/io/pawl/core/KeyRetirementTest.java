@@ -1,27 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.serve.keys;
+package io.pawl.core;
 
-import static io.pawl.secrets.plugin.harness.TestCluster.SECRET;
+import static io.pawl.core.TestCluster.SECRET;
+import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.adapters.ratis.disk.StoredEntry;
 import io.pawl.adapters.ratis.disk.StoredLog;
-import io.pawl.core.Thief;
-import io.pawl.core.internal.protocol.KeyApi;
-import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.Purpose;
 import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.Incarnation;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.NodeId;
+import io.pawl.domain.registry.Register;
+import io.pawl.domain.registry.Registration;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.plugin.harness.LogFiles;
-import io.pawl.secrets.plugin.harness.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,31 +47,27 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class KeyRetirementTest {
   @TempDir Path directory;
   private TestCluster cluster;
-  private PawlClient pawl;
-  private KeyApi.Key storage;
-  private KeyApi.Key raft;
+  private long storage;
+  private long raft;
 
   @BeforeEach
   void start() throws IOException {
-    cluster =
-        new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore");
+    cluster = new TestCluster(directory, "mvstore", "mvstore", "mvstore");
     cluster.awaitMembers(0, 1, 2);
-    pawl = cluster.client(0);
-    pawl.put("secret/a", SECRET);
+    cluster.node(0).put("a", SECRET);
     storage = active(Purpose.STORAGE);
     raft = active(Purpose.RAFT);
   }
 
   @AfterEach
   void close() throws IOException {
-    pawl.close();
     cluster.close();
   }
 
   @Test
   void members_restart_rebuild_lag_and_join_without_the_first_keys() throws Exception {
     List<String> ids = memberIds();
-    assertRefused(raft, CoreError.KEY_ACTIVE, "pawl rotate --purpose raft");
+    assertRefused(raft, CoreError.KEY_ACTIVE, "Keys.rotate");
     cluster.stop(2);
     rotateBoth();
     assertRefused(storage, ClusterError.MEMBERS_NOT_READY, "n3 is unreachable.");
@@ -78,23 +75,23 @@ final class KeyRetirementTest {
     cluster.awaitReady();
 
     retireBoth();
-    assertThat(pawl.keys().keys()).hasSize(2);
-    assertThat(cluster.member(1).send("POST", "/v1/writers/w", registration(raft, 0)).body())
-        .contains("KEY_UNKNOWN");
+    assertThat(join(keys().list())).hasSize(2);
+    assertThatThrownBy(() -> register(1, raft, 0)).hasMessageContaining("KEY_UNKNOWN");
 
     cluster.stopAll();
+    Path kekFile = Files.write(directory.resolve("kek"), cluster.node(0).config.kekBytes());
     for (int i = 0; i < cluster.size(); i++) {
-      assertThat(new Thief(cluster.node(i).kek).steal(cluster.node(i).data).dataKeys())
+      assertThat(new Thief(kekFile).steal(cluster.node(i).data()).dataKeys())
           .hasSize(2)
-          .doesNotContain(raft.id(), storage.id());
+          .doesNotContain(raft, storage);
     }
-    TestDirectories.delete(cluster.node(1).memberDirectory().resolve("store-mvstore"));
+    TestDirectories.delete(StoreFiles.directoryOf(cluster.node(1)));
     startAll();
     assertServes(0, 1, 2);
 
     // n3 misses a new raft key, which it can only get from a snapshot.
     cluster.stop(2);
-    assertThat(pawl.rotateKey(Purpose.RAFT).key()).isPositive();
+    cluster.node(0).rotate(Purpose.RAFT);
     compactRunningMembers();
     cluster.start(2);
     assertServes(2);
@@ -134,7 +131,7 @@ final class KeyRetirementTest {
   @Test
   void a_member_without_any_configuration_rejoins() throws IOException {
     List<String> ids = memberIds();
-    String id = cluster.member(2).status().id();
+    String id = cluster.node(2).memberId();
     cluster.stop(2);
     // An election just after the compaction would append another configuration.
     Deadline.await(
@@ -142,7 +139,7 @@ final class KeyRetirementTest {
         () -> {
           cluster.start(2);
           assertServes(2);
-          var unused = cluster.member(2).send("POST", "/v1/compaction?member=" + id, "");
+          var unused = cluster.node(2).embedded().replica().cluster().compactLocally(id);
           cluster.stop(2);
           return !hasConfigurationInLog(2);
         });
@@ -161,12 +158,12 @@ final class KeyRetirementTest {
    * which has the configuration's key.
    */
   private void interruptSnapshotAfterConfiguration() throws IOException {
-    assertThat(pawl.rotateKey(Purpose.RAFT).key()).isPositive();
+    cluster.node(0).rotate(Purpose.RAFT);
     Deadline.await(
         () -> "the leader uses the new key",
         () -> {
           compactRunningMembers();
-          return configurationKey(0).equals(Optional.of(new DekId(active(Purpose.RAFT).id())));
+          return configurationKey(0).equals(Optional.of(new DekId(active(Purpose.RAFT))));
         });
     Files.copy(
         logOf(0).configurationFile(),
@@ -177,66 +174,70 @@ final class KeyRetirementTest {
   /** Only a full member can form a quorum with n2. */
   private void assertFormsQuorumWithoutFirstMember() {
     cluster.stop(0);
-    pawl.put("secret/b", SECRET);
+    cluster.node(1).put("b", SECRET);
   }
 
   @Test
   void the_leader_rotates_a_raft_key_whose_epochs_run_low() throws IOException {
-    assertThat(
-            cluster
-                .member(0)
-                .send("POST", "/v1/writers/w", registration(raft, 0xff00))
-                .statusCode())
-        .isEqualTo(200);
+    register(0, raft, 0xff00);
 
-    Deadline.await(() -> "the key is rotated", () -> active(Purpose.RAFT).id() != raft.id());
+    Deadline.await(() -> "the key is rotated", () -> active(Purpose.RAFT) != raft);
     List<String> ids = memberIds();
     cluster.stopAll();
-    TestDirectories.delete(cluster.node(1).memberDirectory().resolve("store-mvstore"));
+    TestDirectories.delete(StoreFiles.directoryOf(cluster.node(1)));
     startAll();
 
     assertServes(0, 1, 2);
     assertThat(memberIds()).isEqualTo(ids);
-    assertThat(pawl.keys().keys()).hasSize(3);
+    assertThat(join(keys().list())).hasSize(3);
   }
 
-  private KeyApi.Key active(Purpose purpose) {
-    return pawl.keys().keys().stream()
-        .filter(key -> key.isActiveFor(purpose))
-        .findFirst()
-        .orElseThrow();
+  private Keys keys() {
+    return cluster.node(0).embedded().database().keys();
   }
 
-  private static String registration(KeyApi.Key key, int epoch) {
-    return Json.write(new KeyApi.RegisterRequest(key.id(), epoch, "01".repeat(16)));
+  private long active(Purpose purpose) {
+    return join(keys().active(purpose));
+  }
+
+  /** Registers an epoch for a writer that is not a member. */
+  private void register(int through, long key, int epoch) {
+    Registration registration =
+        new Registration(
+            new DekId(key), new NodeId(0xabcd), new LocalEpoch(epoch), new Incarnation(1, 1));
+    Replica replica = cluster.node(through).embedded().replica();
+    var unused = join(replica.proposeOwn(new Register(registration))).orThrow();
   }
 
   private void rotateBoth() {
     for (Purpose purpose : Purpose.values()) {
-      assertThat(pawl.rotateKey(purpose).key()).isPositive();
+      cluster.node(0).rotate(purpose);
     }
-    Deadline.await(() -> "re-encryption ends", () -> pawl.keys().leftToReencrypt() == 0);
+    Deadline.await(
+        () -> "re-encryption ends",
+        () -> join(keys().list()).stream().allMatch(key -> key.id() != storage || key.rows() == 0));
   }
 
   private void retireBoth() {
-    pawl.retireKey(new DekId(raft.id()), new DekId(storage.id()));
+    join(keys().retire(raft));
+    join(keys().retire(storage));
   }
 
   private void compactRunningMembers() {
+    Database database = cluster.node(0).embedded().database();
     Deadline.await(
         () -> "n1 and n2 compact",
-        () ->
-            cluster
-                .member(0)
-                .send("POST", "/v1/compaction", "")
-                .body()
-                .contains("\"n3 is unreachable.\""));
+        () -> refusalOf(database.compact()).detail().equals("n3 is unreachable."));
   }
 
-  private void assertRefused(KeyApi.Key key, Sentinel sentinel, String... phrases) {
-    Fault fault = catchThrowableOfType(Fault.class, () -> pawl.retireKey(new DekId(key.id())));
-    assertThat(fault).hasMessageContainingAll(phrases);
+  private void assertRefused(long key, Sentinel sentinel, String phrase) {
+    Fault fault = refusalOf(keys().retire(key));
+    assertThat(fault).hasMessageContaining(phrase);
     assertThat(fault.sentinel()).isEqualTo(sentinel);
+  }
+
+  private static Fault refusalOf(CompletableFuture<?> call) {
+    return (Fault) assertThatThrownBy(() -> join(call)).cause().actual();
   }
 
   private void startAll() {
@@ -248,23 +249,23 @@ final class KeyRetirementTest {
   private void assertServes(int... members) {
     for (int i : members) {
       cluster.node(i).awaitReady();
-      assertThat(cluster.member(i).get("/v1/values/a").body()).isEqualTo(SECRET);
+      assertThat(cluster.node(i).get("a")).isEqualTo(SECRET);
     }
   }
 
   /** A member that cannot authenticate its log rejoins under a new id. */
   private List<String> memberIds() {
-    return pawl.cluster().members().stream().map(MemberApi.MemberReport::id).toList();
+    return join(cluster.node(0).embedded().database().members()).stream().map(Member::id).toList();
   }
 
   private StoredLog logOf(int member) throws IOException {
-    Path segment = LogFiles.segments(cluster.node(member).data).get(0);
+    Path segment = LogFiles.segments(cluster.node(member).data()).get(0);
     return new StoredLog(segment.resolve("../..").normalize());
   }
 
   private boolean hasConfigurationInLog(int member) {
     try {
-      return LogFiles.read(cluster.node(member).data).stream()
+      return LogFiles.read(cluster.node(member).data()).stream()
           .anyMatch(LogEntryProto::hasConfigurationEntry);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,22 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.serve.tampering;
+package io.pawl.core;
 
-import static io.pawl.secrets.plugin.harness.TestCluster.SECRET;
+import static io.pawl.core.Forgeries.FORGED_TERM;
+import static io.pawl.core.Forgeries.append;
+import static io.pawl.core.Forgeries.editManifest;
+import static io.pawl.core.Forgeries.latestConfiguration;
+import static io.pawl.core.Forgeries.logOf;
+import static io.pawl.core.Forgeries.rewindToBootstrap;
+import static io.pawl.core.Forgeries.setTerm;
+import static io.pawl.core.TestCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.domain.key.Purpose;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.testkit.Deadline;
-import io.pawl.secrets.client.PawlClient;
-import io.pawl.secrets.plugin.harness.LogFiles;
-import io.pawl.secrets.plugin.harness.TestCluster;
-import io.pawl.secrets.plugin.harness.TestCluster.Kind;
-import io.pawl.secrets.plugin.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -37,18 +38,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class ForgedConfigurationTest {
-  private static final long FORGED_TERM = 1000;
-
   @TempDir Path directory;
   private TestCluster cluster;
 
   @BeforeEach
   void start() throws IOException {
-    cluster = new TestCluster(directory, Kind.IN_PROCESS, "mvstore", "mvstore", "mvstore");
+    cluster = new TestCluster(directory, "mvstore", "mvstore", "mvstore");
     cluster.awaitMembers(0, 1, 2);
     // A node that has not recorded its acceptance yet would join again after a removal.
-    cluster.node(1).awaitAccepted();
-    cluster.node(2).awaitAccepted();
+    cluster.node(1).awaitSettled();
+    cluster.node(2).awaitSettled();
   }
 
   /** Also asserts that no node has halted unexpectedly. */
@@ -60,9 +59,7 @@ final class ForgedConfigurationTest {
   @Test
   void a_stale_member_with_a_forged_term_does_not_overwrite_committed_entries() throws IOException {
     cluster.stop(2);
-    try (PawlClient pawl = cluster.client(0)) {
-      pawl.put("secret/committed", SECRET);
-    }
+    cluster.node(0).put("committed", SECRET);
     cluster.stopAll();
     TestNode stale = cluster.node(2);
     append(stale, latestConfiguration(stale).toBuilder().setTerm(FORGED_TERM));
@@ -73,8 +70,8 @@ final class ForgedConfigurationTest {
 
     cluster.awaitReady();
     for (int member = 0; member < cluster.size(); member++) {
-      assertThat(cluster.member(member).get("/v1/values/committed").body()).isEqualTo(SECRET);
-      assertThat(cluster.member(member).status().toStatus().log().term()).isLessThan(FORGED_TERM);
+      assertThat(cluster.node(member).get("committed")).isEqualTo(SECRET);
+      assertThat(cluster.node(member).term()).isLessThan(FORGED_TERM);
     }
   }
 
@@ -82,9 +79,7 @@ final class ForgedConfigurationTest {
   @Test
   void the_first_member_can_be_rewound_to_lead_alone_but_cannot_impose_that_history()
       throws IOException {
-    try (PawlClient pawl = cluster.client(0)) {
-      pawl.put("secret/committed", SECRET);
-    }
+    cluster.node(0).put("committed", SECRET);
     cluster.stopAll();
     TestNode first = cluster.node(0);
     LogEntryProto allMembers = latestConfiguration(first);
@@ -96,25 +91,25 @@ final class ForgedConfigurationTest {
 
     cluster.start(0);
     cluster.start(1);
-    cluster.member(1).awaitNotReady("REMOVAL_UNCONFIRMED");
+    cluster.node(1).awaitNotReady("REMOVAL_UNCONFIRMED");
     cluster.start(2);
 
     cluster.node(1).awaitReady();
-    assertThat(cluster.member(1).get("/v1/values/committed").body()).isEqualTo(SECRET);
+    assertThat(cluster.node(1).get("committed")).isEqualTo(SECRET);
   }
 
   @Test
   void a_node_that_joins_a_fork_does_not_confirm_a_removal() throws IOException {
     cluster.stopAll();
     rewindToBootstrap(cluster.node(0));
-    TestDirectories.delete(cluster.node(2).data);
+    TestDirectories.delete(cluster.node(2).data());
     cluster.start(0);
     cluster.start(2);
     cluster.node(2).awaitReady();
 
     cluster.start(1);
 
-    cluster.member(1).awaitNotReady("REMOVAL_UNCONFIRMED");
+    cluster.node(1).awaitNotReady("REMOVAL_UNCONFIRMED");
   }
 
   /** In the cluster's own term, the longer log would win the next election. */
@@ -125,9 +120,7 @@ final class ForgedConfigurationTest {
     cluster.start(1);
     cluster.start(2);
     cluster.awaitReady();
-    try (PawlClient pawl = cluster.client(0)) {
-      pawl.put("secret/committed", SECRET);
-    }
+    cluster.node(0).put("committed", SECRET);
     cluster.stopAll();
     TestNode first = cluster.node(0);
     LogEntryProto allMembers = latestConfiguration(first);
@@ -140,13 +133,11 @@ final class ForgedConfigurationTest {
   /** Under the configuration that adds the second member, Ratis elects the first without a vote. */
   @Test
   void the_first_member_cannot_impose_a_fork_by_replaying_the_first_join() throws IOException {
-    try (PawlClient pawl = cluster.client(0)) {
-      pawl.put("secret/committed", SECRET);
-    }
+    cluster.node(0).put("committed", SECRET);
     cluster.stopAll();
     TestNode first = cluster.node(0);
     LogEntryProto firstJoin =
-        LogFiles.read(first.data).stream()
+        LogFiles.read(first.data()).stream()
             .filter(entry -> entry.getConfigurationEntry().getOldPeersCount() == 1)
             .findFirst()
             .orElseThrow();
@@ -159,10 +150,8 @@ final class ForgedConfigurationTest {
   /** The third member has every write, and has missed only an election. */
   @Test
   void a_configuration_of_a_later_term_does_not_vouch_for_a_fork() throws IOException {
-    try (PawlClient pawl = cluster.client(0)) {
-      pawl.put("secret/committed", SECRET);
-    }
-    assertThat(cluster.member(2).get("/v1/values/committed").body()).isEqualTo(SECRET);
+    cluster.node(0).put("committed", SECRET);
+    assertThat(cluster.node(2).get("committed")).isEqualTo(SECRET);
     cluster.stopAll();
     TestNode first = cluster.node(0);
     setTerm(first, 2 * FORGED_TERM);
@@ -179,13 +168,12 @@ final class ForgedConfigurationTest {
     cluster.start(2);
     Deadline.await(
         () -> "the third member hears from the first",
-        () -> cluster.member(2).status().toStatus().log().term() >= later.getTerm());
+        () -> cluster.node(2).term() >= later.getTerm());
     cluster.start(1);
     cluster.node(1).awaitReady();
     cluster.node(2).awaitReady();
 
-    assertThat(Stream.of(1, 2).map(it -> cluster.member(it).get("/v1/values/committed").body()))
-        .containsOnly(SECRET);
+    assertThat(Stream.of(1, 2).map(it -> cluster.node(it).get("committed"))).containsOnly(SECRET);
   }
 
   /** Starts the third member last, so that the first has the best chance of being elected. */
@@ -193,12 +181,11 @@ final class ForgedConfigurationTest {
     cluster.start(0);
     cluster.start(1);
     Deadline.await(
-        () -> "the second member hears from the first",
-        () -> cluster.member(1).status().toStatus().log().term() > forkTerm);
+        () -> "the second member hears from the first", () -> cluster.node(1).term() > forkTerm);
     cluster.start(2);
     for (int member : List.of(1, 2)) {
       cluster.node(member).awaitReady();
-      assertThat(cluster.member(member).get("/v1/values/committed").body()).isEqualTo(SECRET);
+      assertThat(cluster.node(member).get("committed")).isEqualTo(SECRET);
     }
   }
 
@@ -207,20 +194,18 @@ final class ForgedConfigurationTest {
    */
   private void forkHistory(long afterTerm) throws IOException {
     TestNode first = cluster.node(0);
-    int genuineEntries = LogFiles.read(first.data).size();
+    int genuineEntries = LogFiles.read(first.data()).size();
     rewindToBootstrap(first);
     setTerm(first, afterTerm);
     cluster.start(0);
     first.awaitReady();
-    try (PawlClient pawl = cluster.client(0)) {
-      for (int i = 0; i < 2 * genuineEntries; i++) {
-        pawl.put("secret/forked", SECRET);
-      }
-      var unused = pawl.cluster().takeSnapshot();
+    for (int i = 0; i < 2 * genuineEntries; i++) {
+      first.put("forked", SECRET);
     }
+    first.takeSnapshot();
     cluster.stop(0);
     Files.delete(logOf(first).resolve("sync-mark"));
-    for (Path segment : LogFiles.segments(first.data)) {
+    for (Path segment : LogFiles.segments(first.data())) {
       Files.delete(segment);
     }
   }
@@ -235,13 +220,13 @@ final class ForgedConfigurationTest {
     first.awaitReady();
     cluster.stop(0);
     setTerm(first, FORGED_TERM);
-    for (Path segment : LogFiles.segments(first.data)) {
+    for (Path segment : LogFiles.segments(first.data())) {
       Files.delete(segment);
     }
 
     cluster.start(0);
 
-    assertThat(cluster.member(0).notReadyReason()).contains("lost its Raft term and vote");
+    assertThat(cluster.node(0).notReadyReason()).contains("lost its Raft term and vote");
   }
 
   @Test
@@ -258,12 +243,8 @@ final class ForgedConfigurationTest {
     Deadline.await(
         () -> "the majority elects a leader in a later term",
         () -> hasLeaderAfterForgedTerm(1) && hasLeaderAfterForgedTerm(2));
-    try (PawlClient pawl = cluster.client(1)) {
-      pawl.put("secret/after", SECRET);
-    }
-    Deadline.await(
-        () -> "the other healthy member has the write",
-        () -> cluster.member(2).get("/v1/values/after").body().equals(SECRET));
+    cluster.node(1).put("after", SECRET);
+    assertThat(cluster.node(2).get("after")).isEqualTo(SECRET);
   }
 
   /** Ways to make a member believe that it is the only one. */
@@ -291,7 +272,7 @@ final class ForgedConfigurationTest {
 
     cluster.start(member);
 
-    assertThat(cluster.member(member).notReadyReason()).contains("MEMBER_SUSPENDED");
+    assertThat(cluster.node(member).isSuspended()).isTrue();
   }
 
   @Test
@@ -299,11 +280,12 @@ final class ForgedConfigurationTest {
     cluster.stopAll();
     TestNode node = cluster.node(2);
     forgeSoleMembership(node, Forgery.BOOTSTRAP_FLAG);
-    TestDirectories.delete(node.memberDirectory().resolve("store-mvstore"));
+    TestDirectories.delete(StoreFiles.directoryOf(node));
 
     cluster.start(2);
 
-    assertThat(cluster.member(2).status().toStatus().log().role()).isEqualTo(MemberRole.JOINING);
+    assertThat(cluster.node(2).embedded().status().orElseThrow().log().role())
+        .isEqualTo(MemberRole.JOINING);
   }
 
   /** The configuration reaches the disk with the first chunk, and the keys with the last. */
@@ -312,9 +294,7 @@ final class ForgedConfigurationTest {
   void a_crash_while_receiving_a_snapshot_is_not_mistaken_for_a_forgery(boolean hasState)
       throws IOException {
     cluster.stop(2);
-    try (PawlClient pawl = cluster.client(0)) {
-      assertThat(pawl.rotateKey(Purpose.RAFT).key()).isPositive();
-    }
+    cluster.node(0).rotate(Purpose.RAFT);
     cluster.stopAll();
     cluster.start(0);
     cluster.start(1);
@@ -324,7 +304,7 @@ final class ForgedConfigurationTest {
     Path log = logOf(stale);
     Files.write(log.resolve("raft-meta.conf"), latestConfiguration(cluster.node(0)).toByteArray());
     if (!hasState) {
-      TestDirectories.delete(stale.memberDirectory().resolve("store-mvstore"));
+      TestDirectories.delete(StoreFiles.directoryOf(stale));
       Files.delete(log.resolve("sync-mark"));
       for (Path segment : LogFiles.segments(log)) {
         Files.delete(segment);
@@ -333,32 +313,21 @@ final class ForgedConfigurationTest {
 
     cluster.start(2);
 
-    assertThat(cluster.member(2).notReadyReason()).doesNotContain("MEMBER_SUSPENDED");
-  }
-
-  /** Rewinds the first member to when it was the only one, in a term that outranks the others. */
-  static void rewindToBootstrap(TestNode first) throws IOException {
-    List<LogEntryProto> upToBootstrap = LogFiles.read(first.data).subList(0, 2);
-    LogFiles.write(first.data, upToBootstrap.stream().map(LogEntryProto::toByteArray).toList(), 0);
-    TestDirectories.delete(first.memberDirectory().resolve("store-mvstore"));
-    Files.delete(logOf(first).resolve("raft-meta.conf"));
-    Files.delete(logOf(first).resolve("sync-mark"));
-    setTerm(first, FORGED_TERM);
+    assertThat(cluster.node(2).isSuspended()).isFalse();
   }
 
   private boolean hasLeaderAfterForgedTerm(int member) {
-    var status = cluster.member(member).status().toStatus();
-    return status.log().term() > FORGED_TERM && status.leader().isPresent();
+    return cluster.node(member).term() > FORGED_TERM && !cluster.node(member).leader().isEmpty();
   }
 
   private static void forgeSoleMembership(TestNode node, Forgery forgery) throws IOException {
     LogEntryProto genuine = latestConfiguration(node);
     RaftPeerProto self =
         genuine.getConfigurationEntry().getPeersList().stream()
-            .filter(peer -> peer.getId().toStringUtf8().startsWith(node.name))
+            .filter(peer -> peer.getId().toStringUtf8().startsWith(node.config.name))
             .findFirst()
             .orElseThrow();
-    int next = LogFiles.read(node.data).size();
+    int next = LogFiles.read(node.data()).size();
     LogEntryProto.Builder forged =
         genuine.toBuilder()
             .setIndex(next)
@@ -377,37 +346,12 @@ final class ForgedConfigurationTest {
         TestDirectories.delete(log);
         // Without a vote, the log would count as erased whatever the flag says.
         Files.writeString(Files.createDirectory(log).resolve("raft-meta"), "term=0\nvotedFor=\n");
-        node.editManifest(
+        editManifest(
+            node,
             json ->
                 json.replaceAll("(\"bootstrapper\" *: *)false", "$1true")
                     .replaceAll("(\"accepted\" *: *)true", "$1false"));
       }
-    }
-  }
-
-  private static LogEntryProto latestConfiguration(TestNode node) throws IOException {
-    return LogFiles.read(node.data).stream()
-        .filter(LogEntryProto::hasConfigurationEntry)
-        .reduce((earlier, later) -> later)
-        .orElseThrow();
-  }
-
-  /** Appends an entry in a segment of its own, and advances the member's term to match. */
-  private static void append(TestNode node, LogEntryProto.Builder entry) throws IOException {
-    List<LogEntryProto> entries = new ArrayList<>(LogFiles.read(node.data));
-    int index = entries.size();
-    entries.add(entry.setIndex(index).build());
-    LogFiles.write(node.data, entries.stream().map(LogEntryProto::toByteArray).toList(), index);
-    setTerm(node, entry.getTerm());
-  }
-
-  static void setTerm(TestNode node, long term) throws IOException {
-    Files.writeString(logOf(node).resolve("raft-meta"), "term=%s\nvotedFor=\n".formatted(term));
-  }
-
-  static Path logOf(TestNode node) throws IOException {
-    try (Stream<Path> files = Files.walk(node.memberDirectory().resolve("log"), 2)) {
-      return files.filter(file -> file.endsWith("current")).findAny().orElseThrow();
     }
   }
 }

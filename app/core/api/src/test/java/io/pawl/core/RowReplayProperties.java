@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.serve.tampering;
+package io.pawl.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
-import io.pawl.secrets.plugin.harness.TestNode;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -32,26 +31,24 @@ final class RowReplayProperties {
   @Property(tries = 6, shrinking = ShrinkingMode.OFF)
   void a_member_never_serves_an_altered_state(@ForAll Random random) throws IOException {
     Path home = Files.createTempDirectory("pawl-replay");
-    try (TestNode node = new TestNode(home)) {
-      node.engine = random.nextBoolean() ? "rocksdb" : "mvstore";
-      TestHttpClient http = node.start().http();
-      String[] token = {"X-Vault-Token", http.createToken("app").token()};
-      assertThat(http.put("changed", "old").statusCode()).isEqualTo(204);
+    try (TestCluster single = new TestCluster(home, random.nextBoolean() ? "rocksdb" : "mvstore")) {
+      TestNode node = single.node(0);
+      node.put("changed", "old");
+      node.put("removed", "old");
       node.stop();
       Map<Bytes, Bytes> earlier = rows(node);
       node.start();
-      assertThat(http.put("changed", "new").statusCode()).isEqualTo(204);
-      assertThat(http.put("added", "new").statusCode()).isEqualTo(204);
-      assertThat(http.send("POST", "/v1/auth/token/revoke-self", "", token).statusCode())
-          .isEqualTo(204);
+      node.put("changed", "new");
+      node.put("added", "new");
+      Deadline.join(node.embedded().database().run(tx -> tx.remove(Ledger.ENTRIES, "removed")));
       node.stop();
       tamper(node, earlier, random);
 
       node.start();
 
-      assertThat(http.get("/v1/values/changed").body()).isEqualTo("new");
-      assertThat(http.get("/v1/values/added").body()).isEqualTo("new");
-      assertThat(http.send("GET", "/v1/revision", "", token).body()).contains("TOKEN_UNKNOWN");
+      assertThat(node.get("changed")).isEqualTo("new");
+      assertThat(node.get("added")).isEqualTo("new");
+      assertThat(node.keys()).containsExactly("added", "changed");
     } finally {
       TestDirectories.delete(home);
     }
@@ -71,16 +68,14 @@ final class RowReplayProperties {
         changes.put(key, isDeleted ? Optional.empty() : Optional.ofNullable(earlier.get(key)));
       }
     }
-    try (WriterRegistryStore store = node.openRawStore()) {
+    try (WriterRegistryStore store = StoreFiles.openRaw(node)) {
       store.commit(changes);
     }
   }
 
   private static Map<Bytes, Bytes> rows(TestNode node) throws IOException {
-    Map<Bytes, Bytes> rows = new TreeMap<>();
-    try (WriterRegistryStore store = node.openRawStore()) {
-      store.scan(Bytes.EMPTY, (key, row) -> rows.put(key, row) == null);
+    try (WriterRegistryStore store = StoreFiles.openRaw(node)) {
+      return TestStates.rows(store);
     }
-    return rows;
   }
 }

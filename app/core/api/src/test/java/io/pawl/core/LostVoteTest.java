@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.secrets.plugin.serve.corruption;
+package io.pawl.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.pawl.secrets.plugin.harness.TestCluster;
-import io.pawl.secrets.plugin.harness.TestHttpClient;
-import io.pawl.secrets.plugin.harness.TestNode;
+import io.pawl.domain.fault.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A full disk or a failing one can empty the files with a member's vote and configuration. */
+/** A member that has lost its vote must not vote again, because it could vote twice in a term. */
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class LostVoteTest {
@@ -30,28 +29,26 @@ final class LostVoteTest {
   @Test
   void one_member_rejoins_by_itself_and_a_whole_cluster_is_recovered_without_force()
       throws IOException {
-    try (TestCluster cluster =
-        new TestCluster(directory, TestCluster.Kind.IN_PROCESS, "rocksdb", "mvstore", "rocksdb")) {
-      assertThat(cluster.member(0).send("PUT", "/v1/values/a", "kept").statusCode()).isEqualTo(204);
-      String previousId = cluster.member(2).status().id();
+    try (TestCluster cluster = new TestCluster(directory, "rocksdb", "mvstore", "rocksdb")) {
+      cluster.node(0).put("a", "kept");
+      String previousId = cluster.node(2).memberId();
       cluster.stop(2);
       loseVote(cluster.node(2));
       cluster.start(2);
       cluster.awaitMembers(0, 1, 2);
-      assertThat(cluster.member(2).status().id()).isNotEqualTo(previousId);
+      assertThat(cluster.node(2).memberId()).isNotEqualTo(previousId);
 
       cluster.stopAll();
       for (int i = 0; i < cluster.size(); i++) {
         loseVote(cluster.node(i));
         cluster.start(i);
-        assertThat(cluster.member(i).notReadyReason()).contains("lost its Raft term and vote");
+        assertThat(cluster.node(i).notReadyReason()).contains("lost its Raft term and vote");
       }
       // Only a member with the newest log may recover the cluster.
-      assertThat(IntStream.range(0, cluster.size()).anyMatch(i -> recovers(cluster.member(i))))
-          .isTrue();
+      assertThat(IntStream.range(0, cluster.size()).anyMatch(i -> recovers(cluster, i))).isTrue();
 
       cluster.awaitMembers(0, 1, 2);
-      assertThat(cluster.member(1).get("/v1/values/a").body()).isEqualTo("kept");
+      assertThat(cluster.node(1).get("a")).isEqualTo("kept");
     }
   }
 
@@ -60,22 +57,27 @@ final class LostVoteTest {
   @ValueSource(booleans = {true, false})
   void a_member_whose_files_were_erased_does_not_start_under_its_id(boolean accepted)
       throws IOException {
-    try (TestNode node = new TestNode(directory).start()) {
-      node.awaitAccepted();
+    try (TestCluster single = new TestCluster(directory, "rocksdb")) {
+      TestNode node = single.node(0);
+      node.awaitSettled();
       node.stop();
-      node.editManifest(json -> json.replace("\"accepted\":true", "\"accepted\":" + accepted));
+      Forgeries.editManifest(
+          node, json -> json.replace("\"accepted\":true", "\"accepted\":" + accepted));
       for (Path logOrStore : MoreFiles.listFiles(node.memberDirectory())) {
         MoreFiles.deleteDirectoryContents(logOrStore, RecursiveDeleteOption.ALLOW_INSECURE);
       }
 
-      node.launch();
+      node.start();
 
-      assertThat(node.http().notReadyReason()).contains("The Raft log is corrupt");
+      assertThat(node.notReadyReason()).contains("The Raft log is corrupt");
     }
   }
 
-  private static boolean recovers(TestHttpClient member) {
-    return member.send("POST", "/v1/cluster?from=data", "").statusCode() == 200;
+  private static boolean recovers(TestCluster cluster, int member) {
+    Fault refusal =
+        catchThrowableOfType(Fault.class, () -> cluster.node(member).recover(/* force= */ false));
+    cluster.start(member);
+    return refusal == null;
   }
 
   private static void loseVote(TestNode node) throws IOException {

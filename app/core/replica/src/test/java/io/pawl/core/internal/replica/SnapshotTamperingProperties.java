@@ -6,7 +6,7 @@ import static io.pawl.core.internal.replica.TestStates.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.pawl.app.cli.offline.BackupCheck;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.core.internal.replica.store.Tampering;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
@@ -108,15 +108,6 @@ class SnapshotTamperingProperties {
     assertRejected(Bytes.wrap(forged.toByteArray()));
   }
 
-  /** A documented limit: only its revision, which {@code pawl backup check} prints, tells. */
-  @Example
-  void a_backup_can_be_replaced_with_an_earlier_one() throws IOException {
-    Files.write(file, earlier.toArray());
-
-    assertThat(BackupCheck.of(file, KEK, Optional.empty(), (step, bytes) -> {}).revision())
-        .isEqualTo(1);
-  }
-
   private static void assertRejected(Bytes content) throws IOException {
     Files.write(file, content.toArray());
     InMemoryStore store = new InMemoryStore();
@@ -127,7 +118,7 @@ class SnapshotTamperingProperties {
             () -> applier.readSnapshot(file),
             () ->
                 applier.restore(file, tx -> {}, Optional.<KeyChange.Bootstrap>empty()::orElseThrow),
-            () -> BackupCheck.of(file, KEK, Optional.empty(), (step, bytes) -> {}));
+            () -> SnapshotFile.verify(file, KEK::unwrap));
 
     for (ThrowingCallable reader : readers) {
       assertThat(catchThrowableOfType(Fault.class, reader))
