@@ -93,6 +93,26 @@ final class DocumentationTest {
                 file.startsWith(directory) && Files.notExists(Page.ROOT.resolve(directory)));
   }
 
+  /** The indexes, the changelog and the design pages cover both parts, and so may link to both. */
+  @Test
+  void no_guide_or_reference_of_the_core_links_into_the_secret_store() {
+    assertThat(pages.values())
+        .filteredOn(page -> page.path().toString().matches("docs/(core|reference)/.*"))
+        .isNotEmpty()
+        .flatMap(
+            page ->
+                page.links().stream()
+                    .filter(link -> isInSecretStore(link.target()))
+                    .map(link -> page.path() + ": " + link.target())
+                    .toList())
+        .as("Move what the core's reader needs to a page of the core")
+        .isEmpty();
+  }
+
+  private static boolean isInSecretStore(Path file) {
+    return SECRET_STORE.stream().anyMatch(file::startsWith);
+  }
+
   @Test
   void every_docs_path_in_a_source_file_exists() {
     assertThat(sources)
@@ -159,11 +179,13 @@ final class DocumentationTest {
 
   @Test
   void every_code_block_in_a_guide_is_run_or_says_why_not() {
-    String tests = sourcesMatching(".*Test\\.java");
+    String coreTests = sourcesMatching("(?!app/secrets/).*Test\\.java");
+    String secretStoreTests = sourcesMatching("app/secrets/.*Test\\.java");
     String ci = sourcesMatching("\\.ci/run");
     List<String> deployed = blocksOfDeploymentTests();
     List<String> untested = new ArrayList<>();
     for (Page page : guides()) {
+      String tests = isInSecretStore(page.path()) ? secretStoreTests : coreTests;
       for (Page.Block block : page.blocks()) {
         boolean covered =
             switch (block.language()) {
