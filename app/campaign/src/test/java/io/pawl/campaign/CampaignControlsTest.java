@@ -25,9 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class CampaignControlsTest {
   private static final String ONE_CRASH = "1,steady-state,kill";
 
-  /** Makes the first fault strike at the start of its transition. {@code .ci/run} uses it too. */
-  private static final int EARLY_FAULT_SEED = 10;
-
   /** A member that has run before takes its own directory for a copy. */
   private static final Patch MISTAKEN_COPY =
       Patch.of(
@@ -117,16 +114,5 @@ final class CampaignControlsTest {
   @Execution(ExecutionMode.CONCURRENT)
   void the_campaign_gives_up(Patch bug, String scenario, String message) throws IOException {
     controls.assertFails(bug, scenario, message);
-  }
-
-  /** The disks must slow down early, or the election may be over before they do. */
-  @Test
-  @Tag("controls")
-  @Execution(ExecutionMode.CONCURRENT)
-  void the_campaign_gives_up_if_candidates_do_not_wait_for_slow_voters() throws IOException {
-    Patch bug = Patch.of("VoteTimeout", "nextExtensionMillis.set(extension);", "");
-
-    controls.assertFails(
-        bug, EARLY_FAULT_SEED, "3,election,busy-disk,all", "Recovery.awaitElection");
   }
 }

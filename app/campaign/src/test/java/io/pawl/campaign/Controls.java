@@ -22,7 +22,8 @@ public record Controls(Application application, Path directory) {
     assertFails(bug, 1, scenario, message);
   }
 
-  void assertFails(Patch bug, int seed, String scenario, String message) throws IOException {
+  /** Like the other overload, with the schedule of a given seed. */
+  public void assertFails(Patch bug, int seed, String scenario, String message) throws IOException {
     // The startup cache is shared, and must not be rebuilt with a bug.
     List<String> options =
         List.of(

@@ -18,10 +18,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plants bugs that only the secret store's workloads and files can reveal. */
+/** Plants bugs that the campaign must catch on the secret store. */
 @EnabledOnOs(value = LINUX, disabledReason = "Needs namespaces and loop devices")
 final class SecretStoreControlsTest {
   private static final String ONE_CRASH = "1,steady-state,kill";
+
+  /** Makes the first fault strike at the start of its transition. {@code .ci/run} uses it too. */
+  private static final int EARLY_FAULT_SEED = 10;
 
   private final Controls controls;
 
@@ -73,5 +76,15 @@ final class SecretStoreControlsTest {
   @Tag("controls")
   void the_campaign_fails(Patch bug, String scenario, String message) throws IOException {
     controls.assertFails(bug, scenario, message);
+  }
+
+  /** The disks must slow down early, or the election may be over before they do. */
+  @Test
+  @Tag("controls")
+  void the_campaign_gives_up_if_candidates_do_not_wait_for_slow_voters() throws IOException {
+    Patch bug = Patch.of("VoteTimeout", "nextExtensionMillis.set(extension);", "");
+
+    controls.assertFails(
+        bug, EARLY_FAULT_SEED, "3,election,busy-disk,all", "Recovery.awaitElection");
   }
 }
