@@ -15,6 +15,8 @@ import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +49,7 @@ final class EarlierReleaseTest {
   @Test
   void the_data_directory_is_refused_and_left_untouched() throws IOException {
     NodeBuilder builder = old.nodeIn(old.data());
-    List<Path> paths = TestDirectories.listRecursively(old.data());
+    Map<Path, FileTime> times = modificationTimes(old.data());
     Map<Path, HashCode> hashes = TestDirectories.hashes(old.data());
 
     for (Runnable use :
@@ -57,7 +59,7 @@ final class EarlierReleaseTest {
           .hasMessageContaining("start every node on Pawl 5.0, call `Database.upgrade`");
     }
 
-    assertThat(TestDirectories.listRecursively(old.data())).hasSameElementsAs(paths);
+    assertThat(modificationTimes(old.data())).isEqualTo(times);
     assertThat(TestDirectories.hashes(old.data())).isEqualTo(hashes);
   }
 
@@ -123,6 +125,15 @@ final class EarlierReleaseTest {
       join(joiner.database().run(GoldenCoreFiles::assertHasRows));
       Deadline.await(() -> join(joiner.database().keys().kekStatus()).isPresent());
     }
+  }
+
+  /** Reveals a file that was rewritten with the same content, or created and deleted again. */
+  private static Map<Path, FileTime> modificationTimes(Path directory) throws IOException {
+    Map<Path, FileTime> times = new HashMap<>();
+    for (Path path : TestDirectories.listRecursively(directory)) {
+      times.put(path, Files.getLastModifiedTime(path));
+    }
+    return times;
   }
 
   private static boolean awaitsUpgrade(Node node) {
