@@ -3,7 +3,6 @@ package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Iterables;
 import io.pawl.core.harness.Jvm;
 import io.pawl.core.internal.replica.Patch;
 import io.pawl.core.internal.replica.Programs;
@@ -110,7 +109,7 @@ final class CheckNoncesTest {
 
   private Path memberDirectory() throws IOException {
     try (DirectoryStream<Path> members = Files.newDirectoryStream(data, "n1-*")) {
-      return Iterables.getOnlyElement(members);
+      return members.iterator().next();
     }
   }
 

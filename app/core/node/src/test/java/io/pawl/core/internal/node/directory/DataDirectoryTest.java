@@ -128,6 +128,7 @@ final class DataDirectoryTest {
       MemberIdentity replaced = createMember(directory);
       MemberIdentity current = createMember(directory);
       MemberFiles files = directory.filesOf(current);
+      ClusterVersion next = new ClusterVersion(ClusterVersion.SUPPORTED.value() + 1);
       TestDirectories.copy(Files.move(data, elsewhere.resolve("hidden")), data);
       Map<Path, HashCode> before = TestDirectories.hashes(data);
 
@@ -141,7 +142,7 @@ final class DataDirectoryTest {
                   () -> directory.discard(replaced),
                   () -> directory.disown(replaced),
                   () -> directory.allocateMember(CLUSTER, false),
-                  () -> directory.version().raiseTo(ClusterVersion.SUPPORTED),
+                  () -> directory.version().raiseTo(next),
                   files::quarantineStore,
                   files::deleteQuarantinedStore,
                   files::deleteOtherStores))
