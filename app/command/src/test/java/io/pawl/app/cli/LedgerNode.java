@@ -12,8 +12,12 @@ import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.PortRange;
 import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The only member of an application's cluster, with its files below one directory. */
 final class LedgerNode implements AutoCloseable {
@@ -23,7 +27,7 @@ final class LedgerNode implements AutoCloseable {
   final Path data;
   final Path kek;
 
-  private final String http = "127.0.0.1:" + PortRange.OF_THIS_JVM.next();
+  private final String http;
   private final TestCa ca;
   private final Node node;
 
@@ -31,6 +35,8 @@ final class LedgerNode implements AutoCloseable {
   LedgerNode(Path home) {
     this.data = dataIn(home);
     this.kek = kekIn(home);
+    List<String> addresses = addressesIn(home);
+    this.http = addresses.get(1);
     this.ca = new TestCa(home, "members");
     TlsFiles certificate = ca.issueForServer("n1");
     NodeBuilder builder = Node.builder().data(data).kek(KekSource.file(kek)).store("mvstore");
@@ -42,11 +48,26 @@ final class LedgerNode implements AutoCloseable {
         builder
             .name("n1")
             .database(Node.databaseIdOf(data).orElseThrow())
-            .listen("127.0.0.1:" + PortRange.OF_THIS_JVM.next(), http)
+            .listen(addresses.get(0), http)
             .peers(http)
             .tls(certificate.certificate(), certificate.key(), ca.file())
             .start();
     node.awaitReady(Deadline.TIMEOUT);
+  }
+
+  /** The Raft and HTTP addresses, which a restart keeps, so that the cluster's record is right. */
+  private static List<String> addressesIn(Path home) {
+    Path file = home.resolve("addresses");
+    try {
+      if (Files.notExists(file)) {
+        Files.write(
+            file,
+            Stream.generate(() -> "127.0.0.1:" + PortRange.OF_THIS_JVM.next()).limit(2).toList());
+      }
+      return Files.readAllLines(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   static Path dataIn(Path home) {
