@@ -72,8 +72,7 @@ final class FeatureScript extends Script {
               LOGIN,
               APPROLE,
               JWT,
-              KUBERNETES),
-          ClusterVersion.MINIMUM);
+              KUBERNETES));
   private final Client operator = api.operator;
 
   FeatureScript(SystemUnderTest system) {
