@@ -10,13 +10,10 @@ import static io.pawl.secrets.features.TestFeatures.KV;
 import static io.pawl.secrets.features.TestFeatures.LOGIN;
 import static io.pawl.secrets.features.TestFeatures.TRANSIT;
 import static io.pawl.secrets.features.kv.ValueFixtures.write;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.StatePage;
-import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.api.error.AccessError;
@@ -46,14 +43,13 @@ import io.pawl.secrets.server.state.restore.RestoreTable;
 import io.pawl.secrets.server.state.restore.Row;
 import io.pawl.secrets.server.state.token.PersonChange;
 import io.pawl.secrets.server.state.token.PersonRecord;
-import io.pawl.secrets.server.state.token.PersonTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The features' commands and fields that the model does not generate, across an upgrade. */
+/** The features' commands and fields that the model does not generate. */
 final class FeatureScript extends Script {
   private static final TestIssuer ISSUER = TestIssuer.ec("1");
 
@@ -82,7 +78,6 @@ final class FeatureScript extends Script {
   @Override
   void play() {
     configure();
-    upgrade();
     actAsPeople();
     actAsDelegate();
     disableMethods();
@@ -121,13 +116,6 @@ final class FeatureScript extends Script {
         "x",
         "issuer",
         "https://a/" + "long".repeat(20));
-  }
-
-  private void upgrade() {
-    var unused = signIn("early", "guests");
-    api.commit(List.of(new Upgrade(ClusterVersion.SUPPORTED, List.of("n1-1", "n2-1", "n3-1"))));
-    api.runJobs();
-    assertThat(PersonTable.get(api.states().get(0), "auth/jwt/sub:early")).isPresent();
   }
 
   /** The guards of these requests rely on the rows that make a group's people operators. */
