@@ -1031,7 +1031,7 @@
         <pawl.app.forks>1</pawl.app.forks>
         <pawl.excluded.tags/>
         <pawl.included.tags>deployment</pawl.included.tags>
-        <pawl.test.packages>io/pawl/app/secrets/deployment/**</pawl.test.packages>
+        <pawl.test.packages>io/pawl/secrets/plugin/deployment/**</pawl.test.packages>
         <pawl.test.timeout>30m</pawl.test.timeout>
       </properties>
     </profile>

@@ -40,7 +40,7 @@ final class HelmChartTest {
     shell = new Shell(home, Map.of("KUBECONFIG", kubeconfig.toString(), "HOME", home.toString()));
     Kubernetes api = resources.add(new Kubernetes(shell));
     Files.writeString(kubeconfig, api.kubeconfig());
-    Files.createSymbolicLink(home.resolve("app"), Path.of("").toAbsolutePath());
+    Files.createSymbolicLink(home.resolve("app"), Path.of("../..").toRealPath());
 
     shell.run(commands("Create the Secrets"));
     assertThat(shell.run(commands("Install the chart")))

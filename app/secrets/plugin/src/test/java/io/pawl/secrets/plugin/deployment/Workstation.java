@@ -43,8 +43,9 @@ final class Workstation {
     run(
         """
         rm -rf app
-        mkdir -p app/target
-        cp -r '%1$s/app/secrets/deploy' app
+        mkdir -p app/target app/secrets
+        # Pawl 5.0 has these files one level higher.
+        cp -r "$(ls -d '%1$s'/app/{secrets/,}deploy 2>/dev/null)" app/secrets
         cp '%1$s'/app/target/{pawl-*.tar.gz,SHA256SUMS} app/target
         """
             .formatted(checkout));
