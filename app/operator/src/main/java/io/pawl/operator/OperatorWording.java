@@ -4,9 +4,7 @@ package io.pawl.operator;
 import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.Wording;
 
-/**
- * Words the core's advice for an operator of the secret store, who runs the {@code pawl} command.
- */
+/** Words the core's advice for an operator who runs the {@code pawl} command. */
 public enum OperatorWording implements Wording {
   INSTANCE;
 
@@ -23,9 +21,11 @@ public enum OperatorWording implements Wording {
       case UPGRADE_AND_COMPACT ->
           "For a cluster, start every node on Pawl 5.0, run `pawl upgrade`, and wait until"
               + " `pawl members list` shows cluster version 6 for every member. Then return to this"
-              + " release. For a backup, start a new cluster from it on Pawl 5.0, with"
-              + " `pawl init --from FILE --keep-tokens` or an application's `pawl database restore`."
-              + " Run `pawl upgrade` there, and take a new backup with `pawl backup create`.";
+              + " release. If the other members are at version 6, do so only on this node."
+              + " For a backup, start a new cluster from it on Pawl 5.0, with an application's"
+              + " `pawl database restore` or the secret store's `pawl init --from FILE --keep-tokens`."
+              + " Run `pawl upgrade` there, revoke any token that `pawl init` has printed, and take a"
+              + " new backup with `pawl backup create`.";
       case REMOVE_MEMBER -> "To remove a member, pass its ID to `pawl members remove`.";
       case LIST_MEMBERS -> "See `pawl members list`.";
       case RECOVER -> "To see the options, run `pawl recover` with every node's address.";

@@ -24,7 +24,8 @@ enum JavaWording implements Wording {
       case UPGRADE_AND_COMPACT ->
           "For a database, start every node on Pawl 5.0, call `Database.upgrade`, and wait until"
               + " `Database.members` reports cluster version 6 for every member. Then return to this"
-              + " release. For a backup, pass it to `NodeBuilder.restore` on Pawl 5.0 with an empty"
+              + " release. If the other members are at version 6, do so only on this node."
+              + " For a backup, pass it to `NodeBuilder.restore` on Pawl 5.0 with an empty"
               + " directory, start that node, call `Database.upgrade`, and take a new backup with"
               + " `Node.backUp`.";
       case REMOVE_MEMBER ->

@@ -23,6 +23,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.MemberStatus.Warning;
@@ -153,6 +154,12 @@ record WarningRules(Instant startedAt, Wording wording) {
   }
 
   private Optional<Warning> ofVersions(MemberStatus.Versions versions) {
+    if (ClusterVersion.OLDEST_OPENABLE.isAfter(versions.cluster())) {
+      return Optional.of(
+          UPGRADE_UNFINISHED.warning(
+              "This node supports cluster version %s, but the cluster is at %s. Raise the version now. Until then, this release restores none of this database's backups, and adds no member. %s",
+              versions.supported(), versions.cluster(), wording.of(Advice.UPGRADE)));
+    }
     return versions.supported().isAfter(versions.cluster())
         ? Optional.of(
             UPGRADE_UNFINISHED.warning(
