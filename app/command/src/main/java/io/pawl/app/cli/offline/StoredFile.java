@@ -6,11 +6,13 @@ import io.pawl.adapters.ratis.disk.LogVisitor;
 import io.pawl.adapters.ratis.disk.StoredEntry;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.key.EnvelopeOwner;
 import io.pawl.domain.machine.BoundEnvelope;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
@@ -98,9 +100,16 @@ final class StoredFile {
    * @throws Fault {@code TABLE_UNKNOWN}, because skipping a row could hide a ciphertext
    */
   static Part row(Bytes key, Bytes row) {
-    OfflineKeys.CATALOG.slices().requireTableOf(key);
-    var table = OfflineKeys.CATALOG.slices().tableOf(key).orElseThrow();
+    var table = OfflineKeys.CATALOG.slices().tableOf(key).orElseThrow(() -> undecodable("A row"));
     return Part.of(table.name(), table.decode(key, row), envelopesIn(key, row));
+  }
+
+  /** The failure for authentic data of a kind that only a missing plug-in may know. */
+  private static Fault undecodable(String subject) {
+    return CoreError.TABLE_UNKNOWN.fault(
+        "%s is authentic, but this `pawl` cannot decode it. If the file is the secret store's, use a"
+            + " `pawl` that includes the secret store.",
+        subject);
   }
 
   static List<BoundEnvelope> envelopesIn(Bytes key, Bytes row) {
@@ -120,10 +129,16 @@ final class StoredFile {
             new Part(location, envelope(entry.data()), List.of(new Found(location, entry.data()))));
       }
       if (entry.configuration().isEmpty()) {
-        OfflineKeys.CATALOG
-            .decodeEntry(opener.get().apply(entry))
-            .orElseThrow()
-            .forEach(it -> parts.accept(Part.of(location, it, it.command().envelopes())));
+        decode(entry).forEach(it -> parts.accept(Part.of(location, it, it.command().envelopes())));
+      }
+    }
+
+    private List<Proposal> decode(StoredEntry entry) {
+      Bytes authentic = opener.get().apply(entry);
+      try {
+        return OfflineKeys.CATALOG.decodeEntry(authentic).orElseThrow();
+      } catch (Fault unknown) {
+        throw undecodable("Entry %s in %s".formatted(entry.index(), file));
       }
     }
 
