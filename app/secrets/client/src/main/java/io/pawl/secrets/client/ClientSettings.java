@@ -79,8 +79,10 @@ public record ClientSettings(
     return of(addresses, Credentials.trusting(ca));
   }
 
-  /** Returns the settings for a connection's addresses, TLS context and timeouts. */
+  /** Returns the settings for a connection that has no token. */
   public static ClientSettings of(Connection connection) {
+    checkArgument(
+        connection.tokens().isEmpty(), "Pass the token to ClientSettings.withToken instead.");
     return new ClientSettings(
         connection.members(),
         connection.tls(),
