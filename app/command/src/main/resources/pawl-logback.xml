@@ -5,7 +5,7 @@
     <target>System.err</target>
     <encoder>
       <!-- Messages quote names that peers choose, which must not control the terminal. -->
-      <pattern>%d{ISO8601, UTC} %-5level %logger{0} %replace(%msg %ex{1}){'[\p{Cc}\p{Cf}]+', ' '}%nopex%n</pattern>
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC} %-5level %logger{0} %replace(%msg %ex{1}){'[\p{Cc}\p{Cf}]+', ' '}%nopex%n</pattern>
     </encoder>
   </appender>
 

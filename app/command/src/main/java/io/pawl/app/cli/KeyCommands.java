@@ -160,7 +160,7 @@ final class KeyCommands {
         "Rotates both keys, waits for re-encryption, retires all old keys, and has every member replace"
             + " its files. The cluster keeps serving. Every member must be running, and needs the disk"
             + " space for a snapshot and a copy of its store. Earlier backups still contain the old keys"
-            + " and data. A value that was deleted without --history is kept."
+            + " and data. The secret store keeps a value that was deleted without --history."
             + " If the command fails or is interrupted, run it again."
       },
       footer = "pawl rekey")
@@ -231,7 +231,7 @@ final class KeyCommands {
     @Option(
         names = "--purpose",
         paramLabel = "storage|raft",
-        description = "Key to rotate now: storage for values and transit keys, raft for the log.")
+        description = "Key to rotate now: storage for the data, raft for the log.")
     private @Nullable Purpose purpose;
 
     @Option(

@@ -88,7 +88,7 @@ public final class CertsCommand extends PawlCommand {
             + " offline, and give each member and operator only their own key: only file permissions"
             + " protect the CAs' keys."
       },
-      footer = "pawl certs generate ./certs --members n1,n2,n3 --operator admin --writer billing")
+      footer = "pawl certs generate ./certs --members n1,n2,n3 --application-operator alice")
   static final class Generate extends Issuing {
     @Parameters(
         paramLabel = "DIRECTORY",
@@ -210,7 +210,7 @@ public final class CertsCommand extends PawlCommand {
             + " certificates stay valid. A certificate keeps its kind, so one that was issued with"
             + " --members remains a member's."
       },
-      footer = "pawl certs renew ./certs n1 n2 n3 admin")
+      footer = "pawl certs renew ./certs n1 n2 n3 alice")
   static final class Renew extends Issuing {
     @Parameters(
         index = "0",
@@ -232,7 +232,7 @@ public final class CertsCommand extends PawlCommand {
       try {
         Certificates renewed = new Certificates(certificates.renew(names));
         console.warn(
-            "Renewing revokes nothing: an old key works until its certificate expires. If a client's key"
+            "Renewing revokes nothing: an old key works until its certificate expires. If the key of a client of the secret store"
                 + " was lost, issue a certificate with a new name, and run `pawl deny` on the old name."
                 + " For the key of a member, an application's operator or a CA, replace the CA.");
         return Stream.of(renewed);

@@ -21,13 +21,13 @@ public enum CliError implements Sentinel {
           + " apart, so they reveal no plaintext.",
       "Find out whether disks were rolled back, which also undoes writes and revocations,"
           + " or a process was cloned with its memory. If neither happened, report a bug."
-          + " Restart every member, run `pawl rekey`, and rotate every transit key. Older backups keep the repeated nonces."),
+          + " Restart every member, run `pawl rekey`, and in the secret store, rotate every transit key. Older backups keep the repeated nonces."),
   KEYSTREAM_REPEATED(
       Kind.CORRUPT,
       "Different ciphertexts have the same key, nonce and salt, so each reveals the"
           + " other's plaintext, and they allow forgery.",
       "Report a bug, and treat the secrets under that key as exposed. Restart every"
-          + " member, run `pawl rekey`, rotate every transit key, and replace those secrets.");
+          + " member, run `pawl rekey`, and replace those secrets. In the secret store, also rotate every transit key.");
 
   private final Definition definition;
 

@@ -14,8 +14,8 @@ import java.util.ServiceLoader;
 
 /**
  * What a server on the core adds to the {@code pawl} command. The secret store is such a server.
- * {@link ServiceLoader} finds the plug-in on the class path, and each default describes a {@code
- * pawl} without one.
+ * {@link ServiceLoader} finds the plug-in on the class path, and without one, {@code pawl} uses the
+ * default methods.
  *
  * <p>Every invocation creates the plug-in, so its constructor must load as little as possible.
  */

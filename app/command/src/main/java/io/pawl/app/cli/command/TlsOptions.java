@@ -40,7 +40,7 @@ public final class TlsOptions {
       paramLabel = "FILE",
       description =
           "CA certificates to trust (PEM): the server's CA for client commands, the clients' CA"
-              + " for `pawl serve`. Default: $PAWL_TLS_CA, and for client commands then the system's trust store.")
+              + " for the secret store's `pawl serve`. Default: $PAWL_TLS_CA, and for client commands then the system's trust store.")
   private @Nullable Path ca;
 
   /**

@@ -32,7 +32,6 @@ public final class ValueOutput {
       description = "Output file. Default: standard output.")
   private @Nullable Path file;
 
-  /** Returns whether the bytes go to a file, leaving standard output free for a summary. */
   /**
    * Checks that JSON and a value's raw bytes would not share standard output.
    *
@@ -46,6 +45,7 @@ public final class ValueOutput {
     return this;
   }
 
+  /** Returns whether the bytes go to a file, leaving standard output free for a summary. */
   public boolean isFile() {
     return file != null && !file.equals(STANDARD_OUTPUT);
   }
