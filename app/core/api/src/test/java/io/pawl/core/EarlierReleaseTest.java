@@ -138,7 +138,9 @@ final class EarlierReleaseTest {
 
   private static boolean awaitsUpgrade(Node node) {
     return node.health().warnings().stream()
-        .anyMatch(warning -> warning.kind() == Warning.Kind.UPGRADE_UNFINISHED);
+        .filter(warning -> warning.kind() == Warning.Kind.UPGRADE_UNFINISHED)
+        .anyMatch(
+            warning -> warning.message().contains("restores none of this database's backups"));
   }
 
   /**
