@@ -2,7 +2,8 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import io.pawl.adapters.ratis.disk.LogHook;
+import io.pawl.adapters.ratis.patches.log.PatchedLog;
+import io.pawl.adapters.ratis.patches.updater.RedeliveryPatch;
 import io.pawl.adapters.ratis.relay.LocalLeader;
 import io.pawl.adapters.ratis.timing.SlownessDetector;
 import io.pawl.adapters.ratis.timing.SlownessDetector.Activity;
@@ -34,7 +35,7 @@ final class HealthMonitor implements AutoCloseable {
 
   private final LogStateMachine stateMachine;
   private final RaftServer.Division division;
-  private final LogHook log;
+  private final PatchedLog log;
   private final LocalLeader local;
   private final Runnable relay;
   private final ScheduledExecutorService timer =
@@ -52,7 +53,7 @@ final class HealthMonitor implements AutoCloseable {
   HealthMonitor(
       LogStateMachine stateMachine,
       RaftServer.Division division,
-      LogHook log,
+      PatchedLog log,
       LocalLeader local,
       Runnable relay) {
     this.stateMachine = stateMachine;
@@ -130,7 +131,7 @@ final class HealthMonitor implements AutoCloseable {
         stateMachine.lastPosition(log.lastEntry()).index(),
         local.replicatedWithoutLeader(),
         committed,
-        UpdaterIndex.of(division));
+        RedeliveryPatch.of(division));
   }
 
   private Activity activity(boolean isApplying) {

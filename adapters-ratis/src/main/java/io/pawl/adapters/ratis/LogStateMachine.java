@@ -5,17 +5,19 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.base.Throwables;
 import io.pawl.adapters.ratis.disk.ConfigurationMac;
-import io.pawl.adapters.ratis.disk.LogHook;
 import io.pawl.adapters.ratis.disk.StoredLog;
-import io.pawl.adapters.ratis.disk.SyncMarkWriter;
+import io.pawl.adapters.ratis.patches.log.PatchedLog;
+import io.pawl.adapters.ratis.patches.log.UnrecordedSyncPatch;
+import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
+import io.pawl.adapters.ratis.patches.updater.HangingShutdownPatch;
+import io.pawl.adapters.ratis.patches.updater.LostReloadPatch;
+import io.pawl.adapters.ratis.patches.updater.RedeliveryPatch;
 import io.pawl.adapters.ratis.relay.LocalLeader.Prerequisites;
 import io.pawl.adapters.ratis.relay.LocalLeader.Results;
-import io.pawl.adapters.ratis.replication.ReadConfirmation;
 import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.adapters.ratis.sealed.SealedLog;
 import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
-import io.pawl.adapters.ratis.snapshot.SnapshotReload;
 import io.pawl.adapters.ratis.snapshot.Snapshotter;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -63,7 +65,7 @@ import org.jspecify.annotations.Nullable;
  * state diverge. Never return a failed future for an entry: Ratis would treat the failure as the
  * entry's result and move on to the next one.
  */
-final class LogStateMachine extends BaseStateMachine implements LogHook.Authenticator {
+final class LogStateMachine extends BaseStateMachine implements PatchedLog.Authenticator {
   private final Applier applier;
   private final LogCipher cipher;
   private final SealedLog sealedLog;
@@ -72,7 +74,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   private final StoredLog storedLog;
   private final SnapshotDirectory snapshotDirectory;
   private final Snapshotter snapshotter;
-  private final SyncMarkWriter syncMark;
+  private final UnrecordedSyncPatch syncMark;
   private final AppliedIndex appliedIndex = new AppliedIndex();
 
   private volatile boolean isDecrypting;
@@ -96,7 +98,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
       LogEngine.Settings settings,
       Applier applier,
       LogCipher cipher,
-      ReadConfirmation followers,
+      StaleReadPatch followers,
       Consumer<Fault> halt) {
     this.applier = applier;
     this.cipher = cipher;
@@ -108,7 +110,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
     this.snapshotDirectory = new SnapshotDirectory(storedLog.directory());
     this.snapshotter =
         new Snapshotter(settings, applier, snapshotDirectory, followers::lowestMatchIndex);
-    this.syncMark = new SyncMarkWriter(storedLog.syncMark(), e -> notifyLogFailed(e, null));
+    this.syncMark = new UnrecordedSyncPatch(storedLog.syncMark(), e -> notifyLogFailed(e, null));
     refreshAppliedIndex();
   }
 
@@ -122,7 +124,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   }
 
   @Override
-  public SyncMarkWriter data() {
+  public UnrecordedSyncPatch data() {
     return syncMark;
   }
 
@@ -191,13 +193,13 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
    * Waits until the current entry has been applied, and durably stores the leader's snapshot. Ratis
    * calls this when it has verified the last chunk, before it discards the log and replies.
    *
-   * @throws IllegalStateException if a {@link SnapshotReload} is pending. The leader then sends its
-   *     snapshot again
+   * @throws IllegalStateException if a {@link LostReloadPatch} is pending. The leader then sends
+   *     its snapshot again
    */
   @Override
   public void pause() {
     checkState(
-        !SnapshotReload.isPending(division()), "The previous snapshot is still being loaded.");
+        !LostReloadPatch.isPending(division()), "The previous snapshot is still being loaded.");
     applyLock.lock();
     try {
       getLifeCycle().transition(LifeCycle.State.PAUSING);
@@ -221,11 +223,11 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
           e instanceof Fault fault
               ? fault
               : StoreError.STORE_UNAVAILABLE.fault(e, "Cannot install the leader's snapshot."));
-      FailedUpdater.allowExit(division());
+      HangingShutdownPatch.allowExit(division());
       throw e;
     } catch (Error e) {
       halt.accept(Halts.faultOf(e));
-      FailedUpdater.allowExit(division());
+      HangingShutdownPatch.allowExit(division());
       throw e;
     }
   }
@@ -337,7 +339,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
       return CompletableFuture.completedFuture(new Results(apply(position, link, data)));
     } catch (RuntimeException | Error failure) {
       halt.accept(applyFailure(position, failure));
-      FailedUpdater.allowExit(division());
+      HangingShutdownPatch.allowExit(division());
       throw failure;
     }
   }
@@ -391,7 +393,7 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
       storedLog.syncConfiguration(index);
     } catch (IOException e) {
       notifyLogFailed(e, null);
-      FailedUpdater.allowExit(division());
+      HangingShutdownPatch.allowExit(division());
       throw new UncheckedIOException(e);
     }
   }
@@ -415,7 +417,8 @@ final class LogStateMachine extends BaseStateMachine implements LogHook.Authenti
   public long takeSnapshot() {
     long applied = getLastAppliedTermIndex().getIndex();
     RaftServer.Division division = division();
-    long known = Math.min(UpdaterIndex.of(division), division.getRaftLog().getLastCommittedIndex());
+    long known =
+        Math.min(RedeliveryPatch.of(division), division.getRaftLog().getLastCommittedIndex());
     return known < applied ? RaftLog.INVALID_LOG_INDEX : snapshotter.poll(applied);
   }
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.adapters.ratis.reflection.IdleThreads;
-import io.pawl.adapters.ratis.reflection.RatisRelease;
+import io.pawl.adapters.ratis.patches.reflection.RatisRelease;
+import io.pawl.adapters.ratis.patches.runtime.LingeringThreadsPatch;
+import io.pawl.adapters.ratis.patches.runtime.WallClockPatch;
+import io.pawl.adapters.ratis.patches.runtime.WrongClassLoaderPatch;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.log.Applier;
@@ -20,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 /** Replicates a node's log with Apache Ratis. */
 public final class RatisEngine implements LogEngine {
   static {
-    RatisClassLoader.pin();
+    WrongClassLoaderPatch.pin();
     disableExitByRatis();
   }
 
   @Override
   public void check() {
     RatisRelease.check();
-    MonotonicTimer.install();
-    IdleThreads.endPromptly();
+    WallClockPatch.install();
+    LingeringThreadsPatch.endPromptly();
   }
 
   @Override

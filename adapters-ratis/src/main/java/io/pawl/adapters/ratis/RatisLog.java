@@ -2,22 +2,27 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.disk.AuthenticatedHistory;
-import io.pawl.adapters.ratis.disk.LogHook;
 import io.pawl.adapters.ratis.disk.LogScrub;
 import io.pawl.adapters.ratis.disk.RequiredKeys;
 import io.pawl.adapters.ratis.disk.StoredLog;
-import io.pawl.adapters.ratis.election.SoloTerms;
+import io.pawl.adapters.ratis.patches.PatchedRpc;
+import io.pawl.adapters.ratis.patches.election.SoloElectionPatch;
+import io.pawl.adapters.ratis.patches.log.PatchedLog;
+import io.pawl.adapters.ratis.patches.replication.SlowHeartbeatPatch;
+import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
+import io.pawl.adapters.ratis.patches.runtime.DeadThreadPatch;
+import io.pawl.adapters.ratis.patches.runtime.IncompleteShutdownPatch;
+import io.pawl.adapters.ratis.patches.runtime.SharedThreads;
+import io.pawl.adapters.ratis.patches.updater.LostReloadPatch;
+import io.pawl.adapters.ratis.patches.updater.LostWakeupPatch;
+import io.pawl.adapters.ratis.patches.updater.RedeliveryPatch;
 import io.pawl.adapters.ratis.relay.Leader;
 import io.pawl.adapters.ratis.relay.LocalLeader;
 import io.pawl.adapters.ratis.relay.RaftPeers;
 import io.pawl.adapters.ratis.relay.RelayService;
 import io.pawl.adapters.ratis.relay.RemoteLeader;
-import io.pawl.adapters.ratis.replication.ReadConfirmation;
-import io.pawl.adapters.ratis.replication.ReplyExecutor;
-import io.pawl.adapters.ratis.replication.Signal;
 import io.pawl.adapters.ratis.snapshot.LogCompactor;
 import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
-import io.pawl.adapters.ratis.snapshot.SnapshotReload;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.adapters.ratis.transport.NetworkThreads;
 import io.pawl.domain.fault.Fault;
@@ -66,7 +71,7 @@ final class RatisLog implements RunningLog {
   private final LocalLeader local;
   private final RemoteLeader remote;
   private final ReadBarrier barrier;
-  private final LogHook logHook;
+  private final PatchedLog logHook;
   private final HealthMonitor health;
   private final LogCompactor compactor;
 
@@ -81,7 +86,7 @@ final class RatisLog implements RunningLog {
     NetworkThreads threads = resources.add(new NetworkThreads());
     this.cipher = cipher;
     stored = StoredLog.of(settings.files());
-    ReadConfirmation confirmation = new ReadConfirmation();
+    StaleReadPatch confirmation = new StaleReadPatch();
     stateMachine = new LogStateMachine(settings, applier, cipher, confirmation, halted::complete);
     resources.add(stateMachine.snapshotter());
     resources.add(stateMachine.data());
@@ -92,7 +97,7 @@ final class RatisLog implements RunningLog {
     // Ratis falls back on these peers whenever it has no configuration entry.
     boolean bootstraps = settings.bootstrap() && history.isEmpty() && isInitial(applier);
     List<RaftPeer> peers = bootstraps ? List.of(RaftPeers.peer(settings.self())) : List.of();
-    RatisThreads serverThreads = resources.add(new RatisThreads(settings.self().id()));
+    DeadThreadPatch serverThreads = resources.add(new DeadThreadPatch(settings.self().id()));
     server =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(settings.self().id()))
@@ -117,14 +122,14 @@ final class RatisLog implements RunningLog {
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     division = server.getDivision(group);
-    resources.add(() -> ServerShutdown.close(division));
+    resources.add(() -> IncompleteShutdownPatch.close(division));
     serverThreads.watch(division);
     RaftConfiguration fallback = division.getRaftConf();
-    Signal.installInUpdater(division);
-    UpdaterIndex.skipAppliedEntries(division);
-    ReplyExecutor.install(division);
+    LostWakeupPatch.installInUpdater(division);
+    RedeliveryPatch.skipAppliedEntries(division);
+    SlowHeartbeatPatch.install(division);
     logHook =
-        LogHook.install(
+        PatchedLog.install(
             division,
             new FileIdentity(stored.directory()),
             stateMachine.data()::commitLimit,
@@ -155,7 +160,7 @@ final class RatisLog implements RunningLog {
     RaftConfiguration members = division.getRaftConf();
     long lastTerm =
         Math.max(status().last().term(), stateMachine.getLastAppliedTermIndex().getTerm());
-    return SoloTerms.isSolo(lastTerm) && history.termOf(members) > lastTerm
+    return SoloElectionPatch.isSolo(lastTerm) && history.termOf(members) > lastTerm
         ? Optional.of("Its last entry is from a single member, and older than its configuration.")
         : history.notReadyReason(members).or(stateMachine.chain()::notReadyReason);
   }
@@ -289,7 +294,7 @@ final class RatisLog implements RunningLog {
   }
 
   private Optional<String> ownProblem() {
-    return SnapshotReload.isPending(division)
+    return LostReloadPatch.isPending(division)
         ? Optional.of("This member is loading a snapshot.")
         : health.diskProblem();
   }

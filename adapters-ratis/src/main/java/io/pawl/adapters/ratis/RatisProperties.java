@@ -6,6 +6,7 @@ import static io.pawl.adapters.ratis.transport.MessageLimits.MAX_MESSAGE_BYTES;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.disk.LogInspection;
+import io.pawl.adapters.ratis.patches.PatchedRpc;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.ports.log.LogEngine;
 import java.util.List;
@@ -77,15 +78,15 @@ final class RatisProperties {
     RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setForceSyncNum(properties, LogInspection.MAX_UNSYNCED_ENTRIES);
-    // Makes Ratis wait for the SyncMarkWriter after it has synced the log, rather than before.
+    // Makes Ratis wait for the UnrecordedSyncPatch after it has synced the log, rather than before.
     RaftServerConfigKeys.Log.StateMachineData.setSync(properties, false);
     // Metadata entries would append and sync a second entry for every commit, only to make the next
     // startup slightly faster.
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-    // Let queued appends share an fsync. FollowerAcks holds back their acknowledgements until it
+    // Let queued appends share an fsync. EarlyAckPatch holds back their acknowledgements until it
     // completes.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-    // ResendingAppender paces the requests itself.
+    // PatchedAppender paces the requests itself.
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
     // Refuse to start with a corrupted log. Harmless damage has already been repaired by then.
     RaftServerConfigKeys.Log.setCorruptionPolicy(

@@ -53,7 +53,7 @@ final class HostilePeerTest {
 
   @ParameterizedTest
   @EnumSource
-  @Justifies("TrailerFilter")
+  @Justifies("UnsafeTrailerPatch")
   void ratis_creates_the_object_that_a_peer_chooses(Trailer trailer) throws IOException {
     Attack attack = new Attack(Request.HEARTBEAT, trailer);
 

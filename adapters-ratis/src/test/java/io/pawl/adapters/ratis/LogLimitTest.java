@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.adapters.ratis.patches.updater.RedeliveryPatch;
 import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
 import io.pawl.adapters.ratis.snapshot.Snapshotter;
 import io.pawl.ports.log.LogEngine;
@@ -89,7 +90,7 @@ final class LogLimitTest {
       // Without a quorum, nothing is committed, so Ratis cannot have delivered an entry.
       cluster.start("n1");
 
-      assertThat(UpdaterIndex.of(cluster.log("n1").division()))
+      assertThat(RedeliveryPatch.of(cluster.log("n1").division()))
           .isEqualTo(cluster.applier("n1").applied().index());
     }
   }

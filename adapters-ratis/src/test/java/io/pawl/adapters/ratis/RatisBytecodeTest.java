@@ -27,7 +27,8 @@ final class RatisBytecodeTest {
   void no_caller_deserializes_what_a_peer_has_sent() {
     assertThat(callersOf("java.io.ObjectInputStream.<init>"))
         .containsExactlyInAnyOrder(
-            // These read the trailers of a peer, after TrailerFilter. Pawl sends snapshots itself,
+            // These read the trailers of a peer, after UnsafeTrailerPatch. Pawl sends snapshots
+            // itself,
             // so it reaches only the first.
             "GrpcLogAppender$AppendLogResponseHandler.onError",
             "GrpcLogAppender$InstallSnapshotResponseHandler.onError",

@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis;
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.replication.ReadConfirmation;
+import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Applier;
 import java.io.IOException;
@@ -102,7 +102,7 @@ final class ReadBarrierTest {
         new TestCluster(directory, 1).settings("n1", null),
         applier,
         new FakeCipher(),
-        new ReadConfirmation(),
+        new StaleReadPatch(),
         halt -> {});
   }
 }

@@ -4,8 +4,8 @@ package io.pawl.adapters.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
-import io.pawl.adapters.ratis.election.RaftState;
-import io.pawl.adapters.ratis.reflection.RatisMethod;
+import io.pawl.adapters.ratis.patches.election.RaftState;
+import io.pawl.adapters.ratis.patches.reflection.RatisMethod;
 import io.pawl.domain.machine.Result;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;

@@ -8,7 +8,7 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.snapshot.SnapshotReload;
+import io.pawl.adapters.ratis.patches.updater.LostReloadPatch;
 import io.pawl.domain.machine.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -172,7 +172,7 @@ final class SnapshotReceivingTest {
     await(
         () ->
             log.status().applied() == snapshot.getIndex()
-                && !SnapshotReload.isPending(log.division()));
+                && !LostReloadPatch.isPending(log.division()));
   }
 
   /** Returns the complete and partial snapshots on the follower's disk. */

@@ -6,7 +6,7 @@ import static io.pawl.adapters.ratis.RaftRequests.snapshotChunks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.pawl.adapters.ratis.snapshot.SnapshotReload;
+import io.pawl.adapters.ratis.patches.updater.LostReloadPatch;
 import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +28,7 @@ final class SnapshotReloadTest {
 
   @Test
   @Tag("faults")
-  @Justifies("SnapshotReload")
+  @Justifies("LostReloadPatch")
   void ratis_never_loads_a_snapshot_that_arrives_as_the_previous_reload_ends() throws Exception {
     SlowDisk machine = new SlowDisk();
     try (Breakpoint breakpoint = new Breakpoint("n2", END_OF_RELOAD);
@@ -40,7 +40,7 @@ final class SnapshotReloadTest {
       leader.installAll(snapshotChunks(OLD_TERM, TermIndex.valueOf(OLD_TERM, 20)));
       breakpoint.release();
 
-      Deadline.await(() -> !SnapshotReload.isPending(follower.division()));
+      Deadline.await(() -> !LostReloadPatch.isPending(follower.division()));
       assertThat(machine.getLifeCycleState()).isEqualTo(LifeCycle.State.PAUSED);
       // The updater now looks for a purged entry forever, and would keep the server from closing.
       breakpoint.killThread();

@@ -3,8 +3,8 @@ package io.pawl.adapters.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.adapters.ratis.disk.OpenSegment;
 import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.adapters.ratis.patches.log.UnpurgedSegmentPatch;
 import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -136,7 +136,7 @@ final class SnapshotterTest {
     var unused = Deadline.join(cluster.log("n1").takeSnapshot());
     cluster.append(2);
     cluster.awaitSameState();
-    var unusedIndex = OpenSegment.close(cluster.log("n1").division().getRaftLog());
+    var unusedIndex = UnpurgedSegmentPatch.close(cluster.log("n1").division().getRaftLog());
     cluster.append(3);
     cluster.awaitSameState();
     cluster.stop("n1");

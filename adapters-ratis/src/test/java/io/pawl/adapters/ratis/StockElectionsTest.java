@@ -31,7 +31,7 @@ final class StockElectionsTest {
   private final StockRpc rpc = new StockRpc();
 
   @Test
-  @Justifies("Elections.start")
+  @Justifies("StaleConfigurationPatch.start")
   void a_joining_node_refuses_to_vote() throws Exception {
     try (TestFollower voter = TestFollower.joining(directory, rpc::install);
         LeaderConnection candidate = voter.connect()) {
@@ -41,7 +41,7 @@ final class StockElectionsTest {
   }
 
   @Test
-  @Justifies("Elections.vote")
+  @Justifies("StaleConfigurationPatch.vote")
   void a_candidate_that_the_voter_has_not_heard_of_is_rejected() throws Exception {
     try (TestFollower voter = new TestFollower(directory, new SlowDisk(), rpc::install);
         LeaderConnection candidate = voter.connect()) {
@@ -52,7 +52,7 @@ final class StockElectionsTest {
   }
 
   @Test
-  @Justifies("Elections.followConfiguration")
+  @Justifies("StaleConfigurationPatch.followConfiguration")
   void a_joining_node_shuts_down_when_it_loses_the_leader() throws Exception {
     try (TestFollower node =
             TestFollower.joining(
@@ -69,7 +69,7 @@ final class StockElectionsTest {
   }
 
   @Test
-  @Justifies("SnapshotConfiguration")
+  @Justifies("EarlyConfigurationPatch")
   void a_deposed_leader_replaces_the_configuration_with_a_snapshot_chunk() throws Exception {
     try (TestFollower follower = TestFollower.joining(directory, rpc::install);
         LeaderConnection leaders = follower.connect()) {
@@ -84,7 +84,7 @@ final class StockElectionsTest {
 
   /** Ratis writes terms, votes and configurations like this. A full disk fails the same call. */
   @Test
-  @Justifies("LogHook.writeVote and StoredLog.syncConfiguration")
+  @Justifies("PatchedLog.writeVote and StoredLog.syncConfiguration")
   void a_failed_write_replaces_the_file_with_an_empty_one() throws Exception {
     Path file = Files.writeString(directory.resolve("raft-meta"), "term=1");
 
@@ -101,7 +101,7 @@ final class StockElectionsTest {
 
   /** A follower does not time out while it has an outstanding request. */
   @Test
-  @Justifies("Elections.restartTimer")
+  @Justifies("StaleConfigurationPatch.restartTimer")
   void a_rejected_snapshot_chunk_stays_outstanding() throws Exception {
     try (TestFollower follower = new TestFollower(directory, new SlowDisk(), rpc::install);
         LeaderConnection leader = follower.connect()) {

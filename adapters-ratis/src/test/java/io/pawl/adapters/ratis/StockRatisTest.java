@@ -110,7 +110,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("the wait for earlier appends in FollowerAcks")
+  @Justifies("the wait for earlier appends in EarlyAckPatch")
   void resent_entries_are_acknowledged_before_they_are_synced() throws Exception {
     try (TestFollower follower = follower();
         LeaderConnection first = follower.connect();
@@ -127,7 +127,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("FollowerAcks.whenSynced")
+  @Justifies("EarlyAckPatch.whenSynced")
   void entries_that_overwrite_others_are_acknowledged_before_they_are_synced() throws Exception {
     try (TestFollower follower = follower();
         LeaderConnection oldLeader = follower.connect();
@@ -152,7 +152,7 @@ final class StockRatisTest {
 
   /** The old leader can now commit an entry that the new leader does not have. */
   @Test
-  @Justifies("FollowerAcks.exclusively")
+  @Justifies("EarlyAckPatch.exclusively")
   void an_entry_is_acknowledged_after_a_vote_for_a_candidate_that_lacks_it() throws Exception {
     try (TestFollower follower = follower();
         LeaderConnection oldLeader = follower.connect()) {
@@ -172,7 +172,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("ResendingAppender.limitCommit")
+  @Justifies("PatchedAppender.limitCommit")
   void a_heartbeat_commits_an_entry_that_the_leader_may_not_have() throws Exception {
     try (TestFollower follower = follower();
         LeaderConnection leader = follower.connect()) {
@@ -187,7 +187,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("ResendingAppender.resendUnacknowledged")
+  @Justifies("PatchedAppender.resendUnacknowledged")
   void an_entry_is_not_resent_after_its_acknowledgement_is_lost() throws Exception {
     try (TestLeader leader = leader(1, FREQUENT_HEARTBEATS)) {
       FakeFollower follower = leader.follower(0);
@@ -203,7 +203,7 @@ final class StockRatisTest {
 
   /** A node that retries a failed join is in this state, and so never catches up. */
   @Test
-  @Justifies("the match index update in ResendingAppender.onReply")
+  @Justifies("the match index update in PatchedAppender.onReply")
   void entries_rejected_as_already_committed_never_count_as_replicated() throws Exception {
     try (TestLeader leader = unstartedLeader(2, FREQUENT_HEARTBEATS, properties -> {})) {
       leader.follower(1).rejectAsCommitted();
@@ -220,7 +220,7 @@ final class StockRatisTest {
    * The minimum wait is Ratis' only way to batch, and it applies even when nothing is in flight.
    */
   @Test
-  @Justifies("ResendingAppender.batchingMillisLeft")
+  @Justifies("PatchedAppender.batchingMillisLeft")
   void batching_delays_an_entry_even_if_no_request_is_in_flight() throws Exception {
     try (TestLeader leader = leader(1, RARE_HEARTBEATS)) {
       GrpcLogAppender stopped = rpc.appender(0);
@@ -241,7 +241,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("the 1 ms minimum in ResendingAppender.getWaitTimeMs")
+  @Justifies("the 1 ms minimum in PatchedAppender.getWaitTimeMs")
   void the_appender_spins_while_an_up_to_date_follower_is_disconnected() throws Exception {
     try (TestLeader leader = leader(1, RARE_HEARTBEATS)) {
       GrpcLogAppender appender = rpc.appender(0);
@@ -256,7 +256,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("ResendingAppender.announcementMillisLeft")
+  @Justifies("PatchedAppender.announcementMillisLeft")
   void followers_do_not_learn_of_a_commit_until_the_next_heartbeat() throws Exception {
     try (TestLeader leader = leader(1, RARE_HEARTBEATS)) {
       GrpcLogAppender appender = rpc.appender(0);
@@ -268,7 +268,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("Reconnector")
+  @Justifies("DeadConnectionPatch")
   void a_connection_that_never_responds_is_kept() throws Exception {
     try (TestLeader leader = leader(1, FREQUENT_HEARTBEATS)) {
       GrpcLogAppender appender = rpc.appender(0);
@@ -284,7 +284,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("PeerAddresses")
+  @Justifies("StaleAddressPatch")
   void the_first_address_of_a_peer_is_kept() throws Exception {
     List<String> dialed = new ArrayList<>();
     RaftPeer.Builder peer = RaftPeer.newBuilder().setId("n1");
@@ -305,7 +305,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("Signal")
+  @Justifies("LostWakeupPatch")
   void a_signal_sent_just_before_the_appender_waits_is_lost() throws Exception {
     AwaitForSignal signal = new AwaitForSignal("appender");
 
@@ -315,7 +315,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("the heartbeat rounds in ReadConfirmation and Leadership")
+  @Justifies("the heartbeat rounds in StaleReadPatch and Leadership")
   void a_partitioned_leader_serves_linearizable_reads() throws Exception {
     Consumer<RaftProperties> linearizable =
         properties ->
@@ -356,7 +356,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("OpenSegment")
+  @Justifies("UnpurgedSegmentPatch")
   void entries_in_the_open_segment_cannot_be_purged() {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       cluster.append(1);
@@ -370,7 +370,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("CandidateRpc")
+  @Justifies("UnfitCandidatePatch")
   void a_state_machine_cannot_veto_its_own_candidacy() {
     Stream<String> callbacks =
         Stream.of(

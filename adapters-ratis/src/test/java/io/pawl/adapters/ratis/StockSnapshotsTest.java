@@ -47,7 +47,7 @@ final class StockSnapshotsTest {
   private final SlowDisk disk = new SlowDisk();
 
   @Test
-  @Justifies("the separate thread in SnapshotSender")
+  @Justifies("the separate thread in BlockingTransferPatch")
   void a_follower_gets_no_heartbeats_while_a_chunk_is_in_flight() throws IOException {
     try (SnapshotLeader leader = new SnapshotLeader(directory, rpc::install)) {
       FakeSnapshotService joiner = leader.joiner().snapshots();
@@ -125,7 +125,7 @@ final class StockSnapshotsTest {
   }
 
   @Test
-  @Justifies("ReplicationSource")
+  @Justifies("CorruptSourcePatch")
   void a_snapshot_that_does_not_match_its_stored_digest_is_sent() throws IOException {
     try (SnapshotLeader leader = new SnapshotLeader(directory, this::sendInOneChunk)) {
       Path file = leader.snapshot().getFiles().get(0).getPath();
@@ -164,7 +164,7 @@ final class StockSnapshotsTest {
   }
 
   @Test
-  @Justifies("the syncs in SnapshotReceiver and SnapshotDirectory.publishReceived")
+  @Justifies("the syncs in PartialSnapshotPatch and SnapshotDirectory.publishReceived")
   void a_snapshot_is_acknowledged_before_it_is_synced() throws Exception {
     try (TestFollower follower = follower();
         LeaderConnection leader = follower.connect();
@@ -193,7 +193,7 @@ final class StockSnapshotsTest {
   }
 
   @Test
-  @Justifies("the deletions in SnapshotReceiver")
+  @Justifies("the deletions in PartialSnapshotPatch")
   void an_interrupted_transfer_is_never_deleted() throws Exception {
     try (TestFollower follower = follower();
         LeaderConnection leader = follower.connect()) {

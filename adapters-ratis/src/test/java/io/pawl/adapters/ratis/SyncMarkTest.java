@@ -7,7 +7,7 @@ import static io.pawl.adapters.ratis.RaftRequests.overwriting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.disk.SyncMark;
-import io.pawl.adapters.ratis.disk.SyncMarkWriter;
+import io.pawl.adapters.ratis.patches.log.UnrecordedSyncPatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ final class SyncMarkTest {
       throws IOException, ExecutionException, InterruptedException {
     SyncMark mark = new SyncMark(directory.resolve("mark"));
     mark.write(7);
-    try (SyncMarkWriter writer = new SyncMarkWriter(mark, failure -> {})) {
+    try (UnrecordedSyncPatch writer = new UnrecordedSyncPatch(mark, failure -> {})) {
       writer.open();
       CompletableFuture<Void> queuedWrite = writer.flush(9);
       assertThat(mark.read()).hasValue(7);

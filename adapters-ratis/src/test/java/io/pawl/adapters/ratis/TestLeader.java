@@ -3,8 +3,9 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.net.HostAndPort;
+import io.pawl.adapters.ratis.patches.PatchedRpc;
+import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
 import io.pawl.adapters.ratis.relay.RaftPeers;
-import io.pawl.adapters.ratis.replication.ReadConfirmation;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;
@@ -43,7 +44,7 @@ final class TestLeader implements AutoCloseable {
       TimeDuration.valueOf(300, TimeUnit.MILLISECONDS);
 
   private final List<FakeFollower> followers = new ArrayList<>();
-  private final ReadConfirmation confirmation = new ReadConfirmation();
+  private final StaleReadPatch confirmation = new StaleReadPatch();
   private final CheckedSupplier<RaftServer, IOException> newServer;
   private MemoryApplier applier = new MemoryApplier();
   private RaftServer server;
@@ -119,7 +120,7 @@ final class TestLeader implements AutoCloseable {
     return RaftPeerId.valueOf("n%s-1".formatted(follower + 1));
   }
 
-  static Parameters parameters(ReadConfirmation confirmation) {
+  static Parameters parameters(StaleReadPatch confirmation) {
     return new PatchedRpc.Dependencies(
             confirmation,
             Optional::empty,

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class WallClockTest {
 
   @Test
-  @Justifies("MonotonicTimer")
+  @Justifies("WallClockPatch")
   void a_timeout_waits_for_the_wall_clock() throws IOException {
     assertThat(runProbe(Duration.ofSeconds(1))).contains("expired: false");
   }

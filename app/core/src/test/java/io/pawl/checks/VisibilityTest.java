@@ -30,7 +30,7 @@ final class VisibilityTest {
   private static final Set<String> CREATED_BY_A_LIBRARY =
       Set.of(
           "io.pawl.adapters.mvstore.MvFilePath",
-          "io.pawl.adapters.ratis.PatchedRpc",
+          "io.pawl.adapters.ratis.patches.PatchedRpc",
           "io.pawl.adapters.ratis.StandaloneRpc");
 
   /** The secret store's sources are not read, so that the result is the same without them. */

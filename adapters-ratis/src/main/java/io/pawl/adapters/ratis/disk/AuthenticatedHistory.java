@@ -153,7 +153,7 @@ public final class AuthenticatedHistory {
    */
   public Optional<String> notReadyReason(RaftConfiguration current) {
     RaftConfiguration loaded = outdated;
-    // The previous members are not compared, because SoloTerms may have dropped them.
+    // The previous members are not compared, because SoloElectionPatch may have dropped them.
     return loaded != null
             && loaded.getLogEntryIndex() == current.getLogEntryIndex()
             && Set.copyOf(loaded.getCurrentPeers()).equals(Set.copyOf(current.getCurrentPeers()))

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.relay;
 
-import io.pawl.adapters.ratis.replication.ReadConfirmation;
+import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -51,7 +51,7 @@ public final class LocalLeader implements Leader {
   private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(5);
 
   private final RaftServer.Division division;
-  private final ReadConfirmation confirmation;
+  private final StaleReadPatch confirmation;
   private final Function<Proposal, Optional<Result>> admission;
   private final MembershipChanges changes;
   private final LogCipher cipher;
@@ -84,7 +84,7 @@ public final class LocalLeader implements Leader {
 
   public LocalLeader(
       RaftServer.Division division,
-      ReadConfirmation confirmation,
+      StaleReadPatch confirmation,
       LogCipher cipher,
       Function<Proposal, Optional<Result>> admission,
       Applier applier) {

@@ -2,8 +2,8 @@
 package io.pawl.adapters.ratis.relay;
 
 import com.google.common.collect.ImmutableList;
-import io.pawl.adapters.ratis.election.SoloTerms;
-import io.pawl.adapters.ratis.replication.ReadConfirmation;
+import io.pawl.adapters.ratis.patches.election.SoloElectionPatch;
+import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -69,8 +69,8 @@ final class MembershipChanges {
 
   private final RaftServer server;
   private final RaftServer.Division division;
-  private final ReadConfirmation confirmation;
-  private final SoloTerms soloTerms;
+  private final StaleReadPatch confirmation;
+  private final SoloElectionPatch soloTerms;
   private final Supplier<ClusterVersion> appliedVersion;
   private final ClientId clientId = ClientId.randomId();
   private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
@@ -88,13 +88,13 @@ final class MembershipChanges {
   MembershipChanges(
       RaftServer server,
       RaftServer.Division division,
-      ReadConfirmation confirmation,
+      StaleReadPatch confirmation,
       Supplier<ClusterVersion> appliedVersion) {
     this.appliedVersion = appliedVersion;
     this.server = server;
     this.division = division;
     this.confirmation = confirmation;
-    this.soloTerms = new SoloTerms(division);
+    this.soloTerms = new SoloElectionPatch(division);
   }
 
   /**

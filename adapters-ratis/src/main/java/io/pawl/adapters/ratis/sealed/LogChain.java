@@ -42,7 +42,7 @@ public final class LogChain {
 
   /**
    * Identifies a configuration. Omits the previous members of a joint configuration, because {@code
-   * SoloTerms} may drop them.
+   * SoloElectionPatch} may drop them.
    */
   private record ConfigurationId(long index, Set<RaftPeer> current) {
     static ConfigurationId of(RaftConfiguration members) {

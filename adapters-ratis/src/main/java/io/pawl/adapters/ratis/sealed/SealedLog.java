@@ -4,10 +4,10 @@ package io.pawl.adapters.ratis.sealed;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.adapters.ratis.reflection.Interceptor;
-import io.pawl.adapters.ratis.reflection.Interceptor.Handler;
-import io.pawl.adapters.ratis.reflection.Interceptor.Invocation;
-import io.pawl.adapters.ratis.reflection.RatisMethod;
+import io.pawl.adapters.ratis.patches.reflection.Interceptor;
+import io.pawl.adapters.ratis.patches.reflection.Interceptor.Handler;
+import io.pawl.adapters.ratis.patches.reflection.Interceptor.Invocation;
+import io.pawl.adapters.ratis.patches.reflection.RatisMethod;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.snapshot;
 
-import io.pawl.adapters.ratis.disk.OpenSegment;
 import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.adapters.ratis.patches.log.UnpurgedSegmentPatch;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Noop;
@@ -36,7 +36,7 @@ public record LogCompactor(
 
   public void compact() {
     try {
-      long last = OpenSegment.close(division.getRaftLog());
+      long last = UnpurgedSegmentPatch.close(division.getRaftLog());
       // A snapshot can only end at a proposal, but the segment may end with a configuration.
       // Appending a proposal lets the snapshot cover the whole segment, and keeps the log nonempty.
       var unused = log.propose(NOOP).join();

@@ -17,7 +17,7 @@ import org.apache.ratis.util.MD5FileUtil;
 
 /**
  * The temporary files of incoming snapshots. Ratis writes each transfer to a directory of its own,
- * {@code tmp/snapshot-ID}, and {@link SnapshotReceiver} ensures that there is at most one.
+ * {@code tmp/snapshot-ID}, and {@link PartialSnapshotPatch} ensures that there is at most one.
  *
  * @param groupDirectory the Raft group's storage directory
  */
@@ -38,7 +38,7 @@ public record SnapshotInbox(Path groupDirectory) {
   }
 
   /** Syncs the chunks that have been written so far. */
-  void sync() throws IOException {
+  public void sync() throws IOException {
     for (Path file : files()) {
       DurableFile.sync(file);
     }

@@ -30,18 +30,18 @@ public final class LibraryRules {
           .that(
               not(
                   named(
-                      "io.pawl.adapters.ratis.PatchedRpc",
-                      "io.pawl.adapters.ratis.election.CandidateRpc",
-                      "io.pawl.adapters.ratis.election.RaftState",
-                      "io.pawl.adapters.ratis.replication.AppendStream",
-                      "io.pawl.adapters.ratis.replication.Leadership",
-                      "io.pawl.adapters.ratis.replication.ObservedLeaderState",
-                      "io.pawl.adapters.ratis.replication.ReadConfirmation",
-                      "io.pawl.adapters.ratis.replication.ResendingAppender",
-                      "io.pawl.adapters.ratis.snapshot.SnapshotSender",
-                      "io.pawl.adapters.ratis.snapshot.SnapshotStream",
-                      "io.pawl.adapters.ratis.transport.PeerAddresses",
-                      "io.pawl.adapters.ratis.transport.Reconnector")))
+                      "io.pawl.adapters.ratis.patches.PatchedRpc",
+                      "io.pawl.adapters.ratis.patches.election.UnfitCandidatePatch",
+                      "io.pawl.adapters.ratis.patches.election.RaftState",
+                      "io.pawl.adapters.ratis.patches.replication.AppendStream",
+                      "io.pawl.adapters.ratis.patches.replication.Leadership",
+                      "io.pawl.adapters.ratis.patches.replication.ObservedLeaderState",
+                      "io.pawl.adapters.ratis.patches.replication.StaleReadPatch",
+                      "io.pawl.adapters.ratis.patches.replication.PatchedAppender",
+                      "io.pawl.adapters.ratis.patches.snapshot.BlockingTransferPatch",
+                      "io.pawl.adapters.ratis.patches.snapshot.SnapshotStream",
+                      "io.pawl.adapters.ratis.patches.transport.StaleAddressPatch",
+                      "io.pawl.adapters.ratis.patches.transport.DeadConnectionPatch")))
           .should(
               neverDependOn(
                   resideInAnyPackage(

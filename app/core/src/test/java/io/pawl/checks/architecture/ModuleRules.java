@@ -115,7 +115,7 @@ final class ModuleRules {
           .that()
           .resideInAPackage("io.pawl.adapters..")
           .and()
-          .resideOutsideOfPackage("io.pawl.adapters.ratis.reflection")
+          .resideOutsideOfPackage("io.pawl.adapters.ratis.patches.reflection")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(

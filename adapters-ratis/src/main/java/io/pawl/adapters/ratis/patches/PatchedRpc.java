@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches;
+
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.adapters.ratis.patches.election.UnfitCandidatePatch;
+import io.pawl.adapters.ratis.patches.reflection.RatisField;
+import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
+import io.pawl.adapters.ratis.patches.transport.UnsafeTrailerPatch;
+import io.pawl.adapters.ratis.transport.ExpiringTls;
+import io.pawl.adapters.ratis.transport.MemberTls;
+import io.pawl.adapters.ratis.transport.NetworkThreads;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Installs the patches of Ratis' RPCs. A custom RPC type is the only way to replace Ratis' log
+ * appender and the server behind its gRPC services.
+ */
+public final class PatchedRpc implements RpcType {
+  private static final String PARAMETER = Dependencies.class.getName();
+  private static final long HANDSHAKE_TIMEOUT_SECONDS = 10;
+
+  /** Ratis calls this constructor reflectively. */
+  public PatchedRpc() {}
+
+  /**
+   * The dependencies of the patches, which reach them through Ratis' {@link Parameters}.
+   *
+   * @param notReadyReason the reason why this member cannot lead, or empty if it can
+   * @param tls must trust only member certificates; null disables TLS
+   * @param clock used to detect that the certificate of an open connection has expired
+   * @param services registers additional gRPC services on the member port
+   */
+  public record Dependencies(
+      StaleReadPatch confirmation,
+      Supplier<Optional<String>> notReadyReason,
+      @Nullable SSLContext tls,
+      InstantSource clock,
+      NetworkThreads threads,
+      Consumer<NettyServerBuilder> services) {
+
+    public Parameters parameters() {
+      Parameters parameters = new Parameters();
+      parameters.put(PARAMETER, this, Dependencies.class);
+      return parameters;
+    }
+  }
+
+  @Override
+  public String name() {
+    return PatchedRpc.class.getName();
+  }
+
+  @Override
+  public RpcFactory newFactory(Parameters parameters) {
+    return new Factory(parameters, requireNonNull(parameters.get(PARAMETER, Dependencies.class)));
+  }
+
+  /** Ratis creates one for each server. */
+  private static final class Factory extends GrpcFactory {
+    private final Dependencies dependencies;
+
+    Factory(Parameters parameters, Dependencies dependencies) {
+      super(parameters);
+      this.dependencies = dependencies;
+    }
+
+    @Override
+    public GrpcServices newRaftServerRpc(RaftServer server) {
+      SSLContext tls = dependencies.tls();
+      PatchedServer patched = new PatchedServer(server);
+      GrpcServicesImpl.Builder builder =
+          GrpcServicesImpl.newBuilder()
+              .setServer(patched.proxy())
+              .setServerSslContextForClient(tls == null ? null : MemberTls.clientContext(tls))
+              .setCustomizer((netty, types) -> customize(netty));
+      GrpcServicesImpl services = builder.build();
+      // Set the event loops after build(). Ratis then uses them for each new channel, but does not
+      // shut them down.
+      RatisField.CLIENT_EVENT_LOOPS.set(builder, dependencies.threads().eventLoops());
+      UnsafeTrailerPatch.install(services);
+      return UnfitCandidatePatch.wrap(
+          services, server, patched::start, dependencies.notReadyReason());
+    }
+
+    private NettyServerBuilder customize(NettyServerBuilder builder) {
+      SSLContext tls = dependencies.tls();
+      if (tls != null) {
+        builder.protocolNegotiator(
+            new ExpiringTls(MemberTls.serverContext(tls), dependencies.clock()));
+      }
+      dependencies.threads().configure(builder);
+      dependencies.services().accept(builder);
+      return builder.handshakeTimeout(HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public LogAppender newLogAppender(
+        RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+      return dependencies.confirmation().appender(server, state, follower);
+    }
+  }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.log;
+
+import com.google.common.base.Throwables;
+import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
+import io.pawl.ports.support.SectorReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.apache.ratis.protocol.exceptions.ChecksumException;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.StateMachine;
+
+/**
+ * Tells the state machine when a leader finds corruption in the files that it replicates from.
+ * Ratis would resend a corrupt snapshot, or reread a corrupt segment, forever.
+ */
+public record CorruptSourcePatch(StateMachine stateMachine) {
+
+  /** Reports a snapshot whose content no longer matches its digest, and returns the fault. */
+  public Fault onChanged(Path snapshot) {
+    return report("The snapshot %s has changed on disk.".formatted(snapshot));
+  }
+
+  /** Reports a missing snapshot, unless it was deleted because there is a newer one. */
+  public void onMissing(SnapshotInfo snapshot) {
+    if (snapshot.equals(stateMachine.getStateMachineStorage().getLatestSnapshot())) {
+      throw report("The snapshot %s is missing.".formatted(snapshot.getFiles().get(0).getPath()));
+    }
+  }
+
+  private Fault report(String detail) {
+    Fault corruption = LogError.SNAPSHOT_MALFORMED.fault(detail);
+    stateMachine.event().notifyLogFailed(corruption, null);
+    return corruption;
+  }
+
+  /** Reports a failed read if it proves corruption. A read also fails if its entry was purged. */
+  public void onReadFailure(RaftLogIOException failure, StoredLog log) {
+    if (Throwables.getCausalChain(failure).stream().anyMatch(ChecksumException.class::isInstance)) {
+      stateMachine.event().notifyLogFailed(failure, null);
+    } else if (Throwables.getRootCause(failure).getClass() == IOException.class) {
+      // The JDK reports a device error as a plain IOException, so look for a bad sector.
+      SectorReader.findBadSector(log.directory().resolve(StoredLog.SEGMENT_DIRECTORY))
+          .map(file -> LogError.LOG_DAMAGED.fault(failure, "%s has a bad sector.", file))
+          .ifPresent(damage -> stateMachine.event().notifyLogFailed(damage, null));
+    }
+  }
+}

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.log;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.pawl.adapters.ratis.disk.SyncMark;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.util.function.CheckedRunnable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the {@link SyncMark} of a running log current (ADR 0086).
+ *
+ * <p>The mark is written after each sync of the log and before the entries are acknowledged, so it
+ * is exact after a process crash. It is itself synced in the background, which spares every commit
+ * a second fsync, and so may lag after a power failure.
+ */
+public final class UnrecordedSyncPatch implements StateMachine.DataApi, Closeable {
+  private static final Duration SYNC_INTERVAL = Duration.ofMillis(100);
+
+  private final SyncMark stored;
+  private final Consumer<IOException> onFailure;
+  private final AtomicBoolean isDirty = new AtomicBoolean();
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          new ThreadFactoryBuilder().setNameFormat("pawl-sync-mark").setDaemon(true).build());
+
+  /** Unlike a channel, this is not closed by an interrupt. Null until the log starts. */
+  private volatile @Nullable RandomAccessFile file;
+
+  private long mark;
+
+  /**
+   * For each queued truncation, the last index that it keeps. The mark must not exceed any of them.
+   */
+  private final List<Long> ceilings = new ArrayList<>();
+
+  private volatile long commitLimit = Long.MAX_VALUE;
+
+  public UnrecordedSyncPatch(SyncMark stored, Consumer<IOException> onFailure) {
+    this.stored = stored;
+    this.onFailure = onFailure;
+  }
+
+  /** Opens the mark's file. Must be called before the log starts. */
+  public synchronized void open() throws IOException {
+    mark = stored.read().orElse(RaftLog.INVALID_LOG_INDEX);
+    file = new RandomAccessFile(stored.file().toFile(), "rw");
+    long interval = SYNC_INTERVAL.toMillis();
+    timer.scheduleWithFixedDelay(
+        () -> attempt(this::syncIfDirty), interval, interval, MILLISECONDS);
+  }
+
+  /**
+   * Advances the mark once the log is synced. Ratis calls this before the sync and waits for the
+   * result after it, so the mark is written during that wait.
+   */
+  @Override
+  public CompletableFuture<Void> flush(long index) {
+    return new WhenAwaited(() -> write(index));
+  }
+
+  /**
+   * Durably lowers the mark before the entries from {@code index} on are removed. Ratis calls this
+   * when it queues the truncation, and waits for the result once the entries are gone. The mark is
+   * capped until then, because writes that were queued earlier would raise it again.
+   */
+  @Override
+  public CompletableFuture<Void> truncate(long index) {
+    attempt(
+        () -> {
+          addCeiling(index - 1);
+          file().getFD().sync();
+        });
+    return new WhenAwaited(() -> removeCeiling(index - 1));
+  }
+
+  /** Records a snapshot from the leader. It replaces the log, along with any queued truncation. */
+  public synchronized void onSnapshotReceived(long index) throws IOException {
+    ceilings.clear();
+    write(Math.max(mark, index));
+  }
+
+  /**
+   * Returns the last index that may be committed. While a truncation is queued, Ratis' flush index
+   * still counts the old entries, so Ratis would treat their replacements as already synced. The
+   * first sync after the truncation lifts the limit. Never blocks.
+   */
+  public long commitLimit() {
+    return commitLimit;
+  }
+
+  private synchronized void addCeiling(long index) throws IOException {
+    ceilings.add(index);
+    write(mark);
+  }
+
+  private synchronized void removeCeiling(long index) {
+    ceilings.remove(Long.valueOf(index));
+  }
+
+  private synchronized void write(long index) throws IOException {
+    commitLimit = ceilings.stream().reduce(Long.MAX_VALUE, Math::min);
+    mark = Math.min(index, commitLimit);
+    file().seek(0);
+    file().write(SyncMark.encode(mark).toArray());
+    isDirty.set(true);
+  }
+
+  private void syncIfDirty() throws IOException {
+    if (isDirty.getAndSet(false)) {
+      // Skipping the metadata avoids a commit of the file system's journal.
+      file().getChannel().force(/* metaData= */ false);
+    }
+  }
+
+  private RandomAccessFile file() {
+    return requireNonNull(file);
+  }
+
+  private void attempt(CheckedRunnable<IOException> action) {
+    try {
+      action.run();
+    } catch (IOException e) {
+      onFailure.accept(e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    timer.shutdown();
+    try (RandomAccessFile opened = file) {
+      if (opened != null) {
+        opened.getFD().sync();
+      }
+    }
+  }
+
+  /** Runs an action in {@link #get}, because Ratis has no callback at the point where it waits. */
+  private static final class WhenAwaited extends CompletableFuture<Void> {
+    private final CheckedRunnable<IOException> action;
+
+    WhenAwaited(CheckedRunnable<IOException> action) {
+      this.action = action;
+      complete(null);
+    }
+
+    @Override
+    public Void get() throws InterruptedException, ExecutionException {
+      try {
+        action.run();
+      } catch (IOException e) {
+        throw new ExecutionException(e);
+      }
+      return super.get();
+    }
+  }
+}

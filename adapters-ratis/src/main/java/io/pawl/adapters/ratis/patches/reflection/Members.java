@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.reflection;
+
+import static java.util.stream.Collectors.joining;
+
+import io.pawl.domain.fault.LogError;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Finds the fields and methods of Ratis' classes, or throws {@code LOG_UNSUPPORTED}. Classes are
+ * named relative to {@code org.apache.ratis}, and types by their simple names, because most of them
+ * are not public.
+ */
+final class Members {
+  private Members() {}
+
+  static Field field(String owner, String declaration) {
+    return find(
+        owner, declaration, Stream.of(load(owner).getDeclaredFields()), Members::declaration);
+  }
+
+  /** A constructor has the name {@code new}. */
+  static Executable method(String owner, String signature) {
+    Class<?> type = load(owner);
+    Method[] methods = type.isInterface() ? type.getMethods() : type.getDeclaredMethods();
+    return find(
+        owner,
+        signature,
+        Stream.<Executable>concat(Stream.of(methods), Stream.of(type.getDeclaredConstructors())),
+        Members::signature);
+  }
+
+  private static Class<?> load(String name) {
+    try {
+      return Class.forName(
+          "org.apache.ratis." + name, /* initialize= */ false, Members.class.getClassLoader());
+    } catch (ClassNotFoundException e) {
+      throw LogError.LOG_UNSUPPORTED.fault(e, "Ratis has no class %s.", name);
+    }
+  }
+
+  private static <M extends AccessibleObject> M find(
+      String owner, String wanted, Stream<M> members, Function<M, String> describe) {
+    List<M> found = members.filter(member -> describe.apply(member).equals(wanted)).toList();
+    if (found.size() != 1 || !found.get(0).trySetAccessible()) {
+      throw LogError.LOG_UNSUPPORTED.fault("Cannot access `%s` in Ratis' %s.", wanted, owner);
+    }
+    return found.get(0);
+  }
+
+  private static String declaration(Field field) {
+    return field.getType().getSimpleName() + " " + field.getName();
+  }
+
+  private static String signature(Executable method) {
+    String name = method instanceof Method ? method.getName() : "new";
+    return Stream.of(method.getParameterTypes())
+        .map(Class::getSimpleName)
+        .collect(joining(", ", name + "(", ")"));
+  }
+}

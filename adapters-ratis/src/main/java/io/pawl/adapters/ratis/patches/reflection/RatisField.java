@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.reflection;
+
+import com.google.common.base.Suppliers;
+import java.lang.reflect.Field;
+import java.util.function.Supplier;
+
+/** The private fields of Ratis that the patches read or replace. */
+@SuppressWarnings("ImmutableEnumChecker") // The supplier only caches a lookup.
+public enum RatisField {
+  SERVER_LIFE_CYCLE("server.impl.RaftServerProxy", "LifeCycle lifeCycle"),
+  SERVER_STATE("server.impl.RaftServerImpl", "ServerState state"),
+  ROLE("server.impl.RaftServerImpl", "RoleInfo role"),
+  SERVER_EXECUTOR("server.impl.RaftServerImpl", "ExecutorService serverExecutor"),
+  DIVISION_PROPERTIES("server.impl.RaftServerImpl", "DivisionProperties divisionProperties"),
+  ELECTION("server.impl.RoleInfo", "AtomicReference leaderElection"),
+  LEADER_STATE("server.impl.RoleInfo", "AtomicReference leaderState"),
+  LEADER_THREAD("server.impl.LeaderStateImpl", "EventProcessor processor"),
+  SKIP_PRE_VOTE("server.impl.LeaderElection", "boolean skipPreVote"),
+  LOG("server.impl.ServerState", "MemoizedSupplier log"),
+  UPDATER("server.impl.ServerState", "MemoizedSupplier stateMachineUpdater"),
+  UPDATER_INDEX("server.impl.StateMachineUpdater", "RaftLogIndex appliedIndex"),
+  UPDATER_SIGNAL("server.impl.StateMachineUpdater", "AwaitForSignal awaitForSignal"),
+  UPDATER_STOP_INDEX("server.impl.StateMachineUpdater", "AtomicReference stopIndex"),
+  UPDATER_STATE("server.impl.StateMachineUpdater", "State state"),
+  LOG_CACHE("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogCache cache"),
+  LOG_WORKER("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogWorker fileLogWorker"),
+  WORKER_RUNNING("server.raftlog.segmented.SegmentedRaftLogWorker", "boolean running"),
+  WORKER_EXECUTOR(
+      "server.raftlog.segmented.SegmentedRaftLogWorker", "ExecutorService workerThreadExecutor"),
+  APPEND_STREAM("grpc.server.GrpcLogAppender", "StreamObservers appendLogRequestObserver"),
+  PEER_CHANNELS("util.PeerProxyMap", "Map peers"),
+  TIMERS("util.TimeoutTimer", "List timers"),
+  GRPC_RESOURCES("thirdparty.io.grpc.internal.SharedResourceHolder", "SharedResourceHolder holder"),
+  GRPC_DESTROYER_FACTORY(
+      "thirdparty.io.grpc.internal.SharedResourceHolder",
+      "ScheduledExecutorFactory destroyerFactory"),
+  NETTY_IDLE_CHECK(
+      "thirdparty.io.netty.util.concurrent.GlobalEventExecutor",
+      "ScheduledFutureTask quietPeriodTask"),
+  NETTY_TASK_DEADLINE(
+      "thirdparty.io.netty.util.concurrent.ScheduledFutureTask", "long deadlineNanos"),
+  NETTY_TASK_PERIOD("thirdparty.io.netty.util.concurrent.ScheduledFutureTask", "long periodNanos"),
+  CLIENT_EVENT_LOOPS("grpc.server.GrpcServicesImpl$Builder", "EventLoopGroup clientWorkers"),
+  CLIENTS("server.RaftServerRpcWithProxy", "Supplier proxiesSupplier"),
+  CLIENT_FACTORY("util.PeerProxyMap", "CheckedFunction createProxy"),
+  CHANNEL("grpc.server.GrpcServerProtocolClient", "ManagedChannel channel"),
+  HEARTBEAT_CHANNEL("grpc.server.GrpcServerProtocolClient", "ManagedChannel hbChannel"),
+  BLOCKING_STUB(
+      "grpc.server.GrpcServerProtocolClient", "RaftServerProtocolServiceBlockingStub blockingStub"),
+  HEARTBEAT_STUB(
+      "grpc.server.GrpcServerProtocolClient", "RaftServerProtocolServiceStub hbAsyncStub"),
+  ASYNC_STUB("grpc.server.GrpcServerProtocolClient", "RaftServerProtocolServiceStub asyncStub");
+
+  private final Supplier<Field> field;
+
+  RatisField(String owner, String declaration) {
+    field = Suppliers.memoize(() -> Members.field(owner, declaration));
+  }
+
+  public Field resolve() {
+    return field.get();
+  }
+
+  public Object getStatic() {
+    return get(resolve().getDeclaringClass());
+  }
+
+  public Object get(Object owner) {
+    try {
+      return resolve().get(owner);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("Cannot read %s.".formatted(resolve()), e);
+    }
+  }
+
+  public void set(Object owner, Object value) {
+    try {
+      resolve().set(owner, value);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("Cannot replace %s.".formatted(resolve()), e);
+    }
+  }
+}

@@ -1,0 +1,334 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.replication;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.adapters.ratis.patches.election.RaftState;
+import io.pawl.adapters.ratis.timing.SharedTimer;
+import io.pawl.ports.support.Timers;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One term in which this member is the leader. Runs the heartbeat rounds with which {@link
+ * StaleReadPatch} confirms that it still is.
+ */
+final class Leadership {
+  /** How long a round waits before it involves all followers. Exceeds a typical LAN round trip. */
+  private static final long FAN_OUT_DELAY_MILLIS = 5;
+
+  private static final Executor AFTER_FAN_OUT_DELAY =
+      SharedTimer.DELAYS.delayedExecutor(
+          FAN_OUT_DELAY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
+
+  /** Keeps an appender that fails at once from spinning. */
+  private static final Executor AFTER_RESTART_DELAY =
+      SharedTimer.DELAYS.delayedExecutor(50, TimeUnit.MILLISECONDS, Timers.WORKERS);
+
+  private final RaftServer.Division division;
+  private final LeaderState state;
+  private final Timestamp startedAt = Timestamp.currentTime();
+
+  /** Every follower of this term, including those whose appender has stopped. */
+  private final Map<RaftPeerId, FollowerInfo> followers = new ConcurrentHashMap<>();
+
+  @GuardedBy("this")
+  private final Map<RaftPeerId, PatchedAppender> appenders = new HashMap<>();
+
+  /** Reads that arrived after the current round started. */
+  @GuardedBy("this")
+  private List<CompletableFuture<Boolean>> waiting = new ArrayList<>();
+
+  @GuardedBy("this")
+  private @Nullable Round current;
+
+  Leadership(RaftServer.Division division, LeaderState state) {
+    this.division = division;
+    this.state = state;
+  }
+
+  boolean belongsTo(LeaderState other) {
+    return state == other;
+  }
+
+  /** Creates an appender for a follower, replacing any previous one. */
+  synchronized LogAppender appender(FollowerInfo follower) {
+    PatchedAppender appender =
+        new PatchedAppender(
+            division,
+            new ObservedLeaderState(state, this::onReply, this::onFailure),
+            follower,
+            this::onStop);
+    appenders.put(follower.getId(), appender);
+    followers.put(follower.getId(), follower);
+    return appender;
+  }
+
+  /**
+   * Replaces a failed appender on another thread, because Ratis may be waiting for the appender's
+   * thread under the server's lock.
+   */
+  private void onFailure(LogAppender appender) {
+    AFTER_RESTART_DELAY.execute(() -> replace(appender));
+  }
+
+  /**
+   * Replaces an appender that has died, and works around two defects in Ratis. For a joining node,
+   * Ratis starts no replacement, and then adds the node as if it had caught up. For a member, Ratis
+   * marks the replacement as not caught up, and so removes it when any later join fails.
+   */
+  private void replace(LogAppender failed) {
+    FollowerInfo follower = failed.getFollower();
+    synchronized (division) {
+      if (!appenderOf(follower).equals(Optional.of(failed))) {
+        return; // The term, the join or the membership has ended.
+      }
+      boolean isJoining = state.isFollowerBootstrapping(follower);
+      state.restart(failed);
+      try {
+        if (appenderOf(follower).isEmpty()) {
+          RaftState.startAppender(state, follower.getPeer());
+        }
+        if (!isJoining) {
+          RaftState.markCaughtUp(follower(follower.getId()).orElseThrow());
+        }
+      } catch (IOException | RuntimeException e) {
+        division.getStateMachine().event().notifyLogFailed(e, null);
+      }
+    }
+  }
+
+  private synchronized Optional<LogAppender> appenderOf(FollowerInfo follower) {
+    return Optional.ofNullable(appenders.get(follower.getId()));
+  }
+
+  Optional<FollowerInfo> follower(RaftPeerId id) {
+    return Optional.ofNullable(followers.get(id));
+  }
+
+  Collection<FollowerInfo> followers() {
+    return followers.values();
+  }
+
+  synchronized void announceCommit(RaftPeerId follower, long index) {
+    PatchedAppender appender = appenders.get(follower);
+    if (appender != null) {
+      appender.announceCommit(index);
+    }
+  }
+
+  long ageMillis() {
+    return startedAt.elapsedTimeMs();
+  }
+
+  /**
+   * Completes with true once a quorum has acknowledged requests sent after this call, or with false
+   * if none does so within the maximum election timeout.
+   *
+   * <p>Only one round of heartbeats runs at a time. Reads that arrive during a round share the next
+   * one.
+   */
+  CompletableFuture<Boolean> confirm() {
+    CompletableFuture<Boolean> read = new CompletableFuture<>();
+    synchronized (this) {
+      if (appenders.isEmpty()) {
+        return CompletableFuture.completedFuture(false);
+      }
+      waiting.add(read);
+    }
+    startRound();
+    return read;
+  }
+
+  /** Sends heartbeats to just enough followers for a quorum, and to the rest if those are slow. */
+  private void startRound() {
+    Round round;
+    List<PatchedAppender> targets;
+    synchronized (this) {
+      if (current != null || waiting.isEmpty()) {
+        return;
+      }
+      RaftConfiguration members = division.getRaftConf();
+      round = new Round(waiting, appenders.values(), members, division.getId());
+      waiting = new ArrayList<>();
+      current = round;
+      // Prefer recent responders, which skips members that are down or installing a snapshot.
+      targets =
+          idleAppenders()
+              .sorted(Comparator.comparingLong(PatchedAppender::lastReplyNanos).reversed())
+              // The leader plus half of the members is a quorum.
+              .limit(members.getCurrentPeers().size() / 2)
+              .toList();
+    }
+    targets.forEach(LogAppender::triggerHeartbeat);
+    AFTER_FAN_OUT_DELAY.execute(() -> onSlowRound(round));
+    var unused = round.result.thenAccept(confirmed -> finishRound(round, confirmed));
+
+    if (round.firstCallIds.isEmpty()) {
+      round.result.complete(false);
+    }
+  }
+
+  /**
+   * Extends an unfinished round to all followers. Its timeout starts only now, which saves most
+   * rounds a timer.
+   */
+  private void onSlowRound(Round round) {
+    Timers.completeOnTimeout(
+        round.result, false, division.properties().maxRpcTimeoutMs(), TimeUnit.MILLISECONDS);
+    fanOut(round);
+  }
+
+  @GuardedBy("this")
+  private Stream<PatchedAppender> idleAppenders() {
+    return appenders.values().stream().filter(appender -> !appender.isHeartbeatPending());
+  }
+
+  private void fanOut(Round round) {
+    List<PatchedAppender> others;
+    synchronized (this) {
+      if (current != round) {
+        return;
+      }
+      others = idleAppenders().filter(round::needsHeartbeat).toList();
+    }
+    others.forEach(LogAppender::triggerHeartbeat);
+  }
+
+  /** Completes the reads in arrival order. */
+  private void finishRound(Round round, boolean confirmed) {
+    List<CompletableFuture<Boolean>> reads = new ArrayList<>(round.reads);
+    synchronized (this) {
+      current = null;
+      if (!confirmed) {
+        reads.addAll(waiting);
+        waiting = new ArrayList<>();
+      }
+    }
+    startRound();
+    reads.forEach(read -> read.complete(confirmed));
+  }
+
+  /** Called for every follower reply, except those that carry a higher term. */
+  private void onReply(LogAppender appender, AppendEntriesReplyProto reply) {
+    Round round;
+    boolean isSuccess;
+    boolean isComplete;
+    boolean needsHeartbeat;
+    synchronized (this) {
+      PatchedAppender registered = appenders.get(appender.getFollowerId());
+      if (registered != appender) {
+        return;
+      }
+      registered.onReply(reply);
+      round = current;
+      if (round == null) {
+        return;
+      }
+      isSuccess = reply.getResult() == AppendResult.SUCCESS;
+      isComplete = isSuccess && round.recordAck(registered, reply.getServerReply().getCallId());
+      needsHeartbeat = !isComplete && round.needsHeartbeat(registered);
+    }
+    if (isComplete) {
+      round.result.complete(true);
+    } else if (needsHeartbeat) {
+      appender.triggerHeartbeat();
+    } else if (!isSuccess) {
+      fanOut(round);
+    }
+  }
+
+  /**
+   * Ratis stops a single appender to replace it, and all of them when the term ends. Once none is
+   * left, the current round cannot succeed.
+   */
+  private void onStop(LogAppender appender) {
+    Round round;
+    synchronized (this) {
+      appenders.remove(appender.getFollowerId(), appender);
+      if (!appenders.isEmpty()) {
+        return;
+      }
+      round = current;
+    }
+    if (round != null) {
+      round.result.complete(false);
+    }
+  }
+
+  /** One round of heartbeats. All but {@code result} is guarded by the {@link Leadership} lock. */
+  private static final class Round {
+    private final CompletableFuture<Boolean> result = new CompletableFuture<>();
+    private final List<CompletableFuture<Boolean>> reads;
+
+    /**
+     * For each appender, the first call ID sent after the reads arrived. An appender that is
+     * missing from the map was created later, so all of its calls count.
+     */
+    private final Map<PatchedAppender, Long> firstCallIds = new HashMap<>();
+
+    private final Set<RaftPeerId> confirmedBy = new HashSet<>();
+
+    /** During joint consensus, both the old and the new configuration need a majority. */
+    private final List<Collection<RaftPeer>> configurations;
+
+    Round(
+        List<CompletableFuture<Boolean>> reads,
+        Collection<PatchedAppender> appenders,
+        RaftConfiguration members,
+        RaftPeerId leader) {
+      this.reads = reads;
+      this.configurations = List.of(members.getCurrentPeers(), members.getPreviousPeers());
+      appenders.forEach(appender -> firstCallIds.put(appender, appender.getCallId()));
+      confirmedBy.add(leader);
+    }
+
+    boolean recordAck(PatchedAppender appender, long callId) {
+      return callId >= firstCallId(appender)
+          && confirmedBy.add(appender.getFollowerId())
+          && configurations.stream().allMatch(this::hasMajority);
+    }
+
+    private boolean hasMajority(Collection<RaftPeer> configuration) {
+      long confirmed =
+          configuration.stream().map(RaftPeer::getId).filter(confirmedBy::contains).count();
+      return configuration.isEmpty() || 2 * confirmed > configuration.size();
+    }
+
+    /**
+     * Whether this follower has yet to be sent a heartbeat in this round. Ratis can drop a
+     * heartbeat trigger while it is sending entries, so this is checked again on each reply.
+     */
+    boolean needsHeartbeat(PatchedAppender appender) {
+      return !confirmedBy.contains(appender.getFollowerId())
+          && appender.lastHeartbeatCallId() < firstCallId(appender);
+    }
+
+    private long firstCallId(PatchedAppender appender) {
+      return firstCallIds.getOrDefault(appender, 0L);
+    }
+  }
+}

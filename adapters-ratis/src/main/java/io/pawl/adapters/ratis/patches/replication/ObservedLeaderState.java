@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.replication;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards to Ratis' leader state and reports every AppendEntries reply to a listener. {@link
+ * Leadership} needs the replies to confirm reads, and Ratis does not expose them.
+ *
+ * <p>It also makes Ratis notice that a joining node has died. Ratis checks for that only when the
+ * node replies or the leader is idle, so under load a dead node blocks all membership changes.
+ *
+ * @param onFailure must replace an appender that has died, in place of Ratis
+ */
+record ObservedLeaderState(
+    LeaderState delegate,
+    BiConsumer<LogAppender, AppendEntriesReplyProto> listener,
+    Consumer<LogAppender> onFailure)
+    implements LeaderState {
+
+  @Override
+  public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
+    delegate.onAppendEntriesReply(appender, reply);
+    listener.accept(appender, reply);
+  }
+
+  @Override
+  public void restart(LogAppender appender) {
+    onFailure.accept(appender);
+  }
+
+  /** Omits every member's address and commit index, which only Ratis' own clients would read. */
+  @Override
+  public AppendEntriesRequestProto newAppendEntriesRequestProto(
+      FollowerInfo follower,
+      List<LogEntryProto> entries,
+      @Nullable TermIndex previous,
+      long callId) {
+    return delegate.newAppendEntriesRequestProto(follower, entries, previous, callId).toBuilder()
+        .clearCommitInfos()
+        .build();
+  }
+
+  @Override
+  public void checkHealth(FollowerInfo follower) {
+    delegate.checkHealth(follower);
+    if (delegate.isFollowerBootstrapping(follower)) {
+      // Despite its name, this only triggers the progress check for a joining node.
+      delegate.onFollowerSuccessAppendEntries(follower);
+    }
+  }
+
+  @Override
+  public boolean onFollowerTerm(FollowerInfo follower, long term) {
+    return delegate.onFollowerTerm(follower, term);
+  }
+
+  /**
+   * Only records the follower's commit index. Ratis would also wake every appender, and update
+   * watch requests, which Pawl does not make.
+   */
+  @Override
+  public void onFollowerCommitIndex(FollowerInfo follower, long index) {
+    follower.updateCommitIndex(index);
+  }
+
+  @Override
+  public void onFollowerSuccessAppendEntries(FollowerInfo follower) {
+    delegate.onFollowerSuccessAppendEntries(follower);
+  }
+
+  @Override
+  public boolean isFollowerBootstrapping(FollowerInfo follower) {
+    return delegate.isFollowerBootstrapping(follower);
+  }
+}

@@ -1,0 +1,357 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.replication;
+
+import io.pawl.adapters.ratis.patches.log.CorruptSourcePatch;
+import io.pawl.adapters.ratis.patches.log.PatchedLog;
+import io.pawl.adapters.ratis.patches.reflection.Interceptor;
+import io.pawl.adapters.ratis.patches.snapshot.BlockingTransferPatch;
+import io.pawl.adapters.ratis.patches.transport.DeadConnectionPatch;
+import io.pawl.adapters.ratis.patches.updater.LostWakeupPatch;
+import io.pawl.adapters.ratis.timing.SharedTimer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicates the log to one follower. It differs from Ratis' appender as follows (ADR 0014):
+ *
+ * <ul>
+ *   <li>It resends entries whose acknowledgement was lost. Ratis recovers only with the next entry,
+ *       which may never come because clients are waiting for this one.
+ *   <li>It sends immediately if no request is in flight. Otherwise it batches entries until the
+ *       reply arrives, for at most 5 ms, so that they share a request and an fsync. Ratis waits a
+ *       fixed time between requests, which is too long for one entry and too short for many.
+ *   <li>It continues with heartbeats while entries cross a slow link: see {@link SlowLinkPatch}.
+ *   <li>It does not busy-wait while an up-to-date follower is disconnected.
+ *   <li>It never lets a follower commit an unmatched entry: see {@link #limitCommit}.
+ *   <li>It continues with heartbeats while it sends a snapshot: see {@link BlockingTransferPatch}.
+ *   <li>It reports a corrupt snapshot or segment: see {@link CorruptSourcePatch}.
+ *   <li>It reconnects to a follower that does not respond: see {@link DeadConnectionPatch}.
+ *   <li>It never misses a wakeup: see {@link LostWakeupPatch}.
+ *   <li>It counts a follower's committed entries as replicated: see {@link #onReply}.
+ *   <li>It announces commits promptly, because follower reads wait for them: see {@link
+ *       #announcementMillisLeft}.
+ * </ul>
+ *
+ * <p>It also tracks heartbeats for {@link Leadership}.
+ */
+final class PatchedAppender extends GrpcLogAppender {
+  private static final long MAX_BATCH_DELAY_MILLIS = 5;
+
+  /**
+   * How long a new commit index waits for an entry to carry it. Exceeds the gap between a client's
+   * consecutive writes, even on a slow disk.
+   */
+  private static final long ANNOUNCEMENT_DELAY_MILLIS = 25;
+
+  private static final long TIMEOUTS_BEFORE_RECONNECT = 5;
+  private static final Executor AFTER_A_SECOND =
+      SharedTimer.DELAYS.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
+
+  private final int replyTimeoutMillis;
+  private final Consumer<LogAppender> onStop;
+  private final CorruptSourcePatch source;
+  private final LostWakeupPatch signal = new LostWakeupPatch("appender");
+  private final DeadConnectionPatch reconnector = new DeadConnectionPatch(getServerRpc());
+  private final BlockingTransferPatch snapshots;
+  private final SlowLinkPatch window;
+
+  /** Whether the follower needs a snapshot, and gets only heartbeats until it has installed it. */
+  private volatile boolean awaitsSnapshot;
+
+  /** When entries were last sent. Heartbeats do not count, because every read may cause one. */
+  private volatile Timestamp lastEntriesSentAt = Timestamp.currentTime();
+
+  /** The lowest index to resend if no reply arrives. */
+  private volatile long resendFrom = Long.MAX_VALUE;
+
+  /** The call ID of the last heartbeat. Call IDs start at 0. */
+  private volatile long lastHeartbeatCallId = -1;
+
+  /** The highest call ID that has received a reply. */
+  private volatile long lastReplyCallId = -1;
+
+  /** When the last reply arrived, or when this appender was created if none has. */
+  private volatile long lastReplyNanos = System.nanoTime();
+
+  /** The highest commit index sent. If that request is lost, a periodic heartbeat repeats it. */
+  private volatile long announcedCommit = RaftLog.INVALID_LOG_INDEX;
+
+  /** The highest commit index that a read on the follower is waiting for. */
+  private volatile long awaitedCommit = RaftLog.INVALID_LOG_INDEX;
+
+  /** Creates an appender that calls {@code onStop} once it has stopped sending. */
+  PatchedAppender(
+      RaftServer.Division server,
+      LeaderState state,
+      FollowerInfo follower,
+      Consumer<LogAppender> onStop) {
+    super(server, state, follower);
+    this.replyTimeoutMillis = server.properties().minRpcTimeoutMs();
+    this.onStop = onStop;
+    this.source = new CorruptSourcePatch(server.getStateMachine());
+    Duration transferTimeout =
+        Duration.ofMillis(
+            GrpcConfigKeys.Server.installSnapshotRequestTimeout(
+                    server.getRaftServer().getProperties())
+                .toLong(TimeUnit.MILLISECONDS));
+    this.snapshots = new BlockingTransferPatch(this, source, reconnector, transferTimeout);
+    this.window = new SlowLinkPatch(transferTimeout);
+  }
+
+  /** Must not use the fields of this class, because the superclass constructor calls it. */
+  @Override
+  public GrpcServicesImpl getServerRpc() {
+    return (GrpcServicesImpl) Interceptor.unwrap(getServer().getRaftServer().getServerRpc());
+  }
+
+  @Override
+  public AwaitForSignal getEventAwaitForSignal() {
+    return signal;
+  }
+
+  @Override
+  public CompletableFuture<LifeCycle.State> stopAsync() {
+    CompletableFuture<LifeCycle.State> stopped = super.stopAsync();
+    onStop.accept(this);
+    return stopped;
+  }
+
+  @Override
+  public void run() throws IOException {
+    watchConnection();
+    try (snapshots) {
+      super.run();
+    }
+  }
+
+  /** Ratis calls this before each request. It always returns null, so Ratis sends no snapshot. */
+  @Override
+  public @Nullable SnapshotInfo shouldInstallSnapshot() {
+    awaitsSnapshot = snapshots.advance();
+    return null;
+  }
+
+  @Override
+  public boolean hasAppendEntries() {
+    return !mustHoldEntries() && super.hasAppendEntries();
+  }
+
+  private boolean mustHoldEntries() {
+    return awaitsSnapshot || window.isFull();
+  }
+
+  /**
+   * Returns whether entries are in flight. Ratis then omits the previous entry from heartbeats,
+   * because the follower may not have received it yet.
+   */
+  @Override
+  public boolean hasPendingDataRequests() {
+    return !window.isEmpty();
+  }
+
+  /**
+   * Reconnects if the follower has stopped responding. Runs on a timer, because a dead connection
+   * can block the appender's own thread.
+   */
+  private void watchConnection() {
+    if (isRunning()) {
+      reconnectIfUnresponsive();
+      AFTER_A_SECOND.execute(this::watchConnection);
+    }
+  }
+
+  private void reconnectIfUnresponsive() {
+    long silenceMillis = getFollower().getLastRpcResponseTime().elapsedTimeMs();
+    // Heartbeats use another connection, so they do not reveal that the one for entries is dead.
+    if (silenceMillis > TIMEOUTS_BEFORE_RECONNECT * replyTimeoutMillis
+        || window.expire(System.nanoTime())) {
+      reconnector.reconnect(getFollowerId());
+    }
+  }
+
+  long lastHeartbeatCallId() {
+    return lastHeartbeatCallId;
+  }
+
+  long lastReplyNanos() {
+    return lastReplyNanos;
+  }
+
+  /** Whether a heartbeat is in flight. A lost one counts until a later request gets a reply. */
+  boolean isHeartbeatPending() {
+    return lastHeartbeatCallId > lastReplyCallId;
+  }
+
+  /**
+   * Records a reply. The caller holds the {@link Leadership} lock.
+   *
+   * <p>A follower rejects entries that it has already committed, and Ratis does not count those as
+   * replicated. Without the match index update, a node that retries a failed join would never catch
+   * up unless more entries followed. Only a rejection has the follower's own commit index. A
+   * successful reply may echo the leader's, and so cover entries that the follower has not synced.
+   */
+  void onReply(AppendEntriesReplyProto reply) {
+    lastReplyCallId = Math.max(lastReplyCallId, reply.getServerReply().getCallId());
+    lastReplyNanos = System.nanoTime();
+    if (!reply.getIsHearbeat()) {
+      window.onReply(reply.getServerReply().getCallId(), lastReplyNanos);
+    }
+    if (reply.getResult() == AppendResult.INCONSISTENCY) {
+      getFollower().updateMatchIndex(reply.getFollowerCommit());
+    }
+  }
+
+  @Override
+  protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+    long next = super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+    resendFrom = Math.min(resendFrom, next);
+    return next;
+  }
+
+  /**
+   * Rewinds to the first unacknowledged entry once no reply can arrive any more. It never rewinds
+   * past what this appender has sent: a new leader assumes that the follower has the earlier
+   * entries.
+   */
+  private void resendUnacknowledged() {
+    FollowerInfo follower = getFollower();
+    long next = Math.max(follower.getMatchIndex() + 1, resendFrom);
+    if (next < follower.getNextIndex()
+        && !hasPendingDataRequests()
+        && lastEntriesSentAt.elapsedTimeMs() > replyTimeoutMillis) {
+      lastEntriesSentAt = Timestamp.currentTime();
+      follower.setNextIndex(next);
+    }
+  }
+
+  private long batchingMillisLeft() {
+    return hasPendingDataRequests()
+        ? MAX_BATCH_DELAY_MILLIS - lastEntriesSentAt.elapsedTimeMs()
+        : 0;
+  }
+
+  /** Sends this commit index without delay. The caller holds the {@link Leadership} lock. */
+  void announceCommit(long index) {
+    awaitedCommit = Math.max(awaitedCommit, index);
+    if (index > announcedCommit) {
+      notifyLogAppender();
+    }
+  }
+
+  /**
+   * Returns the time until a heartbeat must carry the new commit index. That is zero if a read is
+   * waiting for it. Otherwise there is a short delay, because under load the next entry carries it
+   * for free. Heartbeats cannot carry it while entries are unacknowledged.
+   */
+  private long announcementMillisLeft() {
+    if (getRaftLog().getLastCommittedIndex() <= announcedCommit
+        || awaitsSnapshot
+        || hasPendingDataRequests()
+        || hasAppendEntries()) {
+      return Long.MAX_VALUE;
+    }
+    return awaitedCommit > announcedCommit
+        ? 0
+        : ANNOUNCEMENT_DELAY_MILLIS - lastEntriesSentAt.elapsedTimeMs();
+  }
+
+  @Override
+  public long getHeartbeatWaitTimeMs() {
+    return Math.min(super.getHeartbeatWaitTimeMs(), announcementMillisLeft());
+  }
+
+  private boolean isHeartbeatDue() {
+    return getHeartbeatWaitTimeMs() <= 0;
+  }
+
+  @Override
+  public boolean shouldSendAppendEntries() {
+    return batchingMillisLeft() > 0 ? isHeartbeatDue() : super.shouldSendAppendEntries();
+  }
+
+  /**
+   * Returns how long to sleep unless signaled. Ratis can return zero with nothing to send, and
+   * would then spin, so the minimum in that case is 1 ms.
+   */
+  @Override
+  public long getWaitTimeMs() {
+    long batchingMillis = batchingMillisLeft();
+    if (batchingMillis > 0) {
+      return Math.min(batchingMillis, Math.max(1, getHeartbeatWaitTimeMs()));
+    }
+    return hasAppendEntries() ? super.getWaitTimeMs() : Math.max(1, super.getWaitTimeMs());
+  }
+
+  /** Returns null if there is nothing to send yet. */
+  @Override
+  public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    if (!AppendStream.isOpen(this)) {
+      window.clear();
+    }
+    resendUnacknowledged();
+    boolean holdsEntries = mustHoldEntries();
+    // Ratis also calls this method when the follower lacks only the latest commit index.
+    if (!heartbeat && !isHeartbeatDue() && (holdsEntries || batchingMillisLeft() > 0)) {
+      return null;
+    }
+    long committed = getRaftLog().getLastCommittedIndex();
+    boolean isCaughtUp = !hasPendingDataRequests() && !hasAppendEntries();
+    AppendEntriesRequestProto request;
+    try {
+      request = super.newAppendEntriesRequest(callId, heartbeat || holdsEntries);
+    } catch (RaftLogIOException e) {
+      source.onReadFailure(e, PatchedLog.storedLog(getServer()));
+      throw e;
+    }
+    if (request == null) {
+      return null;
+    }
+    if (request.getEntriesCount() > 0) {
+      lastEntriesSentAt = Timestamp.currentTime();
+      window.onSent(callId, request.getSerializedSize(), System.nanoTime());
+      resendFrom = Math.min(resendFrom, request.getEntries(0).getIndex());
+    } else {
+      lastHeartbeatCallId = callId;
+    }
+    AppendEntriesRequestProto limited = limitCommit(request);
+    // If the follower is caught up, another heartbeat would tell it nothing new.
+    announcedCommit = Math.max(announcedCommit, isCaughtUp ? committed : limited.getLeaderCommit());
+    return limited;
+  }
+
+  /**
+   * Caps the commit index of a request that has no previous entry. Such a request shows only that
+   * its own entries match the leader's log. A Ratis follower would commit one more, which may be
+   * left over from another leader.
+   */
+  static AppendEntriesRequestProto limitCommit(AppendEntriesRequestProto request) {
+    int count = request.getEntriesCount();
+    long lastMatched =
+        count == 0 ? RaftLog.INVALID_LOG_INDEX : request.getEntries(count - 1).getIndex();
+    return request.hasPreviousLog() || request.getLeaderCommit() <= lastMatched
+        ? request
+        : request.toBuilder().setLeaderCommit(lastMatched).build();
+  }
+}

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.replication;
+
+import com.google.common.math.IntMath;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * The requests with entries that are on their way to one follower. Ratis forgets a request after
+ * three seconds, although it stays in the stream. On a slow link, it then queues duplicates behind
+ * the request, and blocks the thread that also sends the heartbeats.
+ *
+ * <p>Thread-safe. Times are values of {@link System#nanoTime}.
+ */
+final class SlowLinkPatch {
+  /**
+   * The unacknowledged bytes at which further entries must wait. This is below 32 KiB, because once
+   * gRPC has buffered that much, the next send blocks, whatever its size.
+   */
+  private static final int CAPACITY_BYTES = 16 << 10;
+
+  private static final int MEBIBYTE = 1 << 20;
+
+  private record Request(long callId, int bytes) {}
+
+  private final Deque<Request> requests = new ArrayDeque<>();
+  private final long nanosPerMebibyte;
+  private long bytes;
+
+  /** When the oldest request was sent, or its predecessor was acknowledged if that was later. */
+  private long waitingSince;
+
+  /** Doubles with each timeout, so that a link of any speed eventually delivers a request. */
+  private long backoff = 1;
+
+  /**
+   * @param timeout the initial time that a request gets for each mebibyte, or part of one
+   */
+  SlowLinkPatch(Duration timeout) {
+    this.nanosPerMebibyte = timeout.toNanos();
+  }
+
+  synchronized boolean isEmpty() {
+    return requests.isEmpty();
+  }
+
+  /** Whether further entries must wait for a reply. */
+  synchronized boolean isFull() {
+    return bytes >= CAPACITY_BYTES;
+  }
+
+  synchronized void onSent(long callId, int size, long now) {
+    if (requests.isEmpty()) {
+      waitingSince = now;
+    }
+    requests.add(new Request(callId, size));
+    bytes += size;
+  }
+
+  /** Records the reply to a request with entries. A follower replies to them in order. */
+  synchronized void onReply(long callId, long now) {
+    if (requests.isEmpty() || callId < requests.element().callId()) {
+      return; // The reply arrived on an earlier stream.
+    }
+    if (now - waitingSince <= initialTimeoutNanos()) {
+      backoff = 1;
+    }
+    while (!requests.isEmpty() && requests.element().callId() <= callId) {
+      bytes -= requests.remove().bytes();
+    }
+    waitingSince = now;
+  }
+
+  /** Forgets the requests of a stream that has ended. */
+  synchronized void clear() {
+    requests.clear();
+    bytes = 0;
+  }
+
+  /** Returns whether the oldest request has timed out, in which case the stream must be ended. */
+  synchronized boolean expire(long now) {
+    if (requests.isEmpty() || now - waitingSince <= backoff * initialTimeoutNanos()) {
+      return false;
+    }
+    backoff *= 2;
+    return true;
+  }
+
+  private long initialTimeoutNanos() {
+    return nanosPerMebibyte * IntMath.divide(requests.element().bytes(), MEBIBYTE, RoundingMode.UP);
+  }
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.runtime;
+
+import io.pawl.adapters.ratis.patches.reflection.RatisField;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.support.Halts;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.Daemon;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The threads of a Ratis server. Ratis does not notice when one of them dies, so the member would
+ * look alive, but never commit or stand for election again. This group fails its log instead.
+ */
+public final class DeadThreadPatch extends ThreadGroup implements AutoCloseable {
+  /** Null once closed, because Java 17 keeps a thread group for as long as its parent. */
+  private volatile RaftServer.@Nullable Division division;
+
+  public DeadThreadPatch(String name) {
+    super(name);
+  }
+
+  /** Must be called before the division starts. */
+  public void watch(RaftServer.Division watched) {
+    division = watched;
+  }
+
+  @Override
+  public void uncaughtException(Thread thread, Throwable failure) {
+    RaftServer.Division watched = division;
+    if (watched == null || !isFatal(watched, thread, failure)) {
+      super.uncaughtException(thread, failure);
+      return;
+    }
+    Fault cause = Halts.faultOf(failure);
+    Fault fault =
+        cause
+            .sentinel()
+            .fault(failure, "The thread %s has died. %s", thread.getName(), cause.detail());
+    watched.getStateMachine().event().notifyLogFailed(fault, /* failedEntry= */ null);
+  }
+
+  /**
+   * Returns whether a thread's death must fail the log. Only Ratis' own threads count, because the
+   * group can also contain threads of other pools, even an application's.
+   *
+   * <p>An {@link Error} is always fatal. An exception is usually harmless, because a thread may
+   * throw one when the member changes its role. It is fatal only in the current leader's event
+   * thread, which Ratis neither guards nor replaces.
+   */
+  private static boolean isFatal(RaftServer.Division division, Thread thread, Throwable failure) {
+    return thread instanceof Daemon && (failure instanceof Error || isLeading(division, thread));
+  }
+
+  private static boolean isLeading(RaftServer.Division division, Thread thread) {
+    Object role = RatisField.ROLE.get(division);
+    Object leader = ((AtomicReference<?>) RatisField.LEADER_STATE.get(role)).get();
+    return leader != null && thread.equals(RatisField.LEADER_THREAD.get(leader));
+  }
+
+  @Override
+  public void close() {
+    division = null;
+  }
+}

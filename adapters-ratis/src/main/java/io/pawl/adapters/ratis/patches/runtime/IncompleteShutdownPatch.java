@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.runtime;
+
+import io.pawl.adapters.ratis.patches.reflection.RatisField;
+import java.io.IOException;
+import java.util.Arrays;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
+
+/** Closes a Ratis server, and ends the threads that Ratis would leave running. */
+public final class IncompleteShutdownPatch {
+  private IncompleteShutdownPatch() {}
+
+  public static void close(RaftServer.Division division) throws IOException {
+    RaftServer server = division.getRaftServer();
+    // Some failed starts leave the server in the state NEW, in which close() releases nothing.
+    LifeCycle lifeCycle = (LifeCycle) RatisField.SERVER_LIFE_CYCLE.get(server);
+    lifeCycle.compareAndTransition(LifeCycle.State.NEW, LifeCycle.State.STARTING);
+    server.close();
+    wakeLeaderThread(division);
+  }
+
+  /**
+   * A leader's event thread notices that it has been stopped only after an election timeout. An
+   * interrupt could fail a write to the log, so this must wait until the division is closed.
+   */
+  private static void wakeLeaderThread(RaftServer.Division division) {
+    String name = division.getMemberId() + "-LeaderStateImpl";
+    // The group also has threads of shared pools, if one of the division's threads started them.
+    ThreadGroup group = division.getThreadGroup();
+    Thread[] threads = new Thread[2 * group.activeCount()];
+    int count = group.enumerate(threads);
+    Arrays.stream(threads, 0, count)
+        .filter(thread -> thread.getName().equals(name))
+        .forEach(Thread::interrupt);
+  }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.runtime;
+
+import com.google.common.reflect.Reflection;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.pawl.adapters.ratis.patches.reflection.RatisField;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.netty.util.concurrent.GlobalEventExecutor;
+
+/**
+ * The gRPC and the Netty inside Ratis keep unused threads for a second, and have no setting for
+ * less. Netty's thread is not even a daemon, so it delays the exit of the JVM.
+ */
+public final class LingeringThreadsPatch {
+  private static final long NETTY_IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private LingeringThreadsPatch() {}
+
+  /** Makes these threads exit as soon as they have no work. */
+  public static void endPromptly() {
+    Object idleCheck = RatisField.NETTY_IDLE_CHECK.get(GlobalEventExecutor.INSTANCE);
+    // A negative period is a fixed delay.
+    RatisField.NETTY_TASK_PERIOD.set(idleCheck, -NETTY_IDLE_NANOS);
+    RatisField.NETTY_TASK_DEADLINE.set(idleCheck, 0L);
+
+    // The factory's interface is not public, and has one method.
+    Class<?> factory = RatisField.GRPC_DESTROYER_FACTORY.resolve().getType();
+    RatisField.GRPC_DESTROYER_FACTORY.set(
+        RatisField.GRPC_RESOURCES.getStatic(),
+        Reflection.newProxy(factory, (proxy, method, arguments) -> new ImmediateDestroyer()));
+  }
+
+  /** gRPC schedules the shutdown of a shared pool here, once the pool has no more users. */
+  private static final class ImmediateDestroyer extends ScheduledThreadPoolExecutor {
+    ImmediateDestroyer() {
+      super(
+          1,
+          new ThreadFactoryBuilder()
+              .setNameFormat("grpc-shared-destroyer")
+              .setDaemon(true)
+              .build());
+    }
+
+    @Override
+    public ScheduledFuture<?> schedule(Runnable shutdown, long delay, TimeUnit unit) {
+      return super.schedule(shutdown, 0, unit);
+    }
+  }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.runtime;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.adapters.ratis.timing.SharedTimer;
+import java.lang.management.ManagementFactory;
+import javax.management.MalformedObjectNameException;
+import javax.management.ObjectName;
+
+/** Keeps the threads of the {@link SharedTimer}s until the last log in the JVM closes. */
+public final class SharedThreads {
+  @GuardedBy("SharedThreads.class")
+  private static int openLogs;
+
+  private SharedThreads() {}
+
+  /** Keeps the threads until the result is closed, which must happen only once. */
+  public static synchronized AutoCloseable retain() {
+    SharedTimer.DELAYS.start();
+    WallClockPatch.TIMEOUTS.start();
+    openLogs++;
+    return SharedThreads::release;
+  }
+
+  private static synchronized void release() throws MalformedObjectNameException {
+    if (--openLogs == 0 && !isAnyServerRunning()) {
+      SharedTimer.DELAYS.drain();
+      WallClockPatch.TIMEOUTS.drain();
+      // Drain again: when Ratis logs an expired timeout, it schedules another task to summarize
+      // similar log lines.
+      WallClockPatch.TIMEOUTS.drain();
+    }
+  }
+
+  /** The application may run Ratis servers of its own, whose timeouts must not expire early. */
+  private static boolean isAnyServerRunning() throws MalformedObjectNameException {
+    ObjectName servers = new ObjectName("Ratis:service=RaftServer,*");
+    return !ManagementFactory.getPlatformMBeanServer().queryNames(servers, null).isEmpty();
+  }
+}

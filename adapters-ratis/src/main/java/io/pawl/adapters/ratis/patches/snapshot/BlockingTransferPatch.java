@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.snapshot;
+
+import io.pawl.adapters.ratis.patches.log.CorruptSourcePatch;
+import io.pawl.adapters.ratis.patches.log.PatchedLog;
+import io.pawl.adapters.ratis.patches.transport.DeadConnectionPatch;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends snapshots to one follower, in place of Ratis' sender and in the same format (ADR 0073).
+ *
+ * <p>A transfer runs on its own thread while the appender continues with heartbeats. The follower
+ * therefore counts as alive for as long as it responds, however long the transfer takes.
+ *
+ * <p>Only the appender's thread may call this class.
+ */
+public final class BlockingTransferPatch implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(BlockingTransferPatch.class);
+  private static final long RETRY_DELAY_MILLIS = 1_000;
+
+  private final GrpcLogAppender appender;
+  private final RaftServer.Division server;
+  private final FollowerInfo follower;
+  private final CorruptSourcePatch source;
+  private final DeadConnectionPatch reconnector;
+
+  /** The term in which this member leads. It must not send chunks in any later term. */
+  private final long term;
+
+  /**
+   * A transfer starts only if the follower has responded after this time, which shows that it is
+   * alive.
+   */
+  private Timestamp notBefore = Timestamp.currentTime();
+
+  private @Nullable Transfer transfer;
+
+  /** Doubles whenever it expires, so that a link of any speed eventually delivers a chunk. */
+  private volatile Duration chunkTimeout;
+
+  public BlockingTransferPatch(
+      GrpcLogAppender appender,
+      CorruptSourcePatch source,
+      DeadConnectionPatch reconnector,
+      Duration chunkTimeout) {
+    this.chunkTimeout = chunkTimeout;
+    this.appender = appender;
+    this.server = appender.getServer();
+    this.follower = appender.getFollower();
+    this.source = source;
+    this.reconnector = reconnector;
+    this.term = server.getInfo().getCurrentTerm();
+  }
+
+  /**
+   * Records the outcome of a transfer that has ended, and starts one if the follower needs it. Does
+   * not block.
+   *
+   * @return whether entries must wait, because the follower has yet to install a snapshot
+   */
+  public boolean advance() {
+    if (transfer != null) {
+      if (!transfer.hasEnded) {
+        return true;
+      }
+      finish(transfer);
+      transfer = null;
+    }
+    SnapshotInfo snapshot = server.getStateMachine().getLatestSnapshot();
+    // Call this even without a snapshot, so that Ratis lets a joining node proceed without one.
+    if (!appender.shouldInstallSnapshot(snapshot != null) || snapshot == null) {
+      return false;
+    }
+    if (follower.getLastRpcResponseTime().compareTo(notBefore) > 0) {
+      transfer = new Transfer(snapshot);
+      transfer.start();
+    }
+    return true;
+  }
+
+  private void finish(Transfer ended) {
+    if (ended.isInstalled) {
+      follower.setSnapshotIndex(ended.snapshot.getIndex());
+      follower.setAttemptedToInstallSnapshot();
+    } else {
+      notBefore = Timestamp.currentTime().addTimeMs(RETRY_DELAY_MILLIS);
+    }
+  }
+
+  /** Cancels the transfer in progress, without waiting for it to end. */
+  @Override
+  public void close() {
+    if (transfer != null) {
+      transfer.interrupt();
+    }
+  }
+
+  private InstallSnapshotRequestProto request(SnapshotChunkProto chunk) throws IOException {
+    InstallSnapshotRequestProto.Builder request =
+        InstallSnapshotRequestProto.newBuilder()
+            .setServerRequest(
+                RaftRpcRequestProto.newBuilder()
+                    .setRequestorId(server.getId().toByteString())
+                    .setReplyId(follower.getId().toByteString())
+                    .setRaftGroupId(
+                        ProtoUtils.toRaftGroupIdProtoBuilder(server.getMemberId().getGroupId())))
+            .setLeaderTerm(term)
+            .setSnapshotChunk(chunk);
+    // Followers read the configuration from the last chunk.
+    if (chunk.getDone()) {
+      RaftConfiguration members = server.getRaftConf();
+      LogEntryProto entry =
+          LogProtoUtils.toLogEntryProto(members, term, members.getLogEntryIndex());
+      request.setLastRaftConfigurationLogEntryProto(
+          PatchedLog.withMac(server, PatchedLog.chain(server).orElseThrow().tip().addTo(entry)));
+    }
+    return request.build();
+  }
+
+  /** One attempt to send a snapshot. It wakes the appender when it ends. */
+  private final class Transfer extends Thread {
+    private final SnapshotInfo snapshot;
+    private volatile boolean isInstalled;
+    private volatile boolean hasEnded;
+
+    Transfer(SnapshotInfo snapshot) {
+      super("pawl-snapshot-to-" + follower.getId());
+      this.snapshot = snapshot;
+      setDaemon(true);
+    }
+
+    @Override
+    public void run() {
+      long index = snapshot.getIndex();
+      long size = snapshot.getFiles().get(0).getFileSize();
+      Timestamp start = Timestamp.currentTime();
+      LOG.info("Sending the snapshot at index {} ({} bytes) to {}.", index, size, follower.getId());
+      try {
+        send();
+        isInstalled = true;
+        LOG.info(
+            "Sent the snapshot at index {} ({} bytes) to {} in {} ms.",
+            index,
+            size,
+            follower.getId(),
+            start.elapsedTimeMs());
+      } catch (IOException | InterruptedException | TimeoutException | RuntimeException e) {
+        LOG.warn(
+            "Sending the snapshot at index {} ({} bytes) to {} failed after {} ms. {}",
+            index,
+            size,
+            follower.getId(),
+            start.elapsedTimeMs(),
+            appender.isRunning() ? e.getMessage() : "Replication to that node has stopped.");
+      } finally {
+        hasEnded = true;
+        appender.notifyLogAppender();
+      }
+    }
+
+    private void send() throws IOException, InterruptedException, TimeoutException {
+      RaftProperties properties = server.getRaftServer().getProperties();
+      int chunkSize =
+          RaftServerConfigKeys.Log.Appender.snapshotChunkSizeMax(properties).getSizeInt();
+      try (SnapshotReader chunks = new SnapshotReader(snapshot, chunkSize, source);
+          SnapshotStream stream =
+              new SnapshotStream(
+                  appender.getServerRpc().getProxies(), follower, properties, chunkTimeout)) {
+        while (!stream.isInstalled()) {
+          stream.send(request(chunks.next()));
+        }
+      } catch (TimeoutException e) {
+        // Heartbeats use another connection, so they do not reveal that this one is dead.
+        reconnector.reconnect(follower.getId());
+        chunkTimeout = chunkTimeout.multipliedBy(2);
+        throw e;
+      }
+    }
+  }
+}

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.updater;
+
+import io.pawl.adapters.ratis.patches.reflection.RatisField;
+import java.util.function.Supplier;
+import org.apache.ratis.server.RaftServer;
+
+/**
+ * Ratis tracks the reload of an installed snapshot in one flag, which it clears when the reload
+ * ends. If the next snapshot is installed just before that, it is never loaded, although the log
+ * has been purged up to it. The member would never apply another entry.
+ */
+public final class LostReloadPatch {
+  private LostReloadPatch() {}
+
+  /** Whether Ratis has yet to finish loading the last snapshot that it installed. */
+  public static boolean isPending(RaftServer.Division division) {
+    Object state = RatisField.SERVER_STATE.get(division);
+    Object updater = ((Supplier<?>) RatisField.UPDATER.get(state)).get();
+    return ((Enum<?>) RatisField.UPDATER_STATE.get(updater)).name().equals("RELOAD");
+  }
+}

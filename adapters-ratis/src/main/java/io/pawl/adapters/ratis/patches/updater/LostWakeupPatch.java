@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.updater;
+
+import io.pawl.adapters.ratis.patches.reflection.RatisField;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.util.JavaUtils;
+
+/**
+ * Wakes one thread. Ratis' implementation loses a signal sent just before the wait. An appender
+ * then sleeps until its next periodic heartbeat, and the thread that applies entries for 100 ms.
+ */
+public final class LostWakeupPatch extends AwaitForSignal {
+  private final Semaphore signals = new Semaphore(0);
+
+  public LostWakeupPatch(String name) {
+    super(name);
+  }
+
+  /** Replaces the signal that announces commits, in a division that has not started yet. */
+  public static void installInUpdater(RaftServer.Division division) {
+    Object state = RatisField.SERVER_STATE.get(division);
+    Supplier<?> original = (Supplier<?>) RatisField.UPDATER.get(state);
+    RatisField.UPDATER.set(state, JavaUtils.memoize(() -> withSignal(original.get())));
+  }
+
+  private static Object withSignal(Object updater) {
+    RatisField.UPDATER_SIGNAL.set(updater, new LostWakeupPatch("updater"));
+    return updater;
+  }
+
+  @Override
+  public void signal() {
+    signals.release();
+  }
+
+  /** Returns whether a signal has arrived since the previous call. */
+  @Override
+  public boolean await(long time, TimeUnit unit) throws InterruptedException {
+    boolean signaled = signals.tryAcquire(time, unit);
+    signals.drainPermits();
+    return signaled;
+  }
+}

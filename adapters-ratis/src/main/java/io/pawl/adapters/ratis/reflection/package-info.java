@@ -1,8 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** All reflective access to Ratis, which {@link RatisRelease} checks at startup. */
-@Internal
-@NullMarked
-package io.pawl.adapters.ratis.reflection;
-
-import io.pawl.domain.visibility.Internal;
-import org.jspecify.annotations.NullMarked;

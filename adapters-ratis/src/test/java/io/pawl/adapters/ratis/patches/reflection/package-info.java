@@ -1,0 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
+@Internal
+@NullMarked
+package io.pawl.adapters.ratis.patches.reflection;
+
+import io.pawl.domain.visibility.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-@Internal
-@NullMarked
-package io.pawl.adapters.ratis.replication;
-
-import io.pawl.domain.visibility.Internal;
-import org.jspecify.annotations.NullMarked;
