@@ -55,7 +55,7 @@ final class BankControlsTest {
             "a read skips its barrier",
             Patch.of(
                 "call/Attempt",
-                "replica.catchUp().thenRun(",
+                "replica.consensus().catchUp().thenRun(",
                 "CompletableFuture.completedFuture(0).thenRun("),
             "bank,3,steady-state,partition,follower",
             "Acknowledged transfers that are missing"),
@@ -88,7 +88,9 @@ final class BankControlsTest {
         argumentSet(
             "a retired key stays in a snapshot",
             Patch.of(
-                "KeyCalls", "replica.erasure().eraseAll(attempt)", "completedFuture(List.of())"),
+                "KeyCalls",
+                "replica.keys().erasure().eraseAll(attempt)",
+                "completedFuture(List.of())"),
             RETIREMENT,
             "Retired keys in the snapshot"),
         argumentSet(

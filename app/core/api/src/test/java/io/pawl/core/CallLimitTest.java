@@ -42,7 +42,8 @@ final class CallLimitTest {
     assertThat(database.readStale(view -> true)).isNotDone();
     assertThat(
             node.runWithBriefRetries(
-                Optional.empty(), (replica, proposer) -> replica.cluster().memberStatuses()))
+                Optional.empty(),
+                (replica, proposer) -> replica.consensus().cluster().memberStatuses()))
         .isNotDone();
   }
 

@@ -224,12 +224,13 @@ final class CorruptionTest {
     assertThat(cluster.node(2).notReadyReason()).contains("rejoins");
     ObservedNode intact = cluster.node(0).embedded();
     assertThat(
-            join(intact.replica().cluster().memberStatuses())
+            join(intact.replica().consensus().cluster().memberStatuses())
                 .get(2)
                 .status()
                 .map(it -> it.log().role()))
         .contains(MemberRole.DAMAGED);
-    assertThatThrownBy(() -> join(intact.replica().catchUp())).hasMessageContaining("NO_LEADER");
+    assertThatThrownBy(() -> join(intact.replica().consensus().catchUp()))
+        .hasMessageContaining("NO_LEADER");
     assertThat(Bytes.wrap(Files.readAllBytes(segment))).isEqualTo(damaged);
 
     cluster.start(1);

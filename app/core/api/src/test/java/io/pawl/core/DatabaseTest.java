@@ -144,7 +144,7 @@ final class DatabaseTest {
               if (runs.incrementAndGet() == 1) {
                 member.log.commitElsewhere(removalOf(List.of("key")));
                 member.log.leader.writeSnapshot(directory.resolve("snapshot"));
-                member.replica.applier().readSnapshot(directory.resolve("snapshot"));
+                member.replica.storage().applier().readSnapshot(directory.resolve("snapshot"));
               }
               return List.of(first, tx.get(ENTRIES, "key"));
             });
@@ -289,7 +289,7 @@ final class DatabaseTest {
       case REMOVAL -> new Result.Refused(LogError.MEMBER_REMOVED, "");
       case ROTATION -> {
         run.log.commitElsewhere(
-            run.replica.generator().rotate(Purpose.STORAGE, run.replica.state()));
+            run.replica.keys().generator().rotate(Purpose.STORAGE, run.replica.state()));
         yield run.log.commit(proposal);
       }
       case CONFLICT -> {

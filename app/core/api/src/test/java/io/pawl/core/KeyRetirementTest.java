@@ -139,7 +139,8 @@ final class KeyRetirementTest {
         () -> {
           cluster.start(2);
           assertServes(2);
-          var unused = cluster.node(2).embedded().replica().cluster().compactLocally(id);
+          var unused =
+              cluster.node(2).embedded().replica().consensus().cluster().compactLocally(id);
           cluster.stop(2);
           return !hasConfigurationInLog(2);
         });
@@ -206,7 +207,7 @@ final class KeyRetirementTest {
         new Registration(
             new DekId(key), new NodeId(0xabcd), new LocalEpoch(epoch), new Incarnation(1, 1));
     Replica replica = cluster.node(through).embedded().replica();
-    var unused = join(replica.proposeOwn(new Register(registration))).orThrow();
+    var unused = join(replica.consensus().proposeOwn(new Register(registration))).orThrow();
   }
 
   private void rotateBoth() {

@@ -57,7 +57,7 @@ final class ObservedNode {
   /** Returns the status of the member, unless it is not serving. */
   Optional<MemberStatus> status() {
     return requireNonNull(standby).isServing()
-        ? Optional.of(replica().cluster().self().get())
+        ? Optional.of(replica().consensus().cluster().self().get())
         : Optional.empty();
   }
 

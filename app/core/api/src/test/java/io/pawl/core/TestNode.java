@@ -179,7 +179,11 @@ final class TestNode {
     awaitReady();
     run(
         it ->
-            join(it.replica().catchUp().thenCompose(current -> it.replica().log().takeSnapshot())));
+            join(
+                it.replica()
+                    .consensus()
+                    .catchUp()
+                    .thenCompose(current -> it.replica().consensus().log().takeSnapshot())));
   }
 
   /** Writes a backup, which reads the whole store. */

@@ -163,7 +163,7 @@ final class Incidents {
   }
 
   private void encryptOnce(SimulatedNode node) {
-    StorageCipher cipher = node.replica().cipher();
+    StorageCipher cipher = node.replica().keys().cipher();
     var unused =
         node.database()
             .keys()
@@ -194,7 +194,8 @@ final class Incidents {
     return contact
         .log()
         .join(successor)
-        .thenCompose(index -> nodes.named(successor.member().node()).replica().catchUp())
+        .thenCompose(
+            index -> nodes.named(successor.member().node()).replica().consensus().catchUp())
         .exceptionallyCompose(
             notYet -> world.time().after(JOIN_INTERVAL).thenCompose(elapsed -> join(successor)));
   }

@@ -50,7 +50,7 @@ final class Invariants {
     return new InMemoryLog.Observer() {
       @Override
       public void proposed(Proposal proposal, CompletableFuture<Result> result) {
-        envelopesOf(proposal.command(), node.replica().storedState())
+        envelopesOf(proposal.command(), node.replica().storage().storedState())
             .forEach(envelope -> nonces.used(node, envelope));
         var unused = result.thenAccept(it -> responded(node, proposal, it));
         node.report(proposal, result);
@@ -102,7 +102,7 @@ final class Invariants {
   }
 
   private void checkDeterminism(SimulatedNode node, Applier.Entry entry) {
-    AppliedEntry state = node.replica().applier().lastApplied();
+    AppliedEntry state = node.replica().storage().applier().lastApplied();
     List<String> commands = Lists.transform(entry.proposals(), Invariants::nameOf);
     Applied first = firstApplied.putIfAbsent(entry.position(), new Applied(node, state));
     if (first == null) {
@@ -143,7 +143,7 @@ final class Invariants {
         throw new AssertionError(
             "%s and %s have different rows: %s".formatted(nodes.get(0), node, difference));
       }
-      StorageCipher cipher = node.replica().cipher();
+      StorageCipher cipher = node.replica().keys().cipher();
       cipher.keys().load(cipher.ring());
       expected.forEach(
           (key, row) ->
@@ -161,7 +161,7 @@ final class Invariants {
 
   private static void checkDecrypts(SimulatedNode node, BoundEnvelope stored) {
     try {
-      var unused = node.replica().cipher().open(stored);
+      var unused = node.replica().keys().cipher().open(stored);
     } catch (Fault fault) {
       throw new AssertionError(
           "%s cannot decrypt %s. %s".formatted(node, stored.owner(), fault.getMessage()), fault);

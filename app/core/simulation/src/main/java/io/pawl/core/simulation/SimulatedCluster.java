@@ -246,7 +246,11 @@ public final class SimulatedCluster {
     awaitAll(
         "apply the same entries",
         member ->
-            member.applier().applied().equals(nodes.all().get(0).replica().applier().applied()));
+            member
+                .storage()
+                .applier()
+                .applied()
+                .equals(nodes.all().get(0).replica().storage().applier().applied()));
     Invariants.checkStores(nodes.all());
   }
 
@@ -267,7 +271,7 @@ public final class SimulatedCluster {
   }
 
   private static boolean isReady(Replica replica) {
-    return replica.raftCipher().sealsUnder(replica.cipher().ring().activeRaft())
+    return replica.keys().raftCipher().sealsUnder(replica.keys().cipher().ring().activeRaft())
         && replica.ports().clock().problem().isEmpty();
   }
 }

@@ -3,11 +3,12 @@ package io.pawl.core.simulation;
 
 import com.google.common.annotations.VisibleForTesting;
 import io.pawl.core.Database;
+import io.pawl.core.internal.replica.BackgroundTasks;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.ReplicaStatus;
 import io.pawl.core.internal.replica.call.ApplicationExecutors;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.clock.TrustedClock;
-import io.pawl.core.internal.replica.cluster.ClockMonitor;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.core.internal.replica.store.PlainStore;
@@ -27,7 +28,6 @@ import io.pawl.ports.testkit.InMemoryKek;
 import io.pawl.ports.testkit.InMemoryLog;
 import io.pawl.ports.testkit.LossyStore;
 import java.lang.reflect.Constructor;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ import java.util.function.Function;
 /** One process of a member, from its start to its exit. Only its store and its log outlive it. */
 final class SimulatedNode {
   private static final ClusterId CLUSTER = new ClusterId(1, 2);
-  private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(1);
+
   private static final int KEK_SEED = 1;
   private static final List<String> KEK_IDS = List.of(new InMemoryKek(KEK_SEED).id());
   private static final String IN_MEMORY = "memory";
@@ -107,13 +107,7 @@ final class SimulatedNode {
             Wording.NONE);
     database = newDatabase(calls);
 
-    ClockMonitor clocks = new ClockMonitor(self, clock, system, replica.cluster());
-    repeat(new Task(ClockMonitor.STARTUP_INTERVAL, clocks::surveyIfUnchecked));
-    repeat(
-        new Task(
-            SURVEY_INTERVAL, () -> replica.cluster().memberStatuses().thenAccept(clocks::observe)));
-    repeat(new Task(Replica.KEY_CHECK_INTERVAL, replica::maintainKeys));
-    replica.jobs().forEach(this::repeat);
+    new BackgroundTasks(replica, self, () -> true, survey -> {}).list().forEach(this::repeat);
   }
 
   /**
@@ -214,19 +208,18 @@ final class SimulatedNode {
   }
 
   InMemoryLog log() {
-    return (InMemoryLog) replica.log();
+    return (InMemoryLog) replica.consensus().log();
   }
 
-  private MemberStatus status() {
+  private MemberStatus status(ReplicaStatus status) {
     return new MemberStatus(
         self,
         CLUSTER,
-        log().status(),
-        log().leader().map(Member::node),
-        replica.applier().revision(),
+        status.log(),
+        status.leader(),
+        status.revision(),
         IN_MEMORY,
-        new MemberStatus.Versions(
-            "simulated", ClusterVersion.SUPPORTED, replica.applier().clusterVersion()),
+        new MemberStatus.Versions("simulated", ClusterVersion.SUPPORTED, status.clusterVersion()),
         IN_MEMORY,
         KEK_IDS,
         Optional.empty(),

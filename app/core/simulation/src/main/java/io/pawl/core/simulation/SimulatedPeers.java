@@ -29,33 +29,35 @@ record SimulatedPeers(
 
   @Override
   public CompletableFuture<MemberStatus> status(Member member) {
-    return call(member, replica -> completedFuture(replica.cluster().self().get()));
+    return call(member, replica -> completedFuture(replica.consensus().cluster().self().get()));
   }
 
   @Override
   public CompletableFuture<Optional<Long>> digest(Member member, long index) {
-    return call(member, replica -> completedFuture(replica.applier().digestAt(index)));
+    return call(member, replica -> completedFuture(replica.storage().applier().digestAt(index)));
   }
 
   @Override
   public CompletableFuture<?> compact(Member member) {
-    return callOnceCurrent(member, replica -> replica.cluster().compactLocally(member.id()));
+    return callOnceCurrent(
+        member, replica -> replica.consensus().cluster().compactLocally(member.id()));
   }
 
   @Override
   public CompletableFuture<?> erase(Member member) {
-    return callOnceCurrent(member, replica -> replica.erasure().eraseLocally(member.id()));
+    return callOnceCurrent(member, replica -> replica.keys().erasure().eraseLocally(member.id()));
   }
 
   @Override
   public CompletableFuture<?> checkErasure(Member member) {
-    return callOnceCurrent(member, replica -> replica.erasure().checkLocally(member.id()));
+    return callOnceCurrent(member, replica -> replica.keys().erasure().checkLocally(member.id()));
   }
 
   @Override
   public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
     return callOnceCurrent(
-        member, replica -> replica.retirement().isNeededBy(member.id(), key, replica.state()));
+        member,
+        replica -> replica.keys().retirement().isNeededBy(member.id(), key, replica.state()));
   }
 
   @Override
@@ -68,6 +70,7 @@ record SimulatedPeers(
         member,
         replica ->
             replica
+                .consensus()
                 .catchUp()
                 // The handler may block, so it must not run inside one of the log's callbacks.
                 .thenCompose(current -> world.time().blocking(() -> handler.apply(replica))));

@@ -10,19 +10,19 @@ import java.util.function.Function;
 /** Each method proposes without a guard in one way, from code that the secret store calls. */
 public interface ProposalViolations {
   default Object proposes(Replica replica, Proposal proposal) {
-    return replica.propose(proposal);
+    return replica.consensus().propose(proposal);
   }
 
   default Object proposesItsOwn(Replica replica, Command command) {
-    return replica.proposeOwn(command);
+    return replica.consensus().proposeOwn(command);
   }
 
   default Function<Proposal, ?> leaksTheLog(Replica replica) {
-    return replica.log()::propose;
+    return replica.consensus().log()::propose;
   }
 
   default Object borrowsAFunction(Replica replica, Command command) {
-    return replica.erasure().propose().apply(command);
+    return replica.keys().erasure().propose().apply(command);
   }
 
   default Object usesTheApi(Node node) {

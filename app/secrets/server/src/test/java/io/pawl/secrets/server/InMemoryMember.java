@@ -12,6 +12,7 @@ import io.pawl.core.internal.node.routes.LocalNode;
 import io.pawl.core.internal.node.routes.OperatorRoute;
 import io.pawl.core.internal.protocol.HttpInput;
 import io.pawl.core.internal.protocol.KeyApi;
+import io.pawl.core.internal.replica.BackgroundTasks;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestStates;
@@ -113,7 +114,7 @@ public final class InMemoryMember {
                       new InMemoryKek(1), unreachablePeers(), entropy, scheduler, clock),
                   0,
                   version -> {},
-                  () -> member.status(self),
+                  any -> member.status(self),
                   StoreEraser.NONE,
                   () -> {},
                   failure -> {});
@@ -128,7 +129,7 @@ public final class InMemoryMember {
 
   private InMemoryMember(List<Feature> features, Function<InMemoryMember, Replica> open) {
     replica = open.apply(this);
-    applier = replica.applier();
+    applier = replica.storage().applier();
     Scheduler scheduler = replica.ports().scheduler();
     Environment node =
         new Environment(
@@ -158,9 +159,9 @@ public final class InMemoryMember {
             new InitService(initializer),
             localNode);
     server = new Server(features, replica, node, platform);
-    keys = new KeyService(replica.keyLifecycle());
+    keys = new KeyService(replica.keys().lifecycle());
     peers = new PeerService(localNode.with(replica));
-    jobs = Stream.concat(replica.jobs().stream(), server.jobs().stream()).toList();
+    jobs = Stream.concat(BackgroundTasks.jobsOf(replica).stream(), server.jobs().stream()).toList();
     tokens = server.require(TokenService.class);
     environment = node.with(replica);
     pipeline = server.pipeline();
@@ -204,7 +205,7 @@ public final class InMemoryMember {
   }
 
   private MemberStatus status(Member self) {
-    RunningLog log = replica.log();
+    RunningLog log = replica.consensus().log();
     return new MemberStatus(
         self,
         CLUSTER,
@@ -246,6 +247,7 @@ public final class InMemoryMember {
   /** Proposes the cluster's first keys. */
   public CompletableFuture<Result> bootstrap() {
     return replica
+        .consensus()
         .log()
         .propose(new Proposal(environment.entropy().requestId(applier.revision()), firstKeys()));
   }
@@ -253,9 +255,10 @@ public final class InMemoryMember {
   /** The keys that the log depends on, or else new ones for a new or restored cluster. */
   public KeyChange.Bootstrap firstKeys() {
     return replica
+        .keys()
         .raftCipher()
         .bootstrap()
-        .orElseGet(() -> replica.generator().bootstrap(applier.readableState()));
+        .orElseGet(() -> replica.keys().generator().bootstrap(applier.readableState()));
   }
 
   /** Returns a lease on an unlimited budget. */

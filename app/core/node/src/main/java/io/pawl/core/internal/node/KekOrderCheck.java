@@ -5,10 +5,12 @@ import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.replica.keys.KekChoice;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.State;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Refuses to run a member whose two KEKs are swapped. The check needs the key ring. A store that
@@ -18,12 +20,15 @@ final class KekOrderCheck {
   private final NodeResources node;
   private final MemberIdentity member;
   private final State stored;
+  private final Consumer<Fault> onSwapped;
   private volatile boolean hasPassed;
 
-  KekOrderCheck(NodeResources node, MemberIdentity member, State stored) {
+  KekOrderCheck(
+      NodeResources node, MemberIdentity member, State stored, Consumer<Fault> onSwapped) {
     this.node = node;
     this.member = member;
     this.stored = stored;
+    this.onSwapped = onSwapped;
     this.hasPassed = !KekChoice.isReplacing(node.kek());
   }
 
@@ -45,11 +50,27 @@ final class KekOrderCheck {
   }
 
   /**
+   * Repeats the check on a running member. If the KEKs are swapped, reports that and returns false.
+   */
+  boolean permitsKeys() {
+    try {
+      onceRingExists();
+    } catch (Fault fault) {
+      // The replica reports any other problem with the KEKs or the store.
+      if (fault.sentinel() == KekError.KEKS_SWAPPED) {
+        onSwapped.accept(fault);
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
    * Checks the KEKs against the first key ring that the store has.
    *
    * @throws Fault {@code KEKS_SWAPPED}, or a failure of a KEK
    */
-  void onceRingExists() {
+  private void onceRingExists() {
     if (!hasPassed) {
       Optional<KeyRing> ring = KeyTable.ring(stored);
       ring.ifPresent(new KekChoice(node.kek(), member.clusterId())::requireOrder);

@@ -6,7 +6,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.node.backup.ScheduledBackups;
 import io.pawl.core.internal.node.directory.DataDirectory;
-import io.pawl.core.internal.node.directory.DiskFaults;
 import io.pawl.core.internal.node.directory.StoredIdentity;
 import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.lifecycle.ExpectedDatabase;
@@ -33,20 +32,17 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.ports.peers.Report;
-import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.support.SystemScheduler;
 import io.pawl.ports.support.Timers;
 import io.pawl.ports.system.Scheduler;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -330,18 +326,7 @@ public final class RunningNode implements AutoCloseable {
         Files.notExists(file, LinkOption.NOFOLLOW_LINKS), "%s exists. Choose another name.", file);
     checkArgument(
         Files.isDirectory(file.resolveSibling(".")), "Create the directory of %s first.", file);
-    ScheduledBackups.Source source = caughtUp().backupSource();
-    Path partial = file.resolveSibling(UUID.randomUUID() + ".partial");
-    try {
-      source.write(partial);
-      source.verify(partial);
-      Files.move(partial, file);
-      DurableFile.sync(file.resolveSibling("."));
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(file, e);
-    } finally {
-      var unused = partial.toFile().delete();
-    }
+    caughtUp().backups().publish(file);
   }
 
   /**

@@ -322,7 +322,7 @@ final class Supervisor implements Standby, AutoCloseable {
 
   private RunningMember launch(MemberIdentity self) {
     RunningMember started =
-        RunningMember.open(self, node, requireNonNull(frontend), this::lifecycle);
+        new MemberAssembly(self, node, requireNonNull(frontend), this::lifecycle).start();
     var unused = started.failure().thenApply(fault -> submit(() -> onFailure(started, fault)));
     return started;
   }

@@ -43,18 +43,18 @@ final class KeyMaintenanceTest {
     assertThat(member.context().bootstraps()).isTrue();
     assertThat(member.context().notReadyReason().get()).contains("It has no raft key yet.");
     member.context().cipher().macConfiguration(new byte[0]);
-    DekId inLog = member.replica.raftCipher().bootstrap().orElseThrow().raft().id();
+    DekId inLog = member.replica.keys().raftCipher().bootstrap().orElseThrow().raft().id();
 
-    member.replica.maintainKeys();
+    member.replica.keys().maintenance().run();
     assertThat(KeyTable.ring(member.state())).as("as a follower").isEmpty();
 
     member.peers.n1.role = MemberRole.LEADER;
-    member.replica.maintainKeys();
+    member.replica.keys().maintenance().run();
     assertThat(member.ring().activeRaft()).isEqualTo(inLog);
     assertThat(member.context().notReadyReason().get()).isEmpty();
     assertThat(member.context().cipher().canSeal()).as("without an epoch").isFalse();
 
-    member.replica.maintainKeys();
+    member.replica.keys().maintenance().run();
     assertThat(member.context().cipher().canSeal()).isTrue();
   }
 
@@ -87,7 +87,7 @@ final class KeyMaintenanceTest {
         new KeyGenerator(new NodeName("n2"), others, TestStates.ENTROPY, () -> 0)
             .rotate(Purpose.STORAGE, member.state()));
 
-    member.replica.maintainKeys();
+    member.replica.keys().maintenance().run();
 
     assertThat(member.context().notReadyReason().get()).get().asString().startsWith("KEK_MISMATCH");
     assertThatThrownBy(() -> member.await(RawLedger.put(member.calls, "key", "new")))
@@ -98,27 +98,27 @@ final class KeyMaintenanceTest {
   @Test
   void a_retired_key_leaves_memory_but_one_that_has_yet_to_be_applied_stays() {
     bootstrap();
-    Keystore keystore = member.replica.keys().keystore();
+    Keystore keystore = member.replica.keys().unwrapped().keystore();
     DekId retired = member.ring().activeStorage();
-    member.replica.cipher().encrypt(Bytes.EMPTY, Bytes.EMPTY, Threads.DIRECT).join();
-    assertThat(member.replica.sessions().encryptionsUnder(retired)).isOne();
+    member.replica.keys().cipher().encrypt(Bytes.EMPTY, Bytes.EMPTY, Threads.DIRECT).join();
+    assertThat(member.replica.keys().sessions().encryptionsUnder(retired)).isOne();
     KeyBinding pending = new KeyBinding(TestStates.CLUSTER, new DekId(7), Purpose.RAFT);
     keystore.add(pending, SecretBytes.filledBy(TestStates.ENTROPY::fill));
 
     member.commit(new KeyChange.Retire(member.rotate(Purpose.STORAGE)));
-    member.replica.maintainKeys();
+    member.replica.keys().maintenance().run();
 
     assertThat(keystore.ids())
         .containsExactlyInAnyOrder(
             pending.id(), member.ring().activeStorage(), member.ring().activeRaft());
-    assertThat(member.replica.sessions().encryptionsUnder(retired)).isZero();
+    assertThat(member.replica.keys().sessions().encryptionsUnder(retired)).isZero();
   }
 
   @Test
   void closing_a_replica_zeroes_its_keys() {
     bootstrap();
     KeyBinding raft = new KeyBinding(TestStates.CLUSTER, member.ring().activeRaft(), Purpose.RAFT);
-    Keystore keystore = member.replica.keys().keystore();
+    Keystore keystore = member.replica.keys().unwrapped().keystore();
     assertThat(keystore.copyOf(raft)).isPresent();
 
     member.replica.close();
@@ -134,13 +134,13 @@ final class KeyMaintenanceTest {
     byte[] context = {4};
     byte[] underOld = cipher.seal(entry, context);
     DekId old = member.rotate(Purpose.RAFT);
-    member.replica.maintainKeys();
+    member.replica.keys().maintenance().run();
     byte[] underNew = cipher.seal(entry, context);
     assertThat(cipher.open(underOld, context)).isEqualTo(entry);
     assertThat(cipher.accepts(old)).isTrue();
 
     member.commit(new KeyChange.Retire(old));
-    member.replica.maintainKeys();
+    member.replica.keys().maintenance().run();
 
     assertThat(cipher.accepts(old)).isFalse();
     assertThatThrownBy(() -> cipher.open(underOld, context)).hasMessageStartingWith("INTEGRITY");
@@ -151,12 +151,13 @@ final class KeyMaintenanceTest {
   void a_key_stays_retired_although_the_entry_that_added_it_is_replayed() {
     bootstrap();
     LogCipher cipher = member.context().cipher();
-    KeyChange.Rotate rotation = member.replica.generator().rotate(Purpose.RAFT, member.state());
+    KeyChange.Rotate rotation =
+        member.replica.keys().generator().rotate(Purpose.RAFT, member.state());
     List<Proposal> entry = List.of(new Proposal(new RequestId(0, 0, 0), rotation));
     member.commit(rotation);
     DekId leaked = member.rotate(Purpose.RAFT);
     member.commit(new KeyChange.Retire(leaked));
-    member.replica.maintainKeys();
+    member.replica.keys().maintenance().run();
 
     cipher.open(
         cipher.mac(entry).apply(Proposal.encode(entry).toArray(), new byte[0]), new byte[0]);
@@ -175,7 +176,7 @@ final class KeyMaintenanceTest {
   }
 
   private void bootstrap() {
-    member.commit(member.replica.generator().bootstrap(member.state()));
-    member.replica.maintainKeys();
+    member.commit(member.replica.keys().generator().bootstrap(member.state()));
+    member.replica.keys().maintenance().run();
   }
 }

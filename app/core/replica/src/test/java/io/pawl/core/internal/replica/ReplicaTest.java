@@ -76,7 +76,7 @@ final class ReplicaTest {
     BoundEnvelope old = encryptOn(first);
     assertThat(decryptOn(second, old)).isEqualTo(PLAINTEXT);
 
-    commit(first.generator().rotate(Purpose.STORAGE, first.state()));
+    commit(first.keys().generator().rotate(Purpose.STORAGE, first.state()));
     BoundEnvelope current = encryptOn(second);
 
     assertThat(Envelope.keyOf(current)).isNotEqualTo(Envelope.keyOf(old));
@@ -90,7 +90,7 @@ final class ReplicaTest {
     BoundEnvelope old = encryptOn(second);
     secondKek.isDown = true;
 
-    commit(first.generator().rotate(Purpose.STORAGE, first.state()));
+    commit(first.keys().generator().rotate(Purpose.STORAGE, first.state()));
     BoundEnvelope current = encryptOn(first);
 
     assertFails(() -> decryptOn(second, current), KekError.KEK_UNAVAILABLE);
@@ -118,22 +118,29 @@ final class ReplicaTest {
 
   private static BoundEnvelope encryptOn(Replica replica) {
     return new BoundEnvelope(
-        "note", replica.cipher().encrypt(PLAINTEXT, CONTEXT, Threads.DIRECT).join(), CONTEXT);
+        "note",
+        replica.keys().cipher().encrypt(PLAINTEXT, CONTEXT, Threads.DIRECT).join(),
+        CONTEXT);
   }
 
   private static Bytes decryptOn(Replica replica, BoundEnvelope stored) {
-    return replica.cipher().decrypt(stored, Threads.DIRECT).join();
+    return replica.keys().cipher().decrypt(stored, Threads.DIRECT).join();
   }
 
   private void bootstrap() {
     time.await(time.after(Duration.ofSeconds(1))); // For the election.
-    commit(first.raftCipher().bootstrap().orElseThrow());
-    first.adoptLatestKeys().join(); // The leader must be able to encrypt entries.
+    commit(first.keys().raftCipher().bootstrap().orElseThrow());
+    first
+        .keys()
+        .maintenance()
+        .adoptLatestKeys()
+        .join(); // The leader must be able to encrypt entries.
   }
 
   private void commit(Command command) {
-    first.log().propose(new Proposal(entropy.requestId(0), command)).join().orThrow();
-    assertThat(List.of(first, second)).allMatch(replica -> replica.log().readBarrier().join());
+    first.consensus().log().propose(new Proposal(entropy.requestId(0), command)).join().orThrow();
+    assertThat(List.of(first, second))
+        .allMatch(replica -> replica.consensus().log().readBarrier().join());
   }
 
   private Replica open(Member member, Kek kek) {
@@ -151,7 +158,7 @@ final class ReplicaTest {
                 new TrustedClock(time)),
             0,
             version -> {},
-            () -> fail("No status."),
+            any -> fail("No status."),
             StoreEraser.NONE,
             alerts::incrementAndGet,
             failure -> {});

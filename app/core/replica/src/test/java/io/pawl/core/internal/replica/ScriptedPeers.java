@@ -38,6 +38,7 @@ public final class ScriptedPeers implements Peers {
     public List<Kek> keks = List.of(TestStates.KEK);
     public DiskSpace disk = new DiskSpace(1, 0);
     public RowCount rows = new RowCount(0, 1, 0);
+    public Optional<String> writesRefused = Optional.empty();
     public long revision;
     public Optional<Instant> time = Optional.empty();
     public Optional<Long> digest = Optional.empty();
@@ -66,7 +67,7 @@ public final class ScriptedPeers implements Peers {
           time.map(it -> new MemberStatus.Clock(it, true)),
           disk,
           Optional.of(rows),
-          Optional.empty(),
+          writesRefused,
           List.of(),
           Optional.empty(),
           Optional.empty());

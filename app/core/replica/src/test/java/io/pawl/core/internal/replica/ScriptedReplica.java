@@ -69,7 +69,7 @@ public final class ScriptedReplica {
   /** Starts a follower in a cluster that has its keys. */
   public static ScriptedReplica bootstrapped(Catalog catalog) {
     ScriptedReplica member = new ScriptedReplica(catalog);
-    member.commit(member.replica.generator().bootstrap(member.replica.state()));
+    member.commit(member.replica.keys().generator().bootstrap(member.replica.state()));
     return member;
   }
 
@@ -84,7 +84,7 @@ public final class ScriptedReplica {
             new Replica.Ports(kek, peers, TestStates.ENTROPY, time, clock),
             0,
             version -> {},
-            peers.n1::status,
+            any -> peers.n1.status(),
             StoreEraser.NONE,
             () -> {},
             failure -> {});
@@ -96,7 +96,7 @@ public final class ScriptedReplica {
               context = started;
               return log.deliverTo(started.applier());
             });
-    jobs = replica.jobs();
+    jobs = BackgroundTasks.jobsOf(replica);
   }
 
   /** Returns an entry point for calls, with these threads for their functions and callbacks. */
@@ -144,7 +144,7 @@ public final class ScriptedReplica {
   /** Rotates a key through another member, and returns the key that was replaced. */
   public DekId rotate(Purpose purpose) {
     DekId old = ring().active(purpose).id();
-    commit(replica.generator().rotate(purpose, state()));
+    commit(replica.keys().generator().rotate(purpose, state()));
     return old;
   }
 

@@ -79,11 +79,11 @@ final class FuzzedMember {
             it -> cluster.start(SELF, it.applier(), it.cipher(), it.notReadyReason()),
             time,
             new FixedEntropy());
-    log = (InMemoryLog) member.replica.log();
-    applier = member.replica.applier();
+    log = (InMemoryLog) member.replica.consensus().log();
+    applier = member.replica.storage().applier();
     time.runUntil(() -> log.leader().isPresent());
     time.await(member.bootstrap()).orThrow();
-    time.await(member.replica.adoptLatestKeys());
+    time.await(member.replica.keys().maintenance().adoptLatestKeys());
     createToken(APPLICATION_TOKEN, "app", false);
     createToken(OPERATOR_TOKEN, "ops", true);
     commit(ValueFixtures.allow("app", Level.WRITE, "app/"));

@@ -44,7 +44,7 @@ interface UseCaseViolations {
   }
 
   default Object bypassesTheGuard(Replica replica, Command command) {
-    return replica.proposeOwn(command);
+    return replica.consensus().proposeOwn(command);
   }
 
   default void proposesThroughAJob(Host host, Job job) {

@@ -46,17 +46,18 @@ final class BackupReaderTest {
       throws IOException {
     ScriptedReplica old = ScriptedReplica.bootstrapped(CATALOG);
     ScriptedReplica live = ScriptedReplica.bootstrapped(CATALOG);
-    Bytes envelope = old.replica.cipher().encrypt(PLAINTEXT, CONTEXT, Threads.DIRECT).join();
-    old.replica.applier().writeBackup(directory.resolve("backup"), 0);
+    Bytes envelope = old.replica.keys().cipher().encrypt(PLAINTEXT, CONTEXT, Threads.DIRECT).join();
+    old.replica.storage().applier().writeBackup(directory.resolve("backup"), 0);
     Bytes backup = Bytes.wrap(Files.readAllBytes(directory.resolve("backup")));
-    Sealer sealer = live.replica.cipher().sealer(Threads.DIRECT).join();
+    Sealer sealer = live.replica.keys().cipher().sealer(Threads.DIRECT).join();
 
-    try (BackupReader reader = new BackupReader(backup, live.replica.keys())) {
+    try (BackupReader reader = new BackupReader(backup, live.replica.keys().unwrapped())) {
       reader.read(backup, /* isLast= */ true, (key, row) -> {});
       Bytes resealed = reader.reseal(new BoundEnvelope("a note", envelope, CONTEXT), sealer);
 
       assertThat(
               live.replica
+                  .keys()
                   .cipher()
                   .decrypt(new BoundEnvelope("a note", resealed, CONTEXT), Threads.DIRECT))
           .isCompletedWithValue(PLAINTEXT);

@@ -204,7 +204,7 @@ public final class InMemoryApi {
   /** Registers an epoch, without which a leader appends nothing. */
   private void adoptKeys(Node node) {
     time.runUntil(() -> time.await(node.log().readBarrier()));
-    time.await(node.member().replica.adoptLatestKeys());
+    time.await(node.member().replica.keys().maintenance().adoptLatestKeys());
   }
 
   private Node start(Member self, InMemoryStore store) {
@@ -224,7 +224,7 @@ public final class InMemoryApi {
     routes.addAll(List.of(member.server.vaultRoutes(), member.server.nativeRoutes()));
     Router router =
         new Router(member.pipeline, routes, new OriginCheck(Optional.empty()), response -> {});
-    return new Node(started.get(0), store, member.replica.applier(), member, router);
+    return new Node(started.get(0), store, member.replica.storage().applier(), member, router);
   }
 
   private RunningLog withRival(RunningLog log) {

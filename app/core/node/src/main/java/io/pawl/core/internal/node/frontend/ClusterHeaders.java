@@ -24,7 +24,7 @@ public final class ClusterHeaders {
 
   /** Passes each header's name and value to a response. */
   public void addTo(BiConsumer<String, Object> response) {
-    long revision = replica.applier().revision();
+    long revision = replica.storage().applier().revision();
     response.accept("Pawl-Revision", revision);
     // Omit the header while the state is empty, because this member may yet join another cluster.
     if (revision > 0) {
@@ -33,8 +33,8 @@ public final class ClusterHeaders {
   }
 
   private String describeCluster() {
-    return replica.keys().keystore().cluster()
-        + replica.log().members().stream()
+    return replica.keys().unwrapped().keystore().cluster()
+        + replica.consensus().log().members().stream()
             .map(replica.ports().peers()::url)
             .collect(joining(",", " ", ""));
   }

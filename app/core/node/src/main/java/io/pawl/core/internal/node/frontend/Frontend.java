@@ -84,7 +84,8 @@ public interface Frontend extends AutoCloseable {
      * @param resources closed when that member stops
      */
     public BackupSpool newSpool(Replica replica, ResourceStack resources) {
-      BackupSpool backups = new BackupSpool(spool, replica.applier(), settings::diskSpace);
+      BackupSpool backups =
+          new BackupSpool(spool, replica.storage().applier(), settings::diskSpace);
       resources.add(
           scheduler.repeat(
               () -> backups.discardIfAbandoned(System.nanoTime()), SPOOL_CHECK_INTERVAL));

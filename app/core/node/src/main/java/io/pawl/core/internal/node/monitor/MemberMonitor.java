@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +32,7 @@ public final class MemberMonitor {
 
   private final Replica replica;
   private final Readiness readiness;
-  private final PeriodicSurvey survey;
+  private final Supplier<List<Report>> survey;
   private final Function<String, Optional<String>> whyUnreachable;
   private final AtomicReference<Sample> latest;
 
@@ -42,11 +43,12 @@ public final class MemberMonitor {
   }
 
   /**
+   * @param survey returns the latest statuses of all members
    * @param whyUnreachable returns a phrase for a member's address, if the reason is known
    */
   public MemberMonitor(
       Readiness readiness,
-      PeriodicSurvey survey,
+      Supplier<List<Report>> survey,
       Function<String, Optional<String>> whyUnreachable) {
     this.replica = readiness.replica();
     this.readiness = readiness;
@@ -61,10 +63,13 @@ public final class MemberMonitor {
   public NodeObserver.Observation observe() {
     long start = nanos();
     List<String> problems = readiness.confirmed().join();
-    MemberStatus status = replica.cluster().self().get();
+    MemberStatus status = replica.consensus().cluster().self().get();
     ClusterObservation cluster =
         new ClusterObservation(
-            status, replica.log().members(), survey.latest(), KeyTable.ring(replica.storedState()));
+            status,
+            replica.consensus().log().members(),
+            survey.get(),
+            KeyTable.ring(replica.storage().storedState()));
     // Until a member has first caught up, it may have only a fraction of the rows.
     boolean hasRows = problems.isEmpty() || latest().usage().isPresent();
     Vitals vitals =

@@ -39,6 +39,7 @@ public record Readiness(
     List<String> problems = known();
     return problems.isEmpty()
         ? replica
+            .consensus()
             .log()
             .readBarrier()
             .thenApply(isCurrent -> isCurrent ? problems : List.of(NO_QUORUM))
@@ -48,8 +49,8 @@ public record Readiness(
   /** The problems that the member knows of without contacting another. */
   List<String> known() {
     // Use the stored state, because probes must respond while a snapshot is being installed.
-    State state = replica.storedState();
-    MemberStatus status = replica.cluster().self().get();
+    State state = replica.storage().storedState();
+    MemberStatus status = replica.consensus().cluster().self().get();
     ReplicatedLog.Status log = status.log();
     List<String> problems = new ArrayList<>();
     certificateProblem.get().ifPresent(problems::add);
@@ -80,11 +81,11 @@ public record Readiness(
       return Optional.of("The cluster has no keys yet.");
     }
     // A process that exits soon after it is ready would otherwise never see the key rotated.
-    if (replica.sessions().isExhausted(storageKey.get(), state)) {
+    if (replica.keys().sessions().isExhausted(storageKey.get(), state)) {
       return Optional.of(
           "This member has no epoch left under the storage key, and is waiting for the leader to rotate that key.");
     }
-    return replica.raftCipher().canSeal()
+    return replica.keys().raftCipher().canSeal()
         ? Optional.empty()
         : Optional.of("This member cannot encrypt log entries yet.");
   }

@@ -71,7 +71,7 @@ record OperatorRequests(Calls calls, Initializer initializer, Supplier<BackupSpo
 
   private Record listKeys() {
     return afterBarrier(
-        replica -> KeyMessages.toResponse(replica.keyLifecycle().list(replica.state())));
+        replica -> KeyMessages.toResponse(replica.keys().lifecycle().list(replica.state())));
   }
 
   /** Chooses the spool first, so that a member which starts after the barrier is not backed up. */

@@ -25,7 +25,7 @@ final class Responder {
       throw node.standby().refusal();
     }
     if (route.needs() == PeerRoute.Needs.READ_BARRIER) {
-      node.serving().orElseThrow().catchUp().join();
+      node.serving().orElseThrow().consensus().catchUp().join();
     }
     return call.work().run(Threads.DIRECT).join();
   }

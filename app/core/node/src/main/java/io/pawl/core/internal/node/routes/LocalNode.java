@@ -29,7 +29,7 @@ public record LocalNode(Standby standby, Initializer initializer, Optional<Repli
   /** Asks the members that this node knows of for their status, even if it is suspended. */
   public CompletableFuture<List<Report>> survey() {
     return serving
-        .map(member -> member.cluster().memberStatuses())
+        .map(member -> member.consensus().cluster().memberStatuses())
         .orElseGet(() -> storedMember().survey());
   }
 

@@ -35,7 +35,8 @@ public enum OperatorRoute {
       OperatorCall.Work rotate =
           (replica, proposer) ->
               replica
-                  .keyLifecycle()
+                  .keys()
+                  .lifecycle()
                   .rotate(purpose, replica.ports().clock().read(), proposer)
                   .thenApply(key -> new KeyApi.RotateResponse(key.revision(), key.id().value()));
       return OperatorCall.of("key.rotate", rotate)
@@ -68,7 +69,7 @@ public enum OperatorRoute {
       OperatorCall.Work retire =
           (replica, proposer) -> {
             CompletableFuture<Record> retired =
-                replica.retirement().retire(key, proposer).thenApply(OperatorRoute::done);
+                replica.keys().retirement().retire(key, proposer).thenApply(OperatorRoute::done);
             return defersErasure ? retired : thenErase(retired, replica, proposer);
           };
       return OperatorCall.of("key.retire", retire).about(key);
@@ -83,7 +84,8 @@ public enum OperatorRoute {
           (replica, proposer) -> {
             CompletableFuture<Record> rewrapped =
                 replica
-                    .keyLifecycle()
+                    .keys()
+                    .lifecycle()
                     .rewrap(proposer)
                     .thenApply(it -> new KeyApi.RewrapResponse(it.revision(), it.keys()));
             return thenErase(rewrapped, replica, proposer);
@@ -100,8 +102,8 @@ public enum OperatorRoute {
           "key.rekey",
           (replica, proposer) ->
               since
-                  .map(revision -> replica.rekey().step(revision, proposer))
-                  .orElseGet(() -> replica.rekey().begin(proposer))
+                  .map(revision -> replica.keys().rekey().step(revision, proposer))
+                  .orElseGet(() -> replica.keys().rekey().begin(proposer))
                   .thenApply(OperatorRoute::progress));
     }
   },
@@ -116,7 +118,7 @@ public enum OperatorRoute {
           (replica, proposer) -> {
             Record response = new Api.WriteResponse(proposer.state().revision());
             return proposer
-                .changeMembers(() -> replica.cluster().remove(id))
+                .changeMembers(() -> replica.consensus().cluster().remove(id))
                 .thenApply(removed -> response);
           };
       return OperatorCall.of("member.remove", remove).about(id);
@@ -129,7 +131,7 @@ public enum OperatorRoute {
       return OperatorCall.of(
           "cluster.upgrade",
           (replica, proposer) ->
-              new Upgrades(replica.cluster())
+              new Upgrades(replica.consensus().cluster())
                   .upgrade(proposer)
                   .thenApply(it -> new OperatorApi.Upgraded(it.version().value(), it.raised())));
     }
@@ -142,7 +144,9 @@ public enum OperatorRoute {
       return OperatorCall.of(
           "snapshot",
           (replica, proposer) ->
-              proposer.resume(replica.log().takeSnapshot()).thenApply(Record.class::cast));
+              proposer
+                  .resume(replica.consensus().log().takeSnapshot())
+                  .thenApply(Record.class::cast));
     }
   },
 
@@ -153,7 +157,9 @@ public enum OperatorRoute {
       return OperatorCall.of(
           "compaction",
           (replica, proposer) ->
-              proposer.resume(replica.cluster().compactAll()).thenApply(MemberApi.Compacted::new));
+              proposer
+                  .resume(replica.consensus().cluster().compactAll())
+                  .thenApply(MemberApi.Compacted::new));
     }
   };
 
@@ -180,7 +186,7 @@ public enum OperatorRoute {
   private static CompletableFuture<Record> thenErase(
       CompletableFuture<Record> change, Replica replica, Proposer proposer) {
     return change.thenCompose(
-        response -> replica.erasure().eraseAll(proposer).thenApply(members -> response));
+        response -> replica.keys().erasure().eraseAll(proposer).thenApply(members -> response));
   }
 
   private static Record done(Result.Done write) {

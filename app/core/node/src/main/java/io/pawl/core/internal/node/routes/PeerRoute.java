@@ -84,7 +84,7 @@ public enum PeerRoute {
               request.parameters("predecessor"));
       PeerCall.Work step =
           threads -> {
-            ClusterView cluster = node.replica().cluster();
+            ClusterView cluster = node.replica().consensus().cluster();
             // Skip this check for a node from another cluster. It must receive the error about
             // the cluster mismatch, so that it can abandon an unfinished join of a lost cluster.
             boolean isOwnCluster = body.cluster().equals(cluster.self().get().cluster().toString());
@@ -105,7 +105,8 @@ public enum PeerRoute {
       long index = request.number("index").orElse(0L);
       PeerCall.Work lookUp =
           threads ->
-              completedFuture(new MemberApi.Digest(node.replica().applier().digestAt(index)));
+              completedFuture(
+                  new MemberApi.Digest(node.replica().storage().applier().digestAt(index)));
       return PeerCall.of("digest", lookUp).with(ROUTINE);
     }
   },
@@ -150,7 +151,8 @@ public enum PeerRoute {
       String recipient = request.parameter("member").orElse("");
       boolean isCheck = request.isTrue("check");
       PeerCall.Work erase =
-          threads -> threads.blocking(() -> erase(node.replica().erasure(), recipient, isCheck));
+          threads ->
+              threads.blocking(() -> erase(node.replica().keys().erasure(), recipient, isCheck));
       return PeerCall.of("key.erase", erase).with(ROUTINE);
     }
   },
@@ -241,7 +243,7 @@ public enum PeerRoute {
    * suspended as a copy, leaving the cluster without a quorum.
    */
   private static void requireAddressRecorded(Member joiner, LocalNode node) {
-    Member self = node.replica().cluster().self().get().member();
+    Member self = node.replica().consensus().cluster().self().get().member();
     if (node.standby().isMoving() && !joiner.id().equals(self.id())) {
       throw LogError.NO_LEADER.fault(
           "%s has a new address, and adds no member until it has recorded that.", self.node());
@@ -250,7 +252,7 @@ public enum PeerRoute {
 
   private static MemberStatus status(LocalNode node) {
     return node.serving()
-        .map(member -> member.cluster().self().get())
+        .map(member -> member.consensus().cluster().self().get())
         .orElseGet(() -> node.storedMember().status());
   }
 
@@ -261,11 +263,13 @@ public enum PeerRoute {
   }
 
   private static MemberApi.Needed needed(Replica replica, String recipient, DekId key) {
-    return new MemberApi.Needed(replica.retirement().isNeededBy(recipient, key, replica.state()));
+    return new MemberApi.Needed(
+        replica.keys().retirement().isNeededBy(recipient, key, replica.state()));
   }
 
   private static MemberApi.Compacted compact(Replica replica, String recipient) {
-    return new MemberApi.Compacted(List.of(replica.cluster().compactLocally(recipient)));
+    return new MemberApi.Compacted(
+        List.of(replica.consensus().cluster().compactLocally(recipient)));
   }
 
   private static MemberApi.Compacted erase(Erasure erasure, String recipient, boolean isCheck) {

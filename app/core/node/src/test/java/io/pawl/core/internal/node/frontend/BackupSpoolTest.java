@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class BackupSpoolTest {
   private final StoreApplier applier =
-      ScriptedReplica.bootstrapped(TestStates.CATALOG).replica.applier();
+      ScriptedReplica.bootstrapped(TestStates.CATALOG).replica.storage().applier();
 
   @Test
   void an_abandoned_backup_is_deleted(@TempDir Path directory) {

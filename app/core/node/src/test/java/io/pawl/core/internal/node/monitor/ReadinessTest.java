@@ -37,7 +37,7 @@ final class ReadinessTest {
     register(self, LocalEpoch.MAX - 1);
     assertThat(problems()).doesNotContain(NO_EPOCH);
 
-    member.await(member.replica.cipher().sealer(Threads.DIRECT));
+    member.await(member.replica.keys().cipher().sealer(Threads.DIRECT));
     member.log.catchUp();
     assertThat(problems()).doesNotContain(NO_EPOCH);
 

@@ -31,7 +31,7 @@ final class Attempt implements Proposer {
   /** Passes a read barrier. Completes on a thread that must not block. */
   CompletableFuture<Void> catchUp() {
     waitFor("This member is still waiting for the leader.");
-    return replica.catchUp().thenRun(() -> hasCaughtUp = true);
+    return replica.consensus().catchUp().thenRun(() -> hasCaughtUp = true);
   }
 
   /** Whether the replica has applied every write that was acknowledged before the call. */
@@ -65,7 +65,7 @@ final class Attempt implements Proposer {
             .proposal()
             .flatMap(earlier -> StateMachine.earlierResult(state(), earlier))
             .map(CompletableFuture::completedFuture)
-            .orElseGet(() -> replica.propose(new Proposal(id, command)));
+            .orElseGet(() -> replica.consensus().propose(new Proposal(id, command)));
     return response.thenApply(
         result -> {
           call.afterChange(doubts -> doubts.afterResponse(result, before));
@@ -114,7 +114,7 @@ final class Attempt implements Proposer {
 
   @Override
   public CompletableFuture<Void> barrier() {
-    return resume(replica.catchUp());
+    return resume(replica.consensus().catchUp());
   }
 
   @Override

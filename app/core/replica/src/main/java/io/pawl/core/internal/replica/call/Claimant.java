@@ -63,7 +63,7 @@ final class Claimant {
    * each other queueing.
    */
   Optional<Wanted> keysIfHeldBack(Changes changes, Replica replica) {
-    ClaimQueue queue = replica.transactions().claims();
+    ClaimQueue queue = replica.storage().transactions().claims();
     if (queue.isEmpty()) {
       return Optional.empty();
     }
@@ -84,18 +84,18 @@ final class Claimant {
 
   /** Claims these keys, in place of any that the transaction has claimed before. */
   CompletableFuture<Void> awaitTurn(Wanted keys, Replica replica, Attempt attempt) {
-    ClaimQueue queue = replica.transactions().claims();
+    ClaimQueue queue = replica.storage().transactions().claims();
     Claim claim =
         new Claim(
             claimId().orElseGet(() -> replica.ports().entropy().nextBytes(Long.BYTES).getLong()),
-            replica.transactions().node().bits(),
+            replica.storage().transactions().node().bits(),
             ClaimQueue.turnFor(lastRun).toMillis(),
             keys.reads(),
             keys.writes());
     // A function that would outlast its turn would only hold up the others.
     if (lastRun.compareTo(ClaimQueue.MAX_TURN) >= 0
         || !queue.hasRoom()
-        || claim.since().isAfter(replica.applier().clusterVersion())) {
+        || claim.since().isAfter(replica.storage().applier().clusterVersion())) {
       return failedFuture(conflict());
     }
     attempt.waitFor("Other transactions have claimed the same rows, and go first.");
@@ -109,6 +109,7 @@ final class Claimant {
   private CompletableFuture<Result> propose(Claim claim, Replica replica, Attempt attempt) {
     proposed.set(new Proposed(claim.id(), replica));
     return replica
+        .consensus()
         .proposeOwn(claim)
         .whenComplete(
             (result, thrown) -> {
@@ -123,9 +124,9 @@ final class Claimant {
     if (!(result instanceof Result.Done)) {
       return failedFuture(conflict());
     }
-    return replica.transactions().claims().contains(claim)
+    return replica.storage().transactions().claims().contains(claim)
         ? completedFuture(null)
-        : replica.catchUp();
+        : replica.consensus().catchUp();
   }
 
   /**
@@ -142,7 +143,7 @@ final class Claimant {
           replica
               .ports()
               .scheduler()
-              .blocking(() -> replica.proposeOwn(Commit.releasing(claim.id())));
+              .blocking(() -> replica.consensus().proposeOwn(Commit.releasing(claim.id())));
     } catch (RejectedExecutionException stopped) {
       // The turn runs out instead.
     }

@@ -33,14 +33,14 @@ public record ClusterCalls(Calls calls, Supplier<CompletableFuture<List<Report>>
 
   /** For a node whose member is never suspended. */
   public ClusterCalls(Calls calls) {
-    this(calls, () -> calls.serving().cluster().memberStatuses());
+    this(calls, () -> calls.serving().consensus().cluster().memberStatuses());
   }
 
   /** Waits for a quorum only briefly, and otherwise returns what this node knows. */
   public CompletableFuture<Members> members() {
     return calls
         .runWithBriefRetries(
-            Optional.empty(), (replica, proposer) -> replica.cluster().memberStatuses())
+            Optional.empty(), (replica, proposer) -> replica.consensus().cluster().memberStatuses())
         .thenApply(reports -> new Members(reports, /* isConfirmed= */ true))
         .exceptionallyCompose(
             noQuorum ->
@@ -51,11 +51,12 @@ public record ClusterCalls(Calls calls, Supplier<CompletableFuture<List<Report>>
 
   public CompletableFuture<Void> removeMember(String id) {
     return Calls.sequence(
-        calls.query(replica -> isSelf(replica.cluster(), id)),
+        calls.query(replica -> isSelf(replica.consensus().cluster(), id)),
         isSelf -> {
           CompletableFuture<Void> removal =
               calls.run(
-                  (replica, attempt) -> attempt.changeMembers(() -> replica.cluster().remove(id)));
+                  (replica, attempt) ->
+                      attempt.changeMembers(() -> replica.consensus().cluster().remove(id)));
           return isSelf ? orUntilHalted(removal) : removal;
         });
   }
@@ -88,11 +89,13 @@ public record ClusterCalls(Calls calls, Supplier<CompletableFuture<List<Report>>
 
   /** Has every member write a snapshot and purge its log, and returns their names. */
   public CompletableFuture<List<String>> compact() {
-    return calls.runLong(Set.of(), (replica, attempt) -> replica.cluster().compactAll());
+    return calls.runLong(
+        Set.of(), (replica, attempt) -> replica.consensus().cluster().compactAll());
   }
 
   public CompletableFuture<Upgrades.Upgraded> upgrade() {
     return calls.runLong(
-        Set.of(), (replica, attempt) -> new Upgrades(replica.cluster()).upgrade(attempt));
+        Set.of(),
+        (replica, attempt) -> new Upgrades(replica.consensus().cluster()).upgrade(attempt));
   }
 }

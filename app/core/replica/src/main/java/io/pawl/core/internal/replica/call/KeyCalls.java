@@ -26,18 +26,18 @@ import java.util.function.Consumer;
 public record KeyCalls(Calls calls) {
   public CompletableFuture<KeyLifecycle.Listing> list() {
     return calls.run(
-        (replica, attempt) -> completedFuture(replica.keyLifecycle().list(attempt.state())));
+        (replica, attempt) -> completedFuture(replica.keys().lifecycle().list(attempt.state())));
   }
 
   public CompletableFuture<DekId> active(Purpose purpose) {
     return calls.run(
-        (replica, attempt) -> completedFuture(replica.cipher().ring().active(purpose).id()));
+        (replica, attempt) -> completedFuture(replica.keys().cipher().ring().active(purpose).id()));
   }
 
   public CompletableFuture<RingKey> rotate(Purpose purpose) {
     return calls.run(
         (replica, attempt) ->
-            replica.keyLifecycle().rotate(purpose, replica.ports().clock().read(), attempt));
+            replica.keys().lifecycle().rotate(purpose, replica.ports().clock().read(), attempt));
   }
 
   public CompletableFuture<Done> scheduleRotation(Duration period) {
@@ -57,7 +57,7 @@ public record KeyCalls(Calls calls) {
           if (left < fewest.getAndAccumulate(left, Math::min)) {
             attempt.extendCall();
           }
-          return replica.retirement().retire(key, attempt);
+          return replica.keys().retirement().retire(key, attempt);
         };
     return Calls.sequence(
         calls.runLong(Set.of(CoreError.KEY_IN_USE, ClusterError.KEY_IN_LOG), body), this::erase);
@@ -66,7 +66,7 @@ public record KeyCalls(Calls calls) {
   /** Wraps all keys with the new KEK, and releases the old one. */
   public CompletableFuture<KeyLifecycle.Rewrapped> rewrap() {
     Call.Body<KeyLifecycle.Rewrapped> body =
-        (replica, attempt) -> replica.keyLifecycle().rewrap(attempt);
+        (replica, attempt) -> replica.keys().lifecycle().rewrap(attempt);
     return Calls.sequence(calls.run(body), this::erase);
   }
 
@@ -81,7 +81,7 @@ public record KeyCalls(Calls calls) {
 
   /** Removes the previous key ring from every member's files. */
   private <T> CompletableFuture<T> erase(T result) {
-    Call.Body<List<String>> body = (replica, attempt) -> replica.erasure().eraseAll(attempt);
+    Call.Body<List<String>> body = (replica, attempt) -> replica.keys().erasure().eraseAll(attempt);
     return calls
         .runLong(Set.of(), body)
         .thenApply(members -> result)

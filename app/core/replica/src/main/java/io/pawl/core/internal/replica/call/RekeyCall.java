@@ -31,7 +31,7 @@ final class RekeyCall {
 
   /** Canceling the result stops the retries of the current step, and prevents any further one. */
   CompletableFuture<Void> start() {
-    continueAfter(calls.run((replica, attempt) -> replica.rekey().begin(attempt)));
+    continueAfter(calls.run((replica, attempt) -> replica.keys().rekey().begin(attempt)));
     var unused = result.whenComplete((done, failure) -> running.cancel(false));
     return result;
   }
@@ -70,7 +70,7 @@ final class RekeyCall {
             ? attempt.resume(replica.ports().scheduler().after(POLL_INTERVAL))
             : completedFuture(before);
     return pause
-        .thenCompose(elapsed -> replica.rekey().step(before.since(), attempt))
+        .thenCompose(elapsed -> replica.keys().rekey().step(before.since(), attempt))
         .thenApply(after -> after.requireAdvanceOver(before));
   }
 }

@@ -88,7 +88,7 @@ final class TransactionAttempts<T> implements Call.Body<T> {
   @Override
   public boolean needsBarrier(Replica replica, boolean isRetry) {
     return switch (mode) {
-      case TRANSACT -> isRetry || !replica.freshness().isProbablyCurrent();
+      case TRANSACT -> isRetry || !replica.consensus().freshness().isProbablyCurrent();
       case READ -> true;
       case READ_STALE -> false;
     };
@@ -99,7 +99,7 @@ final class TransactionAttempts<T> implements Call.Body<T> {
     checkState(
         !replica.catalog().slices().implementing(CommitSlice.class).isEmpty(),
         "This node's catalog has no transactions.");
-    if (mode == CallMode.READ_STALE && !replica.freshness().canServeStaleReads()) {
+    if (mode == CallMode.READ_STALE && !replica.consensus().freshness().canServeStaleReads()) {
       return catchUpOnce(attempt).thenCompose(caughtUp -> runAndCommit(replica, attempt));
     }
     return pending.get() == null ? runAndCommit(replica, attempt) : commit(replica, attempt);
@@ -152,8 +152,8 @@ final class TransactionAttempts<T> implements Call.Body<T> {
             function,
             new Run.Context(
                 mode.access,
-                replica.transactions(),
-                replica.cipher(),
+                replica.storage().transactions(),
+                replica.keys().cipher(),
                 memory,
                 attempt::hasCallEnded,
                 readRowsChanged));
@@ -229,6 +229,7 @@ final class TransactionAttempts<T> implements Call.Body<T> {
   private CompletableFuture<T> propose(Replica replica, Attempt attempt) {
     attempt.waitFor("This member is still waiting for the KEK, or to register its epoch.");
     return replica
+        .keys()
         .cipher()
         .sealer(attempt)
         .thenApply(sealer -> pendingRun().toCommit(sealer, claimant.claimId()))
@@ -245,7 +246,7 @@ final class TransactionAttempts<T> implements Call.Body<T> {
                   claimant.afterLoss(pendingRun().changes, replica, attempt), replica, attempt));
     }
     try {
-      replica.freshness().recordAcknowledged(result.orThrow().revision());
+      replica.consensus().freshness().recordAcknowledged(result.orThrow().revision());
     } catch (Fault refusal) {
       // On the current rows, the function might not write what a full store has refused.
       if (!pendingRun().isConfirmed && attempt.wouldReportNoEffect(refusal)) {

@@ -220,7 +220,7 @@ final class CallsTest {
 
   @Test
   void a_refusal_after_a_lost_response_leaves_the_outcome_unknown() {
-    member.await(member.replica.catchUp());
+    member.await(member.replica.consensus().catchUp());
     member.log.script.add(proposal -> new Result.Unknown());
     member.log.script.add(proposal -> new Result.Refused(StoreError.ROW_LIMIT_REACHED, ""));
 

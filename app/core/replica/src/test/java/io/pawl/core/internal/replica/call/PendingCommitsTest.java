@@ -64,6 +64,7 @@ final class PendingCommitsTest {
 
     assertThatThrownBy(() -> member.await(call)).hasMessageContaining("TRANSACTION_TIMED_OUT");
     member.advance(Duration.ofSeconds(1));
-    assertThat(member.replica.sessions().encryptionsUnder(member.ring().activeStorage())).isZero();
+    assertThat(member.replica.keys().sessions().encryptionsUnder(member.ring().activeStorage()))
+        .isZero();
   }
 }

@@ -82,7 +82,7 @@ final class ReadTest {
                 member.runJobs();
               }
               member.commit(new KeyChange.Retire(old));
-              member.await(member.replica.adoptLatestKeys());
+              member.await(member.replica.keys().maintenance().adoptLatestKeys());
               return get(run, "k1");
             });
 

@@ -4,6 +4,7 @@ package io.pawl.core.internal.replica.call;
 import static io.pawl.core.internal.replica.RawLedger.storedKey;
 
 import com.google.common.collect.Range;
+import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.jobs.Threads;
@@ -25,7 +26,7 @@ final class ScriptedRows {
   final ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
   final Calls calls = member.calls;
 
-  private final Sealer sealer = member.await(member.replica.cipher().sealer(Threads.DIRECT));
+  private final Sealer sealer = member.await(member.replica.keys().cipher().sealer(Threads.DIRECT));
 
   /** Returns a blind write. */
   Commit put(String key, String value) {
@@ -40,13 +41,13 @@ final class ScriptedRows {
   /** Makes the follower skip to the leader's state. */
   void installSnapshot(Path directory) {
     member.log.leader.writeSnapshot(directory.resolve("snapshot"));
-    member.replica.applier().readSnapshot(directory.resolve("snapshot"));
+    member.replica.storage().applier().readSnapshot(directory.resolve("snapshot"));
   }
 
   /** Replaces the follower's replica, as a repair does. Its store stays open. */
   void repair() {
-    member.replica.transactions().close();
-    member.replica.keys().close();
+    member.replica.storage().transactions().close();
+    member.replica.keys().unwrapped().close();
     member.restart(TestStates.KEK);
   }
 

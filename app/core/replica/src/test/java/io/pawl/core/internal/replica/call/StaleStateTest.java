@@ -31,7 +31,7 @@ final class StaleStateTest {
   @BeforeEach
   void catchUp() {
     rows.set("a", "old");
-    member.await(member.replica.catchUp());
+    member.await(member.replica.consensus().catchUp());
     member.log.barriers = 0;
   }
 

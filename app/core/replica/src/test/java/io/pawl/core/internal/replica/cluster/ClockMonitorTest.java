@@ -24,7 +24,7 @@ final class ClockMonitorTest {
   private final ScriptedPeers peers = member.peers;
   private final TrustedClock clock = new TrustedClock(member.time);
   private final ClockMonitor monitor =
-      new ClockMonitor(peers.n1.member, clock, member.time, member.replica.cluster());
+      new ClockMonitor(peers.n1.member, clock, member.time, member.replica.consensus().cluster());
 
   @BeforeEach
   void synchronizeClocks() {
@@ -79,6 +79,6 @@ final class ClockMonitorTest {
   }
 
   private List<Report> survey() {
-    return member.replica.cluster().memberStatuses().join();
+    return member.replica.consensus().cluster().memberStatuses().join();
   }
 }

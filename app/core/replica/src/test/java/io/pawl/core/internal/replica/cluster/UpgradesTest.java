@@ -30,7 +30,7 @@ final class UpgradesTest {
 
   @BeforeEach
   void bootstrapAtTheOldVersionAndInstallTheNewRelease() {
-    KeyChange.Bootstrap keys = member.replica.generator().bootstrap(member.state());
+    KeyChange.Bootstrap keys = member.replica.keys().generator().bootstrap(member.state());
     member.commit(
         new KeyChange.Bootstrap(
             keys.createdAt(), keys.storage(), keys.raft(), keys.cohort(), OLD, Optional.empty()));
@@ -73,12 +73,12 @@ final class UpgradesTest {
     Proposal newer = new Proposal(new RequestId(0, 0, 0), new KekChange.Release(kek));
     LogPosition before = member.state().applied();
 
-    assertThat(member.replica.propose(newer).join()).isInstanceOf(Result.Refused.class);
+    assertThat(member.replica.consensus().propose(newer).join()).isInstanceOf(Result.Refused.class);
     assertThat(member.state().applied()).isEqualTo(before);
 
     upgrade();
     member.log.catchUp();
-    var unused = member.replica.propose(newer).join();
+    var unused = member.replica.consensus().propose(newer).join();
     assertThat(member.state().applied().index())
         .as("after the upgrade and the command")
         .isEqualTo(before.index() + 2);

@@ -55,7 +55,7 @@ final class Follower implements AutoCloseable {
             new Replica.Ports(TestStates.KEK, peers, TestStates.ENTROPY, time, clock),
             /* reservedBytes= */ 0,
             version -> {},
-            peers.n1::status,
+            any -> peers.n1.status(),
             StoreEraser.NONE,
             () -> {},
             failure -> {});
@@ -63,12 +63,12 @@ final class Follower implements AutoCloseable {
     replica =
         Replica.open(settings, new PlainStore(store), context -> log.deliverTo(context.applier()));
     if (isFirstMember) {
-      log.commitElsewhere(replica.generator().bootstrap(replica.state()));
+      log.commitElsewhere(replica.keys().generator().bootstrap(replica.state()));
     }
 
     // Unwrap the storage key and register an epoch now, so that all later entries are commits.
     log.catchUp();
-    time.await(replica.cipher().sealer(Threads.DIRECT));
+    time.await(replica.keys().cipher().sealer(Threads.DIRECT));
   }
 
   /** Returns an entry point for transactions, which runs their functions on this executor. */
@@ -84,7 +84,7 @@ final class Follower implements AutoCloseable {
 
   /** The number of committed entries that this member has not applied. */
   long lag() {
-    return log.leader.applied().index() - replica.applier().applied().index();
+    return log.leader.applied().index() - replica.storage().applier().applied().index();
   }
 
   void catchUp() {

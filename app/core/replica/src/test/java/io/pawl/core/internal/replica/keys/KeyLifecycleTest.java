@@ -140,7 +140,7 @@ final class KeyLifecycleTest {
     installNewKek();
     member.log.script.add(
         proposal -> {
-          member.commit(member.replica.generator().replaceKek(member.ring()));
+          member.commit(member.replica.keys().generator().replaceKek(member.ring()));
           return member.log.commit(proposal);
         });
 

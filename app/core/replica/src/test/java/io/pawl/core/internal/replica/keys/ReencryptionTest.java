@@ -62,7 +62,7 @@ final class ReencryptionTest {
   void a_damaged_row_is_left_as_it_is_and_causes_no_further_scan() {
     put("a");
     put("b");
-    Reencryption job = new Reencryption(member.replica.cipher());
+    Reencryption job = new Reencryption(member.replica.keys().cipher());
     assertThat(job.plan(member.state(), 0)).isEmpty();
     DekId old = member.rotate(Purpose.STORAGE);
     copyRow("b", "a");
@@ -87,7 +87,10 @@ final class ReencryptionTest {
   }
 
   private CompletableFuture<Result> propose(Command command) {
-    return member.replica.propose(new Proposal(TestStates.ENTROPY.requestId(0), command));
+    return member
+        .replica
+        .consensus()
+        .propose(new Proposal(TestStates.ENTROPY.requestId(0), command));
   }
 
   private void put(String name) {

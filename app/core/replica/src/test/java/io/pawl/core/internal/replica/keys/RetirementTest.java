@@ -70,11 +70,11 @@ final class RetirementTest {
 
   @Test
   void a_member_needs_a_raft_key_until_it_has_switched_to_the_active_one_and_its_log_is_clean() {
-    member.replica.maintainKeys();
+    member.replica.keys().maintenance().run();
     DekId old = member.rotate(Purpose.RAFT);
     assertThat(isNeeded(old)).isTrue();
 
-    member.replica.maintainKeys();
+    member.replica.keys().maintenance().run();
     assertThat(isNeeded(old)).isFalse();
 
     peers.n1.needsKey = key -> true;
@@ -87,7 +87,8 @@ final class RetirementTest {
     DekId old = member.rotate(Purpose.RAFT);
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> member.replica.retirement().isNeededBy("n1-0", old, member.state()));
+        .isThrownBy(
+            () -> member.replica.keys().retirement().isNeededBy("n1-0", old, member.state()));
   }
 
   @Test
@@ -134,6 +135,6 @@ final class RetirementTest {
   }
 
   private boolean isNeeded(DekId key) {
-    return member.replica.retirement().isNeededBy("n1-1", key, member.state());
+    return member.replica.keys().retirement().isNeededBy("n1-1", key, member.state());
   }
 }

@@ -50,7 +50,7 @@ final class UpgradedKeysTest {
 
     member.restart(OLD);
 
-    assertThat(member.replica.keys().ringSize()).isEqualTo(3);
+    assertThat(member.replica.keys().unwrapped().ringSize()).isEqualTo(3);
   }
 
   @Test
@@ -65,7 +65,8 @@ final class UpgradedKeysTest {
 
   @Test
   void a_ring_that_needs_both_keks_names_neither_until_it_is_rewrapped() {
-    KeyChange.Rotate model = member.replica.generator().rotate(Purpose.STORAGE, member.state());
+    KeyChange.Rotate model =
+        member.replica.keys().generator().rotate(Purpose.STORAGE, member.state());
     WrappedKey underNew = TestStates.newKey(NEW, model.key().id().value(), Purpose.STORAGE);
     member.commit(
         new KeyChange.Rotate(
@@ -81,7 +82,7 @@ final class UpgradedKeysTest {
 
   @Test
   void a_ring_that_has_left_the_old_kek_without_an_erasure_still_needs_it() {
-    member.commit(member.replica.generator().replaceKek(member.ring()).rewrap());
+    member.commit(member.replica.keys().generator().replaceKek(member.ring()).rewrap());
 
     upgrade();
 

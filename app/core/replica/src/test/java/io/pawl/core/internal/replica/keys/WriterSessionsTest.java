@@ -25,12 +25,12 @@ import org.junit.jupiter.api.Test;
 /** The ways in which a registration ends. {@link NoncesProperties} checks the nonces. */
 final class WriterSessionsTest {
   private final ScriptedReplica member = ScriptedReplica.bootstrapped(TestStates.CATALOG);
-  private final WriterSessions sessions = member.replica.sessions();
+  private final WriterSessions sessions = member.replica.keys().sessions();
   private final DekId key = member.ring().activeStorage();
 
   @BeforeEach
   void unwrapKeys() {
-    member.replica.keys().load(member.ring());
+    member.replica.keys().unwrapped().load(member.ring());
   }
 
   @Test
@@ -50,7 +50,7 @@ final class WriterSessionsTest {
     for (DekId shared : List.of(key, member.ring().activeRaft(), key)) {
       var unused =
           new Sealer(
-                  member.replica.keys().keystore(),
+                  member.replica.keys().unwrapped().keystore(),
                   sessions.sharedNonces(shared).join(),
                   TestStates.ENTROPY)
               .seal(new byte[1], new byte[1]);

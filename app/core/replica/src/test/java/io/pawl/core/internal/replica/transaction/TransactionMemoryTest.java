@@ -46,8 +46,8 @@ final class TransactionMemoryTest {
     Run.Context context =
         new Run.Context(
             Run.Access.READ_ONLY,
-            member.replica.transactions(),
-            member.replica.cipher(),
+            member.replica.storage().transactions(),
+            member.replica.keys().cipher(),
             memory.newShare(),
             () -> false,
             Optional.empty());

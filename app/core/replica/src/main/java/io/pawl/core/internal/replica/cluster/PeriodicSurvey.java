@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.node.monitor;
+package io.pawl.core.internal.replica.cluster;
 
-import io.pawl.core.internal.node.capacity.Shortage;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.Report;
@@ -81,7 +80,7 @@ public final class PeriodicSurvey implements Runnable {
   private static boolean isHealthy(Report report) {
     return report
         .status()
-        .filter(it -> it.notReadyReason().isEmpty() && Shortage.of(it).isEmpty())
+        .filter(it -> it.notReadyReason().isEmpty() && it.writesRefused().isEmpty())
         .isPresent();
   }
 

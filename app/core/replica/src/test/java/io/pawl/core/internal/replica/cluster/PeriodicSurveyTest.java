@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.node.monitor;
+package io.pawl.core.internal.replica.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.core.internal.replica.ScriptedPeers;
 import io.pawl.domain.machine.LogPosition;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.ReplicatedLog;
-import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.Report;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,13 +35,13 @@ class PeriodicSurveyTest {
   @Test
   void a_leader_slows_down_only_while_the_cluster_is_idle_and_healthy() {
     isLeader = true;
-    Report healthy = report(new DiskSpace(200, 100));
+    Report healthy = report(Optional.empty());
     run(1);
 
     assertThat(surveysAfter(healthy)).isOne();
     committed++;
     assertThat(surveysAfter(healthy)).isEqualTo(2);
-    assertThat(surveysAfter(report(new DiskSpace(50, 100)))).isEqualTo(4);
+    assertThat(surveysAfter(report(Optional.of("The disk is full.")))).isEqualTo(4);
     assertThat(surveysAfter(new Report(healthy.member(), Optional.empty()))).isEqualTo(4);
   }
 
@@ -83,8 +82,9 @@ class PeriodicSurveyTest {
     return new ReplicatedLog.Status(role, 1, committed, committed, new LogPosition(1, committed));
   }
 
-  private static Report report(DiskSpace disk) {
-    Member member = new Member("n2-1", "127.0.0.1:1", "127.0.0.1:2");
-    return new Report(member, Optional.of(TestStatuses.of(member, MemberRole.FOLLOWER, disk)));
+  private static Report report(Optional<String> writesRefused) {
+    ScriptedPeers.Peer peer = new ScriptedPeers().n2;
+    peer.writesRefused = writesRefused;
+    return new Report(peer.member, Optional.of(peer.status()));
   }
 }

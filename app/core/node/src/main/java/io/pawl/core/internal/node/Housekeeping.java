@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import io.pawl.core.internal.node.backup.ScheduledBackups;
+import io.pawl.core.internal.node.monitor.MemberMonitor;
+import io.pawl.core.internal.replica.BackgroundTasks;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.jobs.Task;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The periodic work of a member that needs a real node: its data directory, its KEK and its
+ * backups. All other work is in {@link BackgroundTasks}, which the simulation runs too.
+ */
+final class Housekeeping {
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  private final NodeResources node;
+  private final Replica replica;
+  private final MemberMonitor monitor;
+  private final AtomicBoolean hasRecordedKind = new AtomicBoolean();
+
+  Housekeeping(NodeResources node, Replica replica, MemberMonitor monitor) {
+    this.node = node;
+    this.replica = replica;
+    this.monitor = monitor;
+  }
+
+  List<Task> list(StoreErasure erasure, MemberBackups source) {
+    return List.of(
+        new Task(INTERVAL, this::recordKindOnceReady),
+        new Task(INTERVAL, this::clearKekCache),
+        new Task(StoreErasure.INTERVAL, erasure::tick),
+        new Task(
+            ScheduledBackups.TICK_INTERVAL,
+            () -> node.backups().ifPresent(backups -> backups.tick(source))));
+  }
+
+  /** Writes a missing kind marker, once this node has shown that it can apply its log. */
+  private void recordKindOnceReady() {
+    if (monitor.latest().problems().isEmpty() && !hasRecordedKind.getAndSet(true)) {
+      node.directory().recordKind(node.build().kind());
+    }
+  }
+
+  /**
+   * Zeroes the keys in the {@link CachingKek}, so that a retired key does not stay in memory. The
+   * cache is kept while this member lacks a key or is catching up, because the member may have to
+   * start over and unwrap the keys again.
+   */
+  private void clearKekCache() {
+    if (!node.kek().isEmpty()) {
+      var unused =
+          replica
+              .consensus()
+              .log()
+              .readBarrier()
+              .thenAccept(
+                  isCurrent -> {
+                    if (isCurrent && replica.keys().unwrapped().problem().isEmpty()) {
+                      node.kek().clear();
+                    }
+                  });
+    }
+  }
+}

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import io.pawl.core.internal.node.backup.ScheduledBackups;
+import io.pawl.core.internal.node.frontend.Frontend;
+import io.pawl.core.internal.node.lifecycle.Lifecycle;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.monitor.MemberMonitor;
+import io.pawl.core.internal.node.monitor.Readiness;
+import io.pawl.core.internal.node.peers.PeerFailure;
+import io.pawl.core.internal.node.repair.Scrubber;
+import io.pawl.core.internal.replica.BackgroundTasks;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.jobs.Task;
+import io.pawl.core.internal.replica.store.LayeredStore;
+import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.domain.fault.Fault;
+import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.support.Halts;
+import io.pawl.ports.support.ResourceStack;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Assembles the member that is stored in the data directory, and starts it. Use it only once. */
+final class MemberAssembly {
+  private final MemberIdentity identity;
+  private final NodeResources node;
+  private final Frontend frontend;
+  private final Supplier<Lifecycle> lifecycle;
+  private final Member self;
+  private final CompletableFuture<Fault> failure = new CompletableFuture<>();
+
+  /**
+   * @param lifecycle the node's current lifecycle, which knows whether the cluster has confirmed
+   *     the member
+   */
+  MemberAssembly(
+      MemberIdentity identity,
+      NodeResources node,
+      Frontend frontend,
+      Supplier<Lifecycle> lifecycle) {
+    this.identity = identity;
+    this.node = node;
+    this.frontend = frontend;
+    this.lifecycle = lifecycle;
+    this.self = node.settings().self(identity.id());
+  }
+
+  /**
+   * Opens the store, checks the keys, starts the log, and then starts the periodic work. The member
+   * stops in the reverse order.
+   *
+   * @throws Fault if the member cannot start. Everything that was opened is closed
+   */
+  RunningMember start() {
+    return ResourceStack.ownedBy(this::start);
+  }
+
+  private RunningMember start(ResourceStack resources) {
+    MemberStorage storage = MemberStorage.open(node, identity, failure::complete);
+    resources.add(storage.store());
+    KekOrderCheck kekOrder =
+        new KekOrderCheck(node, identity, node.catalog().state(storage.store()), failure::complete);
+    kekOrder.beforeStart();
+
+    Admission admission = new Admission(node, storage, frontend.newShortagePolicy());
+    StatusReporter reporter =
+        new StatusReporter(node, identity, storage, admission.capacity(), lifecycle);
+    Replica replica = resources.add(openReplica(storage, reporter, admission));
+    RunningLog log = replica.consensus().log();
+    if (!identity.accepted() || log.members().size() <= 1) {
+      admission.admitWrites(); // There is nobody to survey.
+    }
+    node.directory().filesOf(identity).deleteOtherStores();
+
+    BackgroundTasks tasks =
+        new BackgroundTasks(replica, self, kekOrder::permitsKeys, admission.capacity()::observe);
+    Readiness readiness =
+        new Readiness(
+            replica,
+            node::certificateProblem,
+            () -> frontend.problem().or(reporter::unconfirmed),
+            node.wording());
+    MemberMonitor monitor = new MemberMonitor(readiness, tasks::latestSurvey, this::whyUnreachable);
+    MemberBackups backups = new MemberBackups(node, identity.clusterId(), replica);
+
+    frontend.attach(replica, readiness, resources);
+    node.backups().ifPresent(ScheduledBackups::recheck);
+    repeat(tasks.list(), resources);
+    repeat(new Housekeeping(node, replica, monitor).list(storage.erasure(), backups), resources);
+    resources
+        .add(new Scrubber(storage.store(), log, frontend::onScrub, failure::complete))
+        .start(node.settings().limits().scrubInterval());
+    return new RunningMember(self, replica, admission, monitor, backups, failure, resources);
+  }
+
+  private Replica openReplica(MemberStorage storage, StatusReporter reporter, Admission admission) {
+    Replica.Settings settings =
+        new Replica.Settings(
+            node.catalog(),
+            identity.clusterId(),
+            self.name(),
+            identity.isFirstMember(),
+            node.ports(),
+            node.settings().diskSpace().floor(),
+            node.directory().version()::raiseTo,
+            reporter::status,
+            storage.erasure(),
+            frontend::onDecryptionFailure,
+            /* onJobFailure= */ any -> {});
+    LocalStore store =
+        new LayeredStore(
+            storage.store(), storage.monitored(), node.settings().limits().maxCacheBytes());
+    return Replica.open(settings, store, context -> startLog(context, admission));
+  }
+
+  private RunningLog startLog(Replica.LogContext context, Admission admission) {
+    LogEngine.Settings settings =
+        new LogEngine.Settings(
+            self,
+            node.settings().raftBind(),
+            context.bootstraps(),
+            node.directory().logOf(identity),
+            node.settings().limits().snapshotEvery(),
+            () -> node.shutdownNotice().get().or(context.notReadyReason()),
+            node.memberCredentials() == null ? null : node.memberCredentials().members().context(),
+            proposal -> admission.admit(proposal, context.stored()),
+            node.clock()::instant);
+    return node.build()
+        .log()
+        .start(settings, context.applier(), context.cipher(), failure::complete);
+  }
+
+  private Optional<String> whyUnreachable(String address) {
+    return node.peers().lastFailure(address).map(PeerFailure::reason);
+  }
+
+  private void repeat(List<Task> tasks, ResourceStack resources) {
+    for (Task task : tasks) {
+      resources.add(node.scheduler().repeat(() -> runOrFail(task), task.interval()));
+    }
+  }
+
+  /** An error fails the member, because the scheduler would silently stop repeating the task. */
+  private void runOrFail(Task task) {
+    try {
+      task.action().run();
+    } catch (Error e) {
+      failure.complete(Halts.faultOf(e));
+    }
+  }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import io.pawl.core.internal.node.backup.ScheduledBackups;
+import io.pawl.core.internal.node.directory.DiskFaults;
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.KeyTable;
+import io.pawl.domain.machine.Extension;
+import io.pawl.domain.machine.State;
+import io.pawl.ports.support.DurableFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Writes and verifies the backups of a running member. */
+record MemberBackups(NodeResources node, ClusterId cluster, Replica replica)
+    implements ScheduledBackups.Source {
+
+  @Override
+  public Optional<ClusterId> catchUp() {
+    State state = replica.storage().storedState();
+    boolean isServing =
+        replica.consensus().log().readBarrier().join()
+            && KeyTable.ring(state).isPresent()
+            && Extension.of(state.slices()).outage(state).isEmpty();
+    return isServing ? Optional.of(cluster) : Optional.empty();
+  }
+
+  @Override
+  public long marginBytes() {
+    return node.settings().diskSpace().margin();
+  }
+
+  @Override
+  public void write(Path file) {
+    replica.storage().applier().writeBackup(file, marginBytes());
+  }
+
+  @Override
+  public void verify(Path file) {
+    if (!SnapshotFile.verify(file, node.kek()::unwrap).cluster().equals(cluster)) {
+      throw LogError.SNAPSHOT_FOREIGN.fault("%s is not of the current cluster.", file);
+    }
+  }
+
+  /** Writes a backup to a new file, which appears once it is verified. */
+  void publish(Path file) {
+    Path partial = file.resolveSibling(UUID.randomUUID() + ".partial");
+    try {
+      write(partial);
+      verify(partial);
+      Files.move(partial, file);
+      DurableFile.sync(file.resolveSibling("."));
+    } catch (IOException e) {
+      throw DiskFaults.unavailable(file, e);
+    } finally {
+      var unused = partial.toFile().delete();
+    }
+  }
+}

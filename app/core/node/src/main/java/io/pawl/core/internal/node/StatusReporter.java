@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import static java.util.stream.Collectors.joining;
+
+import io.pawl.core.internal.node.capacity.CapacityCheck;
+import io.pawl.core.internal.node.lifecycle.Lifecycle;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.lifecycle.NodeState;
+import io.pawl.core.internal.replica.ReplicaStatus;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.peers.MemberStatus;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Adds what the node knows about a running member to the status of its replica. */
+record StatusReporter(
+    NodeResources node,
+    MemberIdentity identity,
+    MemberStorage storage,
+    CapacityCheck capacity,
+    Supplier<Lifecycle> lifecycle) {
+
+  MemberStatus status(ReplicaStatus replica) {
+    return node.status(
+        identity,
+        replica.log(),
+        replica.leader(),
+        replica.revision(),
+        Optional.of(storage.rows()),
+        capacity.writesRefused(),
+        replica.clusterVersion(),
+        problem(replica));
+  }
+
+  private Optional<String> problem(ReplicaStatus replica) {
+    return replica
+        .keyProblem()
+        .map(node.wording()::messageOf)
+        .or(replica::logProblem)
+        .or(storage.monitored()::problem)
+        .or(() -> removal(replica))
+        .or(() -> joining(replica));
+  }
+
+  private Optional<String> removal(ReplicaStatus replica) {
+    return lifecycle
+        .get()
+        .unconfirmedRemoval()
+        .filter(any -> replica.leader().isEmpty())
+        .map(node.wording()::messageOf);
+  }
+
+  private Optional<String> joining(ReplicaStatus replica) {
+    return replica.log().role() == MemberRole.JOINING
+        ? Optional.of("Not a member yet. " + lifecycle.get().joinProgress())
+        : Optional.empty();
+  }
+
+  /**
+   * Returns why the cluster has yet to confirm this member. A joining node is not ready until it
+   * knows that it was added. If it were removed before then, it would simply join again.
+   */
+  Optional<String> unconfirmed() {
+    return lifecycle.get().state() instanceof NodeState.Active active && active.self().isJoining()
+        ? Optional.of("The cluster has not confirmed this member yet.")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica;
+
+import com.google.common.annotations.VisibleForTesting;
+import com.google.common.collect.ImmutableList;
+import io.pawl.core.internal.replica.cluster.ClockMonitor;
+import io.pawl.core.internal.replica.cluster.Consensus;
+import io.pawl.core.internal.replica.cluster.PeriodicSurvey;
+import io.pawl.core.internal.replica.jobs.ResultExpiry;
+import io.pawl.core.internal.replica.jobs.Task;
+import io.pawl.core.internal.replica.keys.KekRecording;
+import io.pawl.core.internal.replica.keys.KeyMaintenance;
+import io.pawl.core.internal.replica.keys.Reencryption;
+import io.pawl.core.internal.replica.keys.RingRotation;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.Report;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** The periodic work of a replica. A node and the simulation both run this one list. */
+public final class BackgroundTasks {
+  private static final Duration JOB_INTERVAL = Duration.ofSeconds(1);
+
+  private final Replica replica;
+  private final BooleanSupplier mayUseKeys;
+  private final ClockMonitor clocks;
+  private final PeriodicSurvey survey;
+
+  /**
+   * @param mayUseKeys is asked before each round of the {@link KeyMaintenance}
+   * @param onSurvey receives the statuses of all members, and must not block
+   */
+  public BackgroundTasks(
+      Replica replica, Member self, BooleanSupplier mayUseKeys, Consumer<List<Report>> onSurvey) {
+    Replica.Ports ports = replica.ports();
+    Consensus consensus = replica.consensus();
+    this.replica = replica;
+    this.mayUseKeys = mayUseKeys;
+    this.clocks = new ClockMonitor(self, ports.clock(), ports.scheduler(), consensus.cluster());
+    this.survey =
+        new PeriodicSurvey(
+            consensus.cluster()::memberStatuses,
+            consensus.log()::status,
+            List.of(onSurvey, clocks::observe));
+  }
+
+  /** Creates the tasks. Call this once, and repeat each task until the replica is closed. */
+  public List<Task> list() {
+    return ImmutableList.<Task>builder()
+        .add(new Task(ClockMonitor.STARTUP_INTERVAL, clocks::surveyIfUnchecked))
+        .add(new Task(PeriodicSurvey.INTERVAL, survey))
+        .add(new Task(KeyMaintenance.INTERVAL, this::maintainKeys))
+        .addAll(jobsOf(replica))
+        .build();
+  }
+
+  private void maintainKeys() {
+    if (mayUseKeys.getAsBoolean()) {
+      replica.keys().maintenance().run();
+    }
+  }
+
+  /** Creates the tasks that run once a second: the leader's jobs, and the check for stale reads. */
+  @VisibleForTesting
+  public static List<Task> jobsOf(Replica replica) {
+    MemberKeys keys = replica.keys();
+    return List.of(
+        replica.onLeader(JOB_INTERVAL, new ResultExpiry(replica.ports().scheduler()::nanos)),
+        replica.onLeader(JOB_INTERVAL, new KekRecording(keys.generator())),
+        replica.onLeader(JOB_INTERVAL, new RingRotation(keys.generator())),
+        replica.onLeader(JOB_INTERVAL, new Reencryption(keys.cipher())),
+        new Task(JOB_INTERVAL, replica.consensus().freshness()::observeLog));
+  }
+
+  /** Returns the most recent survey, which is empty until the first one has completed. */
+  public List<Report> latestSurvey() {
+    return survey.latest();
+  }
+}

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica;
+
+import io.pawl.core.internal.replica.keys.Erasure;
+import io.pawl.core.internal.replica.keys.KeyGenerator;
+import io.pawl.core.internal.replica.keys.KeyLifecycle;
+import io.pawl.core.internal.replica.keys.KeyMaintenance;
+import io.pawl.core.internal.replica.keys.RaftCipher;
+import io.pawl.core.internal.replica.keys.Rekey;
+import io.pawl.core.internal.replica.keys.Retirement;
+import io.pawl.core.internal.replica.keys.StorageCipher;
+import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.core.internal.replica.keys.WriterSessions;
+
+/** The part of a replica that encrypts, decrypts and manages the keys. */
+public record MemberKeys(
+    UnwrappedKeys unwrapped,
+    KeyGenerator generator,
+    RaftCipher raftCipher,
+    WriterSessions sessions,
+    StorageCipher cipher,
+    KeyMaintenance maintenance,
+    KeyLifecycle lifecycle,
+    Retirement retirement,
+    Erasure erasure,
+    Rekey rekey) {}

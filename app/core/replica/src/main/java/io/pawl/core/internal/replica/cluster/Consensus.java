@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.cluster;
+
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.system.Entropy;
+import java.util.concurrent.CompletableFuture;
+
+/** The part of a replica that agrees with the other members on the order of commands. */
+public final class Consensus {
+  private final RunningLog log;
+  private final State state;
+  private final Freshness freshness;
+  private final ClusterView cluster;
+  private final Entropy entropy;
+
+  /**
+   * @param state what this member has applied
+   */
+  public Consensus(
+      RunningLog log, State state, Freshness freshness, ClusterView cluster, Entropy entropy) {
+    this.log = log;
+    this.state = state;
+    this.freshness = freshness;
+    this.cluster = cluster;
+    this.entropy = entropy;
+  }
+
+  /**
+   * Makes one attempt to append a proposal. A command that needs a higher cluster version never
+   * leaves this member, because an older release could not decode it.
+   */
+  public CompletableFuture<Result> propose(Proposal proposal) {
+    return StateMachine.refusalIfTooNew(state, proposal.command())
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(() -> log.propose(proposal));
+  }
+
+  /** Like {@link #propose}, under a new request id. */
+  public CompletableFuture<Result> proposeOwn(Command command) {
+    return propose(new Proposal(entropy.requestId(state.revision()), command));
+  }
+
+  /** See {@link Freshness#catchUp}. */
+  public CompletableFuture<Void> catchUp() {
+    return freshness.catchUp();
+  }
+
+  public boolean isLeader() {
+    return log.status().role() == MemberRole.LEADER;
+  }
+
+  public RunningLog log() {
+    return log;
+  }
+
+  public Freshness freshness() {
+    return freshness;
+  }
+
+  public ClusterView cluster() {
+    return cluster;
+  }
+}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.common.base.Throwables;
+import io.pawl.core.internal.replica.cluster.Consensus;
+import io.pawl.core.internal.replica.jobs.SingleFlight;
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyTable;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.registry.DekId;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a member's keys in step with the key ring. Thread-safe. */
+public final class KeyMaintenance {
+  /** How often to call {@link #run}. */
+  public static final Duration INTERVAL = Duration.ofMillis(100);
+
+  private static final Logger LOG = LoggerFactory.getLogger(KeyMaintenance.class);
+
+  private final State stored;
+  private final UnwrappedKeys keys;
+  private final RaftCipher raftCipher;
+  private final WriterSessions sessions;
+  private final Consensus consensus;
+  private final SingleFlight<Void> running = new SingleFlight<>();
+  private volatile boolean isFailing;
+
+  public KeyMaintenance(
+      State stored,
+      UnwrappedKeys keys,
+      RaftCipher raftCipher,
+      WriterSessions sessions,
+      Consensus consensus) {
+    this.stored = stored;
+    this.keys = keys;
+    this.raftCipher = raftCipher;
+    this.sessions = sessions;
+    this.consensus = consensus;
+  }
+
+  /**
+   * Proposes the initial keys if this member leads a new cluster, and from then on {@linkplain
+   * #adoptLatestKeys adopts the latest ones}.
+   */
+  public void run() {
+    var unused =
+        running.run(
+            () ->
+                Threads.DIRECT
+                    .blocking(this::nextStep)
+                    .thenCompose(step -> step.thenAccept(done -> {}))
+                    .whenComplete((done, failure) -> logUnlessRoutine(failure)));
+  }
+
+  private CompletableFuture<?> nextStep() {
+    return KeyTable.ring(stored).isEmpty() && consensus.isLeader()
+        ? raftCipher.bootstrap().map(consensus::proposeOwn).orElse(completedFuture(null))
+        : adoptLatestKeys();
+  }
+
+  /** Logs only the first of consecutive failures. */
+  private void logUnlessRoutine(@Nullable Throwable failure) {
+    boolean isRoutine =
+        failure == null
+            || (Throwables.getRootCause(failure) instanceof Fault fault
+                && fault.sentinel().isAnyOf(LogError.NO_LEADER, ClusterError.NODE_NOT_READY));
+    if (!isRoutine && !isFailing) {
+      LOG.warn("Cannot start using the cluster's latest keys. The node will retry.", failure);
+    }
+    isFailing = !isRoutine;
+  }
+
+  /**
+   * Unwraps newly added keys, and registers an epoch under the active raft key, so that this member
+   * can append as soon as it is elected. May block on the KEK, but not on the log.
+   */
+  public CompletableFuture<?> adoptLatestKeys() {
+    Optional<KeyRing> ring = KeyTable.ring(stored);
+    if (ring.isEmpty()) {
+      return completedFuture(null);
+    }
+    keys.refresh(ring.get());
+    destroyRetiredKeys(ring.get());
+    return raftCipher.sealUnder(ring.get().activeRaft(), sessions);
+  }
+
+  /**
+   * Zeroes the retired keys. Other keys that are missing from the ring are kept, because they may
+   * belong to entries that have yet to be applied.
+   */
+  private void destroyRetiredKeys(KeyRing ring) {
+    for (DekId id : keys.keystore().ids()) {
+      if (ring.find(id).isEmpty() && KeyTable.isRetired(stored, id)) {
+        keys.keystore().remove(id);
+        sessions.forget(id);
+      }
+    }
+  }
+}
