@@ -2,7 +2,8 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import io.pawl.adapters.ratis.patches.log.PatchedLog;
+import io.pawl.adapters.ratis.patches.election.SlowVotePatch;
+import io.pawl.adapters.ratis.patches.log.BlockedStatusPatch;
 import io.pawl.adapters.ratis.patches.updater.RedeliveryPatch;
 import io.pawl.adapters.ratis.relay.LocalLeader;
 import io.pawl.adapters.ratis.timing.SlownessDetector;
@@ -35,7 +36,7 @@ final class HealthMonitor implements AutoCloseable {
 
   private final LogStateMachine stateMachine;
   private final RaftServer.Division division;
-  private final PatchedLog log;
+  private final BlockedStatusPatch log;
   private final LocalLeader local;
   private final Runnable relay;
   private final ScheduledExecutorService timer =
@@ -53,7 +54,7 @@ final class HealthMonitor implements AutoCloseable {
   HealthMonitor(
       LogStateMachine stateMachine,
       RaftServer.Division division,
-      PatchedLog log,
+      BlockedStatusPatch log,
       LocalLeader local,
       Runnable relay) {
     this.stateMachine = stateMachine;
@@ -131,7 +132,7 @@ final class HealthMonitor implements AutoCloseable {
         stateMachine.lastPosition(log.lastEntry()).index(),
         local.replicatedWithoutLeader(),
         committed,
-        RedeliveryPatch.of(division));
+        RedeliveryPatch.deliveredIndex(division));
   }
 
   private Activity activity(boolean isApplying) {
@@ -141,7 +142,11 @@ final class HealthMonitor implements AutoCloseable {
     if (isApplying && hasComputed) {
       return Activity.COMPUTING;
     }
-    return isApplying || log.isWaitingForDisk() ? Activity.WAITING : Activity.IDLE;
+    return isApplying
+            || log.isWaitingForDisk(division.getRaftLog())
+            || SlowVotePatch.of(division).orElseThrow().isWriteOverdue()
+        ? Activity.WAITING
+        : Activity.IDLE;
   }
 
   /** Followers send the leader regular requests, so it can detect those that cannot connect. */

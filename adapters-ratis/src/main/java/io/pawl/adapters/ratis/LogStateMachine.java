@@ -6,14 +6,15 @@ import static com.google.common.base.Preconditions.checkState;
 import com.google.common.base.Throwables;
 import io.pawl.adapters.ratis.disk.ConfigurationMac;
 import io.pawl.adapters.ratis.disk.StoredLog;
-import io.pawl.adapters.ratis.patches.log.PatchedLog;
-import io.pawl.adapters.ratis.patches.log.UnrecordedSyncPatch;
+import io.pawl.adapters.ratis.disk.SyncMarkWriter;
+import io.pawl.adapters.ratis.patches.log.MissingSyncHookPatch;
 import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
 import io.pawl.adapters.ratis.patches.updater.HangingShutdownPatch;
 import io.pawl.adapters.ratis.patches.updater.LostReloadPatch;
 import io.pawl.adapters.ratis.patches.updater.RedeliveryPatch;
 import io.pawl.adapters.ratis.relay.LocalLeader.Prerequisites;
 import io.pawl.adapters.ratis.relay.LocalLeader.Results;
+import io.pawl.adapters.ratis.sealed.Authenticator;
 import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.adapters.ratis.sealed.SealedLog;
@@ -65,7 +66,7 @@ import org.jspecify.annotations.Nullable;
  * state diverge. Never return a failed future for an entry: Ratis would treat the failure as the
  * entry's result and move on to the next one.
  */
-final class LogStateMachine extends BaseStateMachine implements PatchedLog.Authenticator {
+final class LogStateMachine extends BaseStateMachine implements Authenticator {
   private final Applier applier;
   private final LogCipher cipher;
   private final SealedLog sealedLog;
@@ -74,7 +75,7 @@ final class LogStateMachine extends BaseStateMachine implements PatchedLog.Authe
   private final StoredLog storedLog;
   private final SnapshotDirectory snapshotDirectory;
   private final Snapshotter snapshotter;
-  private final UnrecordedSyncPatch syncMark;
+  private final SyncMarkWriter syncMark;
   private final AppliedIndex appliedIndex = new AppliedIndex();
 
   private volatile boolean isDecrypting;
@@ -110,7 +111,7 @@ final class LogStateMachine extends BaseStateMachine implements PatchedLog.Authe
     this.snapshotDirectory = new SnapshotDirectory(storedLog.directory());
     this.snapshotter =
         new Snapshotter(settings, applier, snapshotDirectory, followers::lowestMatchIndex);
-    this.syncMark = new UnrecordedSyncPatch(storedLog.syncMark(), e -> notifyLogFailed(e, null));
+    this.syncMark = new SyncMarkWriter(storedLog.syncMark(), e -> notifyLogFailed(e, null));
     refreshAppliedIndex();
   }
 
@@ -123,9 +124,13 @@ final class LogStateMachine extends BaseStateMachine implements PatchedLog.Authe
     return chain;
   }
 
-  @Override
-  public UnrecordedSyncPatch data() {
+  SyncMarkWriter syncMark() {
     return syncMark;
+  }
+
+  @Override
+  public DataApi data() {
+    return new MissingSyncHookPatch(syncMark);
   }
 
   AppliedIndex appliedIndex() {
@@ -418,7 +423,9 @@ final class LogStateMachine extends BaseStateMachine implements PatchedLog.Authe
     long applied = getLastAppliedTermIndex().getIndex();
     RaftServer.Division division = division();
     long known =
-        Math.min(RedeliveryPatch.of(division), division.getRaftLog().getLastCommittedIndex());
+        Math.min(
+            RedeliveryPatch.deliveredIndex(division),
+            division.getRaftLog().getLastCommittedIndex());
     return known < applied ? RaftLog.INVALID_LOG_INDEX : snapshotter.poll(applied);
   }
 

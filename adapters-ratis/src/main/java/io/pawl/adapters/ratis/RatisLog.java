@@ -6,7 +6,9 @@ import io.pawl.adapters.ratis.disk.LogScrub;
 import io.pawl.adapters.ratis.disk.RequiredKeys;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.adapters.ratis.patches.PatchedRpc;
+import io.pawl.adapters.ratis.patches.election.SlowVotePatch;
 import io.pawl.adapters.ratis.patches.election.SoloElectionPatch;
+import io.pawl.adapters.ratis.patches.log.BlockedStatusPatch;
 import io.pawl.adapters.ratis.patches.log.PatchedLog;
 import io.pawl.adapters.ratis.patches.replication.SlowHeartbeatPatch;
 import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
@@ -58,6 +60,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /** A {@link RunningLog} backed by Apache Ratis. Its network port serves only members. */
 final class RatisLog implements RunningLog {
@@ -71,7 +74,7 @@ final class RatisLog implements RunningLog {
   private final LocalLeader local;
   private final RemoteLeader remote;
   private final ReadBarrier barrier;
-  private final PatchedLog logHook;
+  private final BlockedStatusPatch logHook = new BlockedStatusPatch();
   private final HealthMonitor health;
   private final LogCompactor compactor;
 
@@ -89,7 +92,7 @@ final class RatisLog implements RunningLog {
     StaleReadPatch confirmation = new StaleReadPatch();
     stateMachine = new LogStateMachine(settings, applier, cipher, confirmation, halted::complete);
     resources.add(stateMachine.snapshotter());
-    resources.add(stateMachine.data());
+    resources.add(stateMachine.syncMark());
     history =
         RaftDirectory.of(settings.files()).prepare(stateMachine.snapshotter(), applier, cipher);
     history.configurations().forEach(stateMachine.chain()::addConfiguration);
@@ -126,18 +129,19 @@ final class RatisLog implements RunningLog {
     serverThreads.watch(division);
     RaftConfiguration fallback = division.getRaftConf();
     LostWakeupPatch.installInUpdater(division);
-    RedeliveryPatch.skipAppliedEntries(division);
+    RedeliveryPatch.install(division);
     SlowHeartbeatPatch.install(division);
-    logHook =
-        PatchedLog.install(
-            division,
-            new FileIdentity(stored.directory()),
-            stateMachine.data()::commitLimit,
-            log ->
-                history.checkLoaded(
-                    log,
-                    division.getRaftConf().equals(fallback) ? null : division.getRaftConf(),
-                    applier.lastApplied().position().term()));
+    SlowVotePatch.install(division);
+    PatchedLog.install(
+        division,
+        new FileIdentity(stored.directory()),
+        stateMachine.syncMark()::commitLimit,
+        logHook,
+        log ->
+            history.checkLoaded(
+                log,
+                division.getRaftConf().equals(fallback) ? null : division.getRaftConf(),
+                applier.lastApplied().position().term()));
     local = new LocalLeader(division, confirmation, cipher, settings.admission(), applier);
     remote =
         new RemoteLeader(

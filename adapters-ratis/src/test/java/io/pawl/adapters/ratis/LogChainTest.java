@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.adapters.ratis.disk.StoredLog;
-import io.pawl.adapters.ratis.patches.log.PatchedLog;
+import io.pawl.adapters.ratis.sealed.Authenticator;
 import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
@@ -236,7 +236,7 @@ final class LogChainTest {
     startWith(FORK, 6);
     restart("n2");
     assertThat(notReadyReason()).isEmpty();
-    StoredLog files = PatchedLog.storedLog(cluster.log("n2").division());
+    StoredLog files = StoredLog.of(cluster.log("n2").division());
     cluster.stop("n2");
 
     files.writeConfiguration(GENUINE.elect(103, "a", "b").entries().get(7));
@@ -390,6 +390,6 @@ final class LogChainTest {
   }
 
   private LogChain chain(String name) {
-    return PatchedLog.chain(cluster.log(name).division()).orElseThrow();
+    return Authenticator.of(cluster.log(name).division()).orElseThrow().chain();
   }
 }

@@ -90,7 +90,7 @@ final class LogLimitTest {
       // Without a quorum, nothing is committed, so Ratis cannot have delivered an entry.
       cluster.start("n1");
 
-      assertThat(RedeliveryPatch.of(cluster.log("n1").division()))
+      assertThat(RedeliveryPatch.deliveredIndex(cluster.log("n1").division()))
           .isEqualTo(cluster.applier("n1").applied().index());
     }
   }

@@ -3,8 +3,8 @@ package io.pawl.adapters.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.adapters.ratis.disk.VoteFile;
-import io.pawl.adapters.ratis.patches.log.PatchedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -55,7 +55,7 @@ final class SoloTermsTest {
   }
 
   private static void stopInTerm(TestCluster cluster, String name, long term) throws IOException {
-    VoteFile vote = PatchedLog.storedLog(cluster.log(name).division()).voteFile();
+    VoteFile vote = StoredLog.of(cluster.log(name).division()).voteFile();
     cluster.stop(name);
     vote.write(RaftStorageMetadata.valueOf(term, null));
   }

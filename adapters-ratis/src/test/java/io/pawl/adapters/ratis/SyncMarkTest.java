@@ -7,7 +7,8 @@ import static io.pawl.adapters.ratis.RaftRequests.overwriting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.disk.SyncMark;
-import io.pawl.adapters.ratis.patches.log.UnrecordedSyncPatch;
+import io.pawl.adapters.ratis.disk.SyncMarkWriter;
+import io.pawl.adapters.ratis.patches.log.MissingSyncHookPatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,23 +43,24 @@ final class SyncMarkTest {
       throws IOException, ExecutionException, InterruptedException {
     SyncMark mark = new SyncMark(directory.resolve("mark"));
     mark.write(7);
-    try (UnrecordedSyncPatch writer = new UnrecordedSyncPatch(mark, failure -> {})) {
+    try (SyncMarkWriter writer = new SyncMarkWriter(mark, failure -> {})) {
       writer.open();
-      CompletableFuture<Void> queuedWrite = writer.flush(9);
+      MissingSyncHookPatch hook = new MissingSyncHookPatch(writer);
+      CompletableFuture<Void> queuedWrite = hook.flush(9);
       assertThat(mark.read()).hasValue(7);
 
-      CompletableFuture<Void> truncation = writer.truncate(5);
+      CompletableFuture<Void> truncation = hook.truncate(5);
       assertThat(mark.read()).hasValue(4);
       queuedWrite.get();
       assertThat(mark.read()).hasValue(4);
 
-      CompletableFuture<Void> nextTruncation = writer.truncate(8);
+      CompletableFuture<Void> nextTruncation = hook.truncate(8);
       truncation.get();
-      writer.flush(20).get();
+      hook.flush(20).get();
       assertThat(mark.read()).hasValue(7);
 
       nextTruncation.get();
-      writer.flush(9).get();
+      hook.flush(9).get();
       assertThat(mark.read()).hasValue(9);
     }
   }

@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
@@ -40,6 +41,11 @@ public record StoredLog(Path directory) {
   public static StoredLog of(LogFiles files) {
     UUID group = new UUID(files.cluster().high(), files.cluster().low());
     return new StoredLog(files.directory().resolve(group.toString()));
+  }
+
+  /** Returns the log of a running division. */
+  public static StoredLog of(RaftServer.Division division) {
+    return new StoredLog(division.getRaftStorage().getStorageDir().getRoot().toPath());
   }
 
   /**

@@ -2,7 +2,6 @@
 package io.pawl.adapters.ratis.patches;
 
 import io.pawl.adapters.ratis.patches.election.StaleConfigurationPatch;
-import io.pawl.adapters.ratis.patches.log.PatchedLog;
 import io.pawl.adapters.ratis.patches.reflection.Interceptor;
 import io.pawl.adapters.ratis.patches.reflection.Interceptor.Handler;
 import io.pawl.adapters.ratis.patches.reflection.Interceptor.Invocation;
@@ -11,6 +10,7 @@ import io.pawl.adapters.ratis.patches.replication.EarlyAckPatch;
 import io.pawl.adapters.ratis.patches.replication.SlowHeartbeatPatch;
 import io.pawl.adapters.ratis.patches.snapshot.EarlyConfigurationPatch;
 import io.pawl.adapters.ratis.patches.snapshot.PartialSnapshotPatch;
+import io.pawl.adapters.ratis.sealed.Authenticator;
 import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.ports.support.WarningLimit;
 import java.io.IOException;
@@ -131,7 +131,7 @@ final class PatchedServer {
 
   private CompletableFuture<AppendEntriesReplyProto> append(
       RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
-    Optional<LogChain> chain = PatchedLog.chain(division);
+    Optional<LogChain> chain = Authenticator.of(division).map(Authenticator::chain);
     if (chain.isPresent()) {
       chain.get().checkAppend(request);
     }

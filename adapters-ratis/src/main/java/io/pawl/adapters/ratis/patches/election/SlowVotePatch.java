@@ -51,13 +51,11 @@ public final class SlowVotePatch implements DivisionProperties {
   }
 
   /** Replaces the timeouts of a division that has not started yet. */
-  public static SlowVotePatch install(RaftServer.Division division) {
-    SlowVotePatch timeout = new SlowVotePatch(division);
-    RatisField.DIVISION_PROPERTIES.set(division, timeout);
-    return timeout;
+  public static void install(RaftServer.Division division) {
+    RatisField.DIVISION_PROPERTIES.set(division, new SlowVotePatch(division));
   }
 
-  /** Returns empty if the division has no {@code PatchedLog}. */
+  /** Returns empty if the patch is not installed in the division. */
   public static Optional<SlowVotePatch> of(RaftServer.Division division) {
     return division.properties() instanceof SlowVotePatch timeout
         ? Optional.of(timeout)

@@ -90,11 +90,6 @@ abstract class ForwardingLog implements RaftLog {
   }
 
   @Override
-  public CompletableFuture<Long> purge(long index) {
-    return log.purge(index);
-  }
-
-  @Override
   public long appendMetadata(long term, long commitIndex) {
     return log.appendMetadata(term, commitIndex);
   }
@@ -107,16 +102,6 @@ abstract class ForwardingLog implements RaftLog {
   @Override
   public CompletableFuture<Long> appendEntry(LogEntryProto entry, TransactionContext context) {
     return log.appendEntry(entry, context);
-  }
-
-  @Override
-  public CompletableFuture<Long> truncate(long index) {
-    return log.truncate(index);
-  }
-
-  @Override
-  public void close() throws IOException {
-    log.close();
   }
 
   @Override

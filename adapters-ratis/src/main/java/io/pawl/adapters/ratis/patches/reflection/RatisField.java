@@ -4,6 +4,8 @@ package io.pawl.adapters.ratis.patches.reflection;
 import com.google.common.base.Suppliers;
 import java.lang.reflect.Field;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.apache.ratis.util.MemoizedSupplier;
 
 /** The private fields of Ratis that the patches read or replace. */
 @SuppressWarnings("ImmutableEnumChecker") // The supplier only caches a lookup.
@@ -72,6 +74,12 @@ public enum RatisField {
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("Cannot read %s.".formatted(resolve()), e);
     }
+  }
+
+  /** Passes the value of a lazily initialized field through a function, once Ratis creates it. */
+  public void decorate(Object owner, UnaryOperator<Object> decorator) {
+    Supplier<?> original = (Supplier<?>) get(owner);
+    set(owner, MemoizedSupplier.valueOf(() -> decorator.apply(original.get())));
   }
 
   public void set(Object owner, Object value) {

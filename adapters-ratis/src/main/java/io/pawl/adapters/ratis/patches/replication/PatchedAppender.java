@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches.replication;
 
+import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.adapters.ratis.patches.log.CorruptSourcePatch;
-import io.pawl.adapters.ratis.patches.log.PatchedLog;
 import io.pawl.adapters.ratis.patches.reflection.Interceptor;
 import io.pawl.adapters.ratis.patches.snapshot.BlockingTransferPatch;
 import io.pawl.adapters.ratis.patches.transport.DeadConnectionPatch;
@@ -322,7 +322,7 @@ final class PatchedAppender extends GrpcLogAppender {
     try {
       request = super.newAppendEntriesRequest(callId, heartbeat || holdsEntries);
     } catch (RaftLogIOException e) {
-      source.onReadFailure(e, PatchedLog.storedLog(getServer()));
+      source.onReadFailure(e, StoredLog.of(getServer()));
       throw e;
     }
     if (request == null) {

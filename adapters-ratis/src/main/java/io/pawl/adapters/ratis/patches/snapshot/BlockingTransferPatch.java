@@ -2,8 +2,8 @@
 package io.pawl.adapters.ratis.patches.snapshot;
 
 import io.pawl.adapters.ratis.patches.log.CorruptSourcePatch;
-import io.pawl.adapters.ratis.patches.log.PatchedLog;
 import io.pawl.adapters.ratis.patches.transport.DeadConnectionPatch;
+import io.pawl.adapters.ratis.sealed.Authenticator;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
@@ -130,8 +130,9 @@ public final class BlockingTransferPatch implements AutoCloseable {
       RaftConfiguration members = server.getRaftConf();
       LogEntryProto entry =
           LogProtoUtils.toLogEntryProto(members, term, members.getLogEntryIndex());
+      Authenticator authenticator = Authenticator.of(server).orElseThrow();
       request.setLastRaftConfigurationLogEntryProto(
-          PatchedLog.withMac(server, PatchedLog.chain(server).orElseThrow().tip().addTo(entry)));
+          authenticator.withMac(authenticator.chain().tip().addTo(entry)));
     }
     return request.build();
   }

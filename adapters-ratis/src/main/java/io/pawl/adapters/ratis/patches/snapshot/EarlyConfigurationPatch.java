@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches.snapshot;
 
+import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.adapters.ratis.patches.election.RaftState;
-import io.pawl.adapters.ratis.patches.log.PatchedLog;
+import io.pawl.adapters.ratis.sealed.Authenticator;
 import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import java.io.IOException;
@@ -33,7 +34,7 @@ public final class EarlyConfigurationPatch {
       RaftServer.Division division, InstallSnapshotRequestProto request) throws IOException {
     LogEntryProto configuration = request.getLastRaftConfigurationLogEntryProto();
     InstallSnapshotRequestProto.SnapshotChunkProto chunk = request.getSnapshotChunk();
-    Optional<LogChain> chain = PatchedLog.chain(division);
+    Optional<LogChain> chain = Authenticator.of(division).map(Authenticator::chain);
     TermIndex last = TermIndex.valueOf(chunk.getTermIndex());
     boolean isCurrent = request.getLeaderTerm() >= division.getInfo().getCurrentTerm();
     if (isCurrent) {
@@ -50,7 +51,7 @@ public final class EarlyConfigurationPatch {
       chain.ifPresent(it -> it.addConfiguration(configuration));
       // Store the configuration first. After a crash, it may be newer than the snapshot, but it
       // must never be older.
-      PatchedLog.storedLog(division).writeConfiguration(configuration);
+      StoredLog.of(division).writeConfiguration(configuration);
       synchronized (division) {
         new RaftState(division).configure(configuration);
       }

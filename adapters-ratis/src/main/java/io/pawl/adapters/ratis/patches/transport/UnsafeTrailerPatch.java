@@ -5,7 +5,6 @@ import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServerRpc;
@@ -19,7 +18,6 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.AbstractStub;
-import org.apache.ratis.util.MemoizedSupplier;
 import org.apache.ratis.util.function.CheckedFunction;
 
 /**
@@ -40,8 +38,7 @@ public final class UnsafeTrailerPatch implements ClientInterceptor {
   /** Filters all outgoing calls of a server that has not yet created a client. */
   public static void install(RaftServerRpc rpc) {
     // Ratis creates its map of clients lazily, once the server has an id.
-    Supplier<?> stock = (Supplier<?>) RatisField.CLIENTS.get(rpc);
-    RatisField.CLIENTS.set(rpc, MemoizedSupplier.valueOf(() -> filterClients(stock.get())));
+    RatisField.CLIENTS.decorate(rpc, UnsafeTrailerPatch::filterClients);
   }
 
   private static Object filterClients(Object clients) {

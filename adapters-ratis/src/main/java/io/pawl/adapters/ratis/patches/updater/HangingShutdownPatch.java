@@ -3,7 +3,6 @@ package io.pawl.adapters.ratis.patches.updater;
 
 import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
@@ -16,8 +15,7 @@ public final class HangingShutdownPatch {
 
   /** Lets the thread exit without applying more entries. Call this before throwing on it. */
   public static void allowExit(RaftServer.Division division) {
-    Object state = RatisField.SERVER_STATE.get(division);
-    Object updater = ((Supplier<?>) RatisField.UPDATER.get(state)).get();
+    Object updater = Updater.of(division);
     @SuppressWarnings("unchecked") // This is the field's declared type.
     var stopIndex = (AtomicReference<Long>) RatisField.UPDATER_STOP_INDEX.get(updater);
     stopIndex.set(RaftLog.INVALID_LOG_INDEX);

@@ -2,7 +2,6 @@
 package io.pawl.adapters.ratis.patches.updater;
 
 import io.pawl.adapters.ratis.patches.reflection.RatisField;
-import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 
 /**
@@ -15,8 +14,7 @@ public final class LostReloadPatch {
 
   /** Whether Ratis has yet to finish loading the last snapshot that it installed. */
   public static boolean isPending(RaftServer.Division division) {
-    Object state = RatisField.SERVER_STATE.get(division);
-    Object updater = ((Supplier<?>) RatisField.UPDATER.get(state)).get();
+    Object updater = Updater.of(division);
     return ((Enum<?>) RatisField.UPDATER_STATE.get(updater)).name().equals("RELOAD");
   }
 }

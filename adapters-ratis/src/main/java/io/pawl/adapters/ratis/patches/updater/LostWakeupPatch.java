@@ -4,10 +4,8 @@ package io.pawl.adapters.ratis.patches.updater;
 import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AwaitForSignal;
-import org.apache.ratis.util.JavaUtils;
 
 /**
  * Wakes one thread. Ratis' implementation loses a signal sent just before the wait. An appender
@@ -22,14 +20,9 @@ public final class LostWakeupPatch extends AwaitForSignal {
 
   /** Replaces the signal that announces commits, in a division that has not started yet. */
   public static void installInUpdater(RaftServer.Division division) {
-    Object state = RatisField.SERVER_STATE.get(division);
-    Supplier<?> original = (Supplier<?>) RatisField.UPDATER.get(state);
-    RatisField.UPDATER.set(state, JavaUtils.memoize(() -> withSignal(original.get())));
-  }
-
-  private static Object withSignal(Object updater) {
-    RatisField.UPDATER_SIGNAL.set(updater, new LostWakeupPatch("updater"));
-    return updater;
+    Updater.onCreation(
+        division,
+        updater -> RatisField.UPDATER_SIGNAL.set(updater, new LostWakeupPatch("updater")));
   }
 
   @Override

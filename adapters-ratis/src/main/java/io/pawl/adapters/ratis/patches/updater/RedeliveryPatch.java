@@ -2,41 +2,33 @@
 package io.pawl.adapters.ratis.patches.updater;
 
 import io.pawl.adapters.ratis.patches.reflection.RatisField;
-import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLogIndex;
-import org.apache.ratis.util.JavaUtils;
 
 /**
- * The index up to which Ratis' updater thread has delivered entries to the state machine.
- *
- * <p>Ratis starts it at the last snapshot. After a restart, it would read and deliver a long log
- * that the store already contains, while new entries and the reads behind them wait.
+ * After a restart, Ratis delivers entries from the last snapshot on. It would read a long log that
+ * the store already contains, while new entries and the reads behind them wait.
  */
 public final class RedeliveryPatch {
   private RedeliveryPatch() {}
 
-  /** Never blocks. The division must have started. */
-  public static long of(RaftServer.Division division) {
-    Object state = RatisField.SERVER_STATE.get(division);
-    return indexIn(((Supplier<?>) RatisField.UPDATER.get(state)).get()).get();
-  }
-
   /**
    * Makes a division that has not started yet resume after the last applied entry. Ratis saves a
-   * configuration only when it delivers the entry, so {@link RaftDirectory#prepare} must already
+   * configuration only when it delivers the entry, so {@code RaftDirectory.prepare} must already
    * have saved the last configuration among the skipped entries.
    */
-  public static void skipAppliedEntries(RaftServer.Division division) {
-    Object state = RatisField.SERVER_STATE.get(division);
-    Supplier<?> original = (Supplier<?>) RatisField.UPDATER.get(state);
-    RatisField.UPDATER.set(state, JavaUtils.memoize(() -> advance(original.get(), division)));
+  public static void install(RaftServer.Division division) {
+    Updater.onCreation(
+        division,
+        updater -> {
+          long applied = division.getStateMachine().getLastAppliedTermIndex().getIndex();
+          var unused = indexIn(updater).updateToMax(applied, message -> {});
+        });
   }
 
-  private static Object advance(Object updater, RaftServer.Division division) {
-    long applied = division.getStateMachine().getLastAppliedTermIndex().getIndex();
-    var unused = indexIn(updater).updateToMax(applied, message -> {});
-    return updater;
+  /** Returns the last index that a started division has delivered or skipped. Never blocks. */
+  public static long deliveredIndex(RaftServer.Division division) {
+    return indexIn(Updater.of(division)).get();
   }
 
   private static RaftLogIndex indexIn(Object updater) {

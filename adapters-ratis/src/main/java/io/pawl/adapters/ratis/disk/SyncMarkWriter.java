@@ -1,25 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.adapters.ratis.patches.log;
+package io.pawl.adapters.ratis.disk;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import io.pawl.adapters.ratis.disk.SyncMark;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.function.CheckedRunnable;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * is exact after a process crash. It is itself synced in the background, which spares every commit
  * a second fsync, and so may lag after a power failure.
  */
-public final class UnrecordedSyncPatch implements StateMachine.DataApi, Closeable {
+public final class SyncMarkWriter implements Closeable {
   private static final Duration SYNC_INTERVAL = Duration.ofMillis(100);
 
   private final SyncMark stored;
@@ -52,7 +48,7 @@ public final class UnrecordedSyncPatch implements StateMachine.DataApi, Closeabl
 
   private volatile long commitLimit = Long.MAX_VALUE;
 
-  public UnrecordedSyncPatch(SyncMark stored, Consumer<IOException> onFailure) {
+  public SyncMarkWriter(SyncMark stored, Consumer<IOException> onFailure) {
     this.stored = stored;
     this.onFailure = onFailure;
   }
@@ -67,27 +63,28 @@ public final class UnrecordedSyncPatch implements StateMachine.DataApi, Closeabl
   }
 
   /**
-   * Advances the mark once the log is synced. Ratis calls this before the sync and waits for the
-   * result after it, so the mark is written during that wait.
+   * Advances the mark. Call this once the log is synced, and before it acknowledges the entries.
    */
-  @Override
-  public CompletableFuture<Void> flush(long index) {
-    return new WhenAwaited(() -> write(index));
+  public void afterSync(long index) throws IOException {
+    write(index);
   }
 
   /**
-   * Durably lowers the mark before the entries from {@code index} on are removed. Ratis calls this
-   * when it queues the truncation, and waits for the result once the entries are gone. The mark is
-   * capped until then, because writes that were queued earlier would raise it again.
+   * Durably lowers the mark, when the removal of the entries from {@code index} on is queued. The
+   * mark stays capped until {@link #afterTruncation}, because writes that were queued earlier would
+   * raise it again.
    */
-  @Override
-  public CompletableFuture<Void> truncate(long index) {
+  public void beforeTruncation(long index) {
     attempt(
         () -> {
           addCeiling(index - 1);
           file().getFD().sync();
         });
-    return new WhenAwaited(() -> removeCeiling(index - 1));
+  }
+
+  /** Lifts the cap, once the entries from {@code index} on are gone. */
+  public synchronized void afterTruncation(long index) {
+    ceilings.remove(Long.valueOf(index - 1));
   }
 
   /** Records a snapshot from the leader. It replaces the log, along with any queued truncation. */
@@ -108,10 +105,6 @@ public final class UnrecordedSyncPatch implements StateMachine.DataApi, Closeabl
   private synchronized void addCeiling(long index) throws IOException {
     ceilings.add(index);
     write(mark);
-  }
-
-  private synchronized void removeCeiling(long index) {
-    ceilings.remove(Long.valueOf(index));
   }
 
   private synchronized void write(long index) throws IOException {
@@ -148,26 +141,6 @@ public final class UnrecordedSyncPatch implements StateMachine.DataApi, Closeabl
       if (opened != null) {
         opened.getFD().sync();
       }
-    }
-  }
-
-  /** Runs an action in {@link #get}, because Ratis has no callback at the point where it waits. */
-  private static final class WhenAwaited extends CompletableFuture<Void> {
-    private final CheckedRunnable<IOException> action;
-
-    WhenAwaited(CheckedRunnable<IOException> action) {
-      this.action = action;
-      complete(null);
-    }
-
-    @Override
-    public Void get() throws InterruptedException, ExecutionException {
-      try {
-        action.run();
-      } catch (IOException e) {
-        throw new ExecutionException(e);
-      }
-      return super.get();
     }
   }
 }

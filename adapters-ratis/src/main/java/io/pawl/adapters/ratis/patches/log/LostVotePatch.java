@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.log;
+
+import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.adapters.ratis.patches.election.RaftState;
+import io.pawl.adapters.ratis.patches.election.SoloElectionPatch;
+import io.pawl.domain.fault.LogError;
+import io.pawl.ports.support.FileIdentity;
+import java.io.IOException;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads and writes the term and the vote in place of Ratis. On a full disk, Ratis would replace
+ * their file with an empty one, and continue in a term that it had not stored.
+ */
+final class LostVotePatch {
+  private static final Logger LOG = LoggerFactory.getLogger(LostVotePatch.class);
+
+  /**
+   * How far the term may be ahead of the last entry. A century of failed elections stays below
+   * this, and it is far from overflowing.
+   */
+  private static final long MAX_TERMS_WITHOUT_ENTRY = 1L << 33;
+
+  private final RaftServer.Division division;
+  private final FileIdentity directory;
+
+  /** The latest term and vote that this process has written. */
+  private volatile RaftStorageMetadata durableVote = RaftStorageMetadata.getDefault();
+
+  LostVotePatch(RaftServer.Division division, FileIdentity directory) {
+    this.division = division;
+    this.directory = directory;
+  }
+
+  /** Returns whether the current term is stored. No entry may be appended until it is. */
+  boolean isTermDurable() {
+    return durableVote.getTerm() >= division.getInfo().getCurrentTerm();
+  }
+
+  /**
+   * Reads the term and vote, and rejects an implausible term, because the file is not
+   * authenticated.
+   *
+   * <p>A term that is far ahead of the last entry may be forged. Every other member would adopt it,
+   * and no election could succeed once their terms had overflowed. A term that is behind the last
+   * entry means that a later vote was lost.
+   */
+  RaftStorageMetadata read(RaftLog log) throws IOException {
+    RaftStorageMetadata vote = log.loadMetadata();
+    TermIndex last = log.getLastEntryTermIndex();
+    TermIndex authentic =
+        last == null ? division.getStateMachine().getLastAppliedTermIndex() : last;
+    long authenticTerm = authentic.getTerm();
+    // A state that was restored from a backup is at index 1, and has had no election yet.
+    boolean isRolledBack =
+        vote.getTerm() < authenticTerm && (last != null || authentic.getIndex() > 1);
+    if (isRolledBack || vote.getTerm() > authenticTerm + MAX_TERMS_WITHOUT_ENTRY) {
+      throw LogError.VOTE_LOST.fault(
+          "The stored term %s is corrupt: the last entry is from term %s.",
+          vote.getTerm(), authenticTerm);
+    }
+    return vote;
+  }
+
+  /**
+   * Writes the current term and vote, rather than those that Ratis passes. A candidate does not
+   * hold the server's lock, and could otherwise overwrite a later vote with its own.
+   */
+  RaftStorageMetadata write() throws IOException {
+    synchronized (division) {
+      new SoloElectionPatch(division).cancelElectionInWrongTerm();
+      RaftStorageMetadata vote = new RaftState(division).vote();
+      if (vote.equals(durableVote)) {
+        return vote; // The candidate has resent its request.
+      }
+      try {
+        LOG.debug("{}: storing the vote {}", division.getId(), vote);
+        directory.requireInPlace();
+        StoredLog.of(division).voteFile().write(vote);
+      } catch (IOException e) {
+        division.getStateMachine().event().notifyLogFailed(e, null);
+        throw e;
+      }
+      durableVote = vote;
+      return vote;
+    }
+  }
+}

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.log;
+
+import io.pawl.adapters.ratis.sealed.Authenticator;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/**
+ * Adds a link and a MAC to the configuration entries that the leader writes. Ratis appends those
+ * entries without consulting the state machine. Followers store them unchanged, both in the log and
+ * in {@code raft-meta.conf}.
+ */
+final class UnauthenticatedConfigurationPatch {
+  private UnauthenticatedConfigurationPatch() {}
+
+  /**
+   * Appends a configuration, and returns its index. Ratis holds the server's lock, so no other
+   * entry can take that index.
+   */
+  static long append(
+      RaftServer.Division division, RaftLog log, long term, RaftConfiguration configuration) {
+    Authenticator authenticator = Authenticator.of(division).orElseThrow();
+    LogEntryProto entry = LogProtoUtils.toLogEntryProto(configuration, term, log.getNextIndex());
+    try {
+      var unused = log.appendEntry(authenticator.withMac(authenticator.chain().link(entry)));
+    } catch (IOException e) {
+      division.getStateMachine().event().notifyLogFailed(e, null);
+      throw new UncheckedIOException(e);
+    }
+    return entry.getIndex();
+  }
+}
