@@ -37,7 +37,7 @@ final class AppenderFailureTest {
 
   @Test
   @Tag("faults")
-  @Justifies("Leadership.replace")
+  @Justifies("FailedAppenderPatch")
   void ratis_adds_a_node_that_has_received_nothing() throws IOException {
     try (TestLeader leader = start(new StockRpc()::install);
         FakeFollower silent = silentNode()) {
@@ -63,7 +63,7 @@ final class AppenderFailureTest {
 
   @Test
   @Tag("faults")
-  @Justifies("Leadership.replace")
+  @Justifies("FailedAppenderPatch")
   void ratis_stops_replicating_to_a_member_after_a_failed_join() throws IOException {
     try (TestLeader leader = start(new StockRpc()::install)) {
       failAppenderAndThenJoin(leader);

@@ -28,8 +28,7 @@ final class RatisBytecodeTest {
     assertThat(callersOf("java.io.ObjectInputStream.<init>"))
         .containsExactlyInAnyOrder(
             // These read the trailers of a peer, after UnsafeTrailerPatch. Pawl sends snapshots
-            // itself,
-            // so it reaches only the first.
+            // itself, so it reaches only the first.
             "GrpcLogAppender$AppendLogResponseHandler.onError",
             "GrpcLogAppender$InstallSnapshotResponseHandler.onError",
             "GrpcLogAppender.notifyInstallSnapshot",

@@ -172,7 +172,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("PatchedAppender.limitCommit")
+  @Justifies("UnmatchedCommitPatch")
   void a_heartbeat_commits_an_entry_that_the_leader_may_not_have() throws Exception {
     try (TestFollower follower = follower();
         LeaderConnection leader = follower.connect()) {
@@ -187,7 +187,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("PatchedAppender.resendUnacknowledged")
+  @Justifies("LostAckPatch")
   void an_entry_is_not_resent_after_its_acknowledgement_is_lost() throws Exception {
     try (TestLeader leader = leader(1, FREQUENT_HEARTBEATS)) {
       FakeFollower follower = leader.follower(0);
@@ -256,7 +256,7 @@ final class StockRatisTest {
   }
 
   @Test
-  @Justifies("PatchedAppender.announcementMillisLeft")
+  @Justifies("LateCommitPatch")
   void followers_do_not_learn_of_a_commit_until_the_next_heartbeat() throws Exception {
     try (TestLeader leader = leader(1, RARE_HEARTBEATS)) {
       GrpcLogAppender appender = rpc.appender(0);

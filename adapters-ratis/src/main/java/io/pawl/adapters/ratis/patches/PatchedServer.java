@@ -37,7 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Guards the server against incoming RPCs:
+ * Takes the place of the server behind Ratis' gRPC services, and passes incoming RPCs through the
+ * patches. It also has two patches of its own:
  *
  * <ul>
  *   <li>It rejects RPCs addressed to another member. Otherwise a new node would vote and
@@ -46,10 +47,6 @@ import org.slf4j.LoggerFactory;
  *   <li>It allows only the RPCs that Raft needs. Ratis also serves its admin and client APIs, so
  *       anyone who can connect could delete the log. An allowlist covers RPCs that future versions
  *       add.
- *   <li>It delays acknowledgements until the entries are durable: see {@link EarlyAckPatch}.
- *   <li>It refuses entries from another history: see {@link LogChain}.
- *   <li>It takes part in elections whatever its configuration: see {@link StaleConfigurationPatch}.
- *   <li>It syncs incoming snapshots and deletes partial ones: see {@link PartialSnapshotPatch}.
  * </ul>
  */
 final class PatchedServer {

@@ -8,11 +8,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.leader.FollowerInfo;
-import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 
@@ -107,15 +104,5 @@ public final class RaftState {
   /** While elections are paused, a follower that times out becomes an idle candidate. */
   void pauseElections(boolean isPaused) throws IOException {
     RatisMethod.SET_LEADER_ELECTION_PAUSE.call(role, isPaused);
-  }
-
-  /** Starts replicating to a node that need not be in the configuration. */
-  public static void startAppender(LeaderState leader, RaftPeer node) throws IOException {
-    RatisMethod.ADD_AND_START_SENDERS.call(leader, List.of(node));
-  }
-
-  /** Records that a follower is not waiting to be added. */
-  public static void markCaughtUp(FollowerInfo follower) throws IOException {
-    RatisMethod.CATCH_UP.call(follower);
   }
 }

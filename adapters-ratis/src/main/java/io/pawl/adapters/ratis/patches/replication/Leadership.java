@@ -2,10 +2,8 @@
 package io.pawl.adapters.ratis.patches.replication;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.pawl.adapters.ratis.patches.election.RaftState;
 import io.pawl.adapters.ratis.timing.SharedTimer;
 import io.pawl.ports.support.Timers;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -95,28 +93,12 @@ final class Leadership {
     AFTER_RESTART_DELAY.execute(() -> replace(appender));
   }
 
-  /**
-   * Replaces an appender that has died, and works around two defects in Ratis. For a joining node,
-   * Ratis starts no replacement, and then adds the node as if it had caught up. For a member, Ratis
-   * marks the replacement as not caught up, and so removes it when any later join fails.
-   */
   private void replace(LogAppender failed) {
     FollowerInfo follower = failed.getFollower();
     synchronized (division) {
-      if (!appenderOf(follower).equals(Optional.of(failed))) {
-        return; // The term, the join or the membership has ended.
-      }
-      boolean isJoining = state.isFollowerBootstrapping(follower);
-      state.restart(failed);
-      try {
-        if (appenderOf(follower).isEmpty()) {
-          RaftState.startAppender(state, follower.getPeer());
-        }
-        if (!isJoining) {
-          RaftState.markCaughtUp(follower(follower.getId()).orElseThrow());
-        }
-      } catch (IOException | RuntimeException e) {
-        division.getStateMachine().event().notifyLogFailed(e, null);
+      // Otherwise the term, the join or the membership has ended.
+      if (appenderOf(follower).equals(Optional.of(failed))) {
+        FailedAppenderPatch.replace(state, failed, () -> appenderOf(follower));
       }
     }
   }

@@ -24,7 +24,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
@@ -33,36 +32,20 @@ import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates the log to one follower. It differs from Ratis' appender as follows (ADR 0014):
+ * Replicates the log to one follower in place of Ratis' appender (ADR 0014). It passes its calls
+ * through the patches in its fields, and tracks heartbeats for {@link Leadership}. It also has
+ * three patches of its own:
  *
  * <ul>
- *   <li>It resends entries whose acknowledgement was lost. Ratis recovers only with the next entry,
- *       which may never come because clients are waiting for this one.
  *   <li>It sends immediately if no request is in flight. Otherwise it batches entries until the
  *       reply arrives, for at most 5 ms, so that they share a request and an fsync. Ratis waits a
  *       fixed time between requests, which is too long for one entry and too short for many.
- *   <li>It continues with heartbeats while entries cross a slow link: see {@link SlowLinkPatch}.
- *   <li>It does not busy-wait while an up-to-date follower is disconnected.
- *   <li>It never lets a follower commit an unmatched entry: see {@link #limitCommit}.
- *   <li>It continues with heartbeats while it sends a snapshot: see {@link BlockingTransferPatch}.
- *   <li>It reports a corrupt snapshot or segment: see {@link CorruptSourcePatch}.
- *   <li>It reconnects to a follower that does not respond: see {@link DeadConnectionPatch}.
- *   <li>It never misses a wakeup: see {@link LostWakeupPatch}.
+ *   <li>It does not spin while an up-to-date follower is disconnected: see {@link #getWaitTimeMs}.
  *   <li>It counts a follower's committed entries as replicated: see {@link #onReply}.
- *   <li>It announces commits promptly, because follower reads wait for them: see {@link
- *       #announcementMillisLeft}.
  * </ul>
- *
- * <p>It also tracks heartbeats for {@link Leadership}.
  */
 final class PatchedAppender extends GrpcLogAppender {
   private static final long MAX_BATCH_DELAY_MILLIS = 5;
-
-  /**
-   * How long a new commit index waits for an entry to carry it. Exceeds the gap between a client's
-   * consecutive writes, even on a slow disk.
-   */
-  private static final long ANNOUNCEMENT_DELAY_MILLIS = 25;
 
   private static final long TIMEOUTS_BEFORE_RECONNECT = 5;
   private static final Executor AFTER_A_SECOND =
@@ -75,15 +58,14 @@ final class PatchedAppender extends GrpcLogAppender {
   private final DeadConnectionPatch reconnector = new DeadConnectionPatch(getServerRpc());
   private final BlockingTransferPatch snapshots;
   private final SlowLinkPatch window;
+  private final LostAckPatch resends;
+  private final LateCommitPatch announcements = new LateCommitPatch();
 
   /** Whether the follower needs a snapshot, and gets only heartbeats until it has installed it. */
   private volatile boolean awaitsSnapshot;
 
   /** When entries were last sent. Heartbeats do not count, because every read may cause one. */
   private volatile Timestamp lastEntriesSentAt = Timestamp.currentTime();
-
-  /** The lowest index to resend if no reply arrives. */
-  private volatile long resendFrom = Long.MAX_VALUE;
 
   /** The call ID of the last heartbeat. Call IDs start at 0. */
   private volatile long lastHeartbeatCallId = -1;
@@ -93,12 +75,6 @@ final class PatchedAppender extends GrpcLogAppender {
 
   /** When the last reply arrived, or when this appender was created if none has. */
   private volatile long lastReplyNanos = System.nanoTime();
-
-  /** The highest commit index sent. If that request is lost, a periodic heartbeat repeats it. */
-  private volatile long announcedCommit = RaftLog.INVALID_LOG_INDEX;
-
-  /** The highest commit index that a read on the follower is waiting for. */
-  private volatile long awaitedCommit = RaftLog.INVALID_LOG_INDEX;
 
   /** Creates an appender that calls {@code onStop} once it has stopped sending. */
   PatchedAppender(
@@ -117,6 +93,7 @@ final class PatchedAppender extends GrpcLogAppender {
                 .toLong(TimeUnit.MILLISECONDS));
     this.snapshots = new BlockingTransferPatch(this, source, reconnector, transferTimeout);
     this.window = new SlowLinkPatch(transferTimeout);
+    this.resends = new LostAckPatch(follower, replyTimeoutMillis);
   }
 
   /** Must not use the fields of this class, because the superclass constructor calls it. */
@@ -225,24 +202,8 @@ final class PatchedAppender extends GrpcLogAppender {
   @Override
   protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
     long next = super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
-    resendFrom = Math.min(resendFrom, next);
+    resends.onRejected(next);
     return next;
-  }
-
-  /**
-   * Rewinds to the first unacknowledged entry once no reply can arrive any more. It never rewinds
-   * past what this appender has sent: a new leader assumes that the follower has the earlier
-   * entries.
-   */
-  private void resendUnacknowledged() {
-    FollowerInfo follower = getFollower();
-    long next = Math.max(follower.getMatchIndex() + 1, resendFrom);
-    if (next < follower.getNextIndex()
-        && !hasPendingDataRequests()
-        && lastEntriesSentAt.elapsedTimeMs() > replyTimeoutMillis) {
-      lastEntriesSentAt = Timestamp.currentTime();
-      follower.setNextIndex(next);
-    }
   }
 
   private long batchingMillisLeft() {
@@ -253,27 +214,23 @@ final class PatchedAppender extends GrpcLogAppender {
 
   /** Sends this commit index without delay. The caller holds the {@link Leadership} lock. */
   void announceCommit(long index) {
-    awaitedCommit = Math.max(awaitedCommit, index);
-    if (index > announcedCommit) {
+    announcements.expedite(index);
+    if (!announcements.hasSent(index)) {
       notifyLogAppender();
     }
   }
 
   /**
-   * Returns the time until a heartbeat must carry the new commit index. That is zero if a read is
-   * waiting for it. Otherwise there is a short delay, because under load the next entry carries it
-   * for free. Heartbeats cannot carry it while entries are unacknowledged.
+   * Returns the time until a heartbeat must carry the new commit index. Heartbeats cannot carry it
+   * while entries are unacknowledged.
    */
   private long announcementMillisLeft() {
-    if (getRaftLog().getLastCommittedIndex() <= announcedCommit
-        || awaitsSnapshot
-        || hasPendingDataRequests()
-        || hasAppendEntries()) {
-      return Long.MAX_VALUE;
-    }
-    return awaitedCommit > announcedCommit
-        ? 0
-        : ANNOUNCEMENT_DELAY_MILLIS - lastEntriesSentAt.elapsedTimeMs();
+    return announcements.hasSent(getRaftLog().getLastCommittedIndex())
+            || awaitsSnapshot
+            || hasPendingDataRequests()
+            || hasAppendEntries()
+        ? Long.MAX_VALUE
+        : announcements.millisLeft(lastEntriesSentAt);
   }
 
   @Override
@@ -310,7 +267,9 @@ final class PatchedAppender extends GrpcLogAppender {
     if (!AppendStream.isOpen(this)) {
       window.clear();
     }
-    resendUnacknowledged();
+    if (!hasPendingDataRequests()) {
+      resends.rewindIfOverdue();
+    }
     boolean holdsEntries = mustHoldEntries();
     // Ratis also calls this method when the follower lacks only the latest commit index.
     if (!heartbeat && !isHeartbeatDue() && (holdsEntries || batchingMillisLeft() > 0)) {
@@ -331,27 +290,13 @@ final class PatchedAppender extends GrpcLogAppender {
     if (request.getEntriesCount() > 0) {
       lastEntriesSentAt = Timestamp.currentTime();
       window.onSent(callId, request.getSerializedSize(), System.nanoTime());
-      resendFrom = Math.min(resendFrom, request.getEntries(0).getIndex());
+      resends.onSent(request.getEntries(0).getIndex());
     } else {
       lastHeartbeatCallId = callId;
     }
-    AppendEntriesRequestProto limited = limitCommit(request);
+    AppendEntriesRequestProto limited = UnmatchedCommitPatch.limitCommit(request);
     // If the follower is caught up, another heartbeat would tell it nothing new.
-    announcedCommit = Math.max(announcedCommit, isCaughtUp ? committed : limited.getLeaderCommit());
+    announcements.onSent(isCaughtUp ? committed : limited.getLeaderCommit());
     return limited;
-  }
-
-  /**
-   * Caps the commit index of a request that has no previous entry. Such a request shows only that
-   * its own entries match the leader's log. A Ratis follower would commit one more, which may be
-   * left over from another leader.
-   */
-  static AppendEntriesRequestProto limitCommit(AppendEntriesRequestProto request) {
-    int count = request.getEntriesCount();
-    long lastMatched =
-        count == 0 ? RaftLog.INVALID_LOG_INDEX : request.getEntries(count - 1).getIndex();
-    return request.hasPreviousLog() || request.getLeaderCommit() <= lastMatched
-        ? request
-        : request.toBuilder().setLeaderCommit(lastMatched).build();
   }
 }

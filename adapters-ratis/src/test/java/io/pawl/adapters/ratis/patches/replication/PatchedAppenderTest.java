@@ -17,7 +17,7 @@ final class PatchedAppenderTest {
   void a_heartbeat_without_a_previous_entry_has_no_commit_index() {
     AppendEntriesRequestProto heartbeat = request(7).build();
 
-    assertThat(PatchedAppender.limitCommit(heartbeat).getLeaderCommit())
+    assertThat(UnmatchedCommitPatch.limitCommit(heartbeat).getLeaderCommit())
         .isEqualTo(RaftLog.INVALID_LOG_INDEX);
   }
 
@@ -25,7 +25,7 @@ final class PatchedAppenderTest {
   void a_request_without_a_previous_entry_commits_only_its_own_entries() {
     AppendEntriesRequestProto first = request(7).addEntries(entry(0)).addEntries(entry(1)).build();
 
-    assertThat(PatchedAppender.limitCommit(first).getLeaderCommit()).isEqualTo(1);
+    assertThat(UnmatchedCommitPatch.limitCommit(first).getLeaderCommit()).isEqualTo(1);
   }
 
   @Test
@@ -34,8 +34,8 @@ final class PatchedAppenderTest {
     AppendEntriesRequestProto following =
         request(7).setPreviousLog(TermIndexProto.newBuilder().setTerm(1).setIndex(3)).build();
 
-    assertThat(PatchedAppender.limitCommit(behind)).isSameAs(behind);
-    assertThat(PatchedAppender.limitCommit(following)).isSameAs(following);
+    assertThat(UnmatchedCommitPatch.limitCommit(behind)).isSameAs(behind);
+    assertThat(UnmatchedCommitPatch.limitCommit(following)).isSameAs(following);
   }
 
   @Test

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.patches.replication;
+
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.Timestamp;
+
+/**
+ * Decides when to tell a follower of a new commit index. Ratis would wait for the next entry or the
+ * next periodic heartbeat, and the follower cannot apply the committed entries until then.
+ *
+ * <p>An index that somebody is waiting for is sent at once. Any other is sent after a short delay,
+ * because under load the next entry carries it for free (ADR 0078).
+ */
+final class LateCommitPatch {
+  /** Exceeds the gap between a client's consecutive writes, even on a slow disk. */
+  private static final long DELAY_MILLIS = 25;
+
+  /** The highest commit index sent. If that request is lost, a periodic heartbeat repeats it. */
+  private volatile long sent = RaftLog.INVALID_LOG_INDEX;
+
+  /** The highest commit index that the follower is waiting for. */
+  private volatile long awaited = RaftLog.INVALID_LOG_INDEX;
+
+  /** Records that the follower is waiting for an index. Calls must not overlap. */
+  void expedite(long index) {
+    awaited = Math.max(awaited, index);
+  }
+
+  /** Only the appender's thread may call this. */
+  void onSent(long index) {
+    sent = Math.max(sent, index);
+  }
+
+  boolean hasSent(long index) {
+    return index <= sent;
+  }
+
+  /** Returns how much longer a new commit index may wait for an entry to carry it. */
+  long millisLeft(Timestamp lastEntriesSentAt) {
+    return hasSent(awaited) ? DELAY_MILLIS - lastEntriesSentAt.elapsedTimeMs() : 0;
+  }
+}
