@@ -2,9 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import io.pawl.adapters.ratis.patches.election.SlowVotePatch;
-import io.pawl.adapters.ratis.patches.log.BlockedStatusPatch;
-import io.pawl.adapters.ratis.patches.updater.RedeliveryPatch;
+import io.pawl.adapters.ratis.patches.RatisPatches;
 import io.pawl.adapters.ratis.relay.LocalLeader;
 import io.pawl.adapters.ratis.timing.SlownessDetector;
 import io.pawl.adapters.ratis.timing.SlownessDetector.Activity;
@@ -36,7 +34,7 @@ final class HealthMonitor implements AutoCloseable {
 
   private final LogStateMachine stateMachine;
   private final RaftServer.Division division;
-  private final BlockedStatusPatch log;
+  private final RatisPatches patches;
   private final LocalLeader local;
   private final Runnable relay;
   private final ScheduledExecutorService timer =
@@ -54,12 +52,12 @@ final class HealthMonitor implements AutoCloseable {
   HealthMonitor(
       LogStateMachine stateMachine,
       RaftServer.Division division,
-      BlockedStatusPatch log,
+      RatisPatches patches,
       LocalLeader local,
       Runnable relay) {
     this.stateMachine = stateMachine;
     this.division = division;
-    this.log = log;
+    this.patches = patches;
     this.local = local;
     this.relay = relay;
   }
@@ -129,10 +127,10 @@ final class HealthMonitor implements AutoCloseable {
         /* hasLeader= */ info.getLeaderId() != null,
         info.isLeader(),
         activity(stateMachine.isApplying(committed)),
-        stateMachine.lastPosition(log.lastEntry()).index(),
+        stateMachine.lastPosition(patches.lastEntry()).index(),
         local.replicatedWithoutLeader(),
         committed,
-        RedeliveryPatch.deliveredIndex(division));
+        RatisPatches.deliveredIndex(division));
   }
 
   private Activity activity(boolean isApplying) {
@@ -142,11 +140,7 @@ final class HealthMonitor implements AutoCloseable {
     if (isApplying && hasComputed) {
       return Activity.COMPUTING;
     }
-    return isApplying
-            || log.isWaitingForDisk(division.getRaftLog())
-            || SlowVotePatch.of(division).orElseThrow().isWriteOverdue()
-        ? Activity.WAITING
-        : Activity.IDLE;
+    return isApplying || patches.isWaitingForDisk(division) ? Activity.WAITING : Activity.IDLE;
   }
 
   /** Followers send the leader regular requests, so it can detect those that cannot connect. */

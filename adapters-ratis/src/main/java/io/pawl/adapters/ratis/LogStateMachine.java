@@ -7,13 +7,10 @@ import com.google.common.base.Throwables;
 import io.pawl.adapters.ratis.disk.ConfigurationMac;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.adapters.ratis.disk.SyncMarkWriter;
-import io.pawl.adapters.ratis.patches.log.MissingSyncHookPatch;
-import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
-import io.pawl.adapters.ratis.patches.updater.HangingShutdownPatch;
-import io.pawl.adapters.ratis.patches.updater.LostReloadPatch;
-import io.pawl.adapters.ratis.patches.updater.RedeliveryPatch;
+import io.pawl.adapters.ratis.patches.RatisPatches;
 import io.pawl.adapters.ratis.relay.LocalLeader.Prerequisites;
 import io.pawl.adapters.ratis.relay.LocalLeader.Results;
+import io.pawl.adapters.ratis.replication.Followers;
 import io.pawl.adapters.ratis.sealed.Authenticator;
 import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.adapters.ratis.sealed.LogChain;
@@ -99,7 +96,7 @@ final class LogStateMachine extends BaseStateMachine implements Authenticator {
       LogEngine.Settings settings,
       Applier applier,
       LogCipher cipher,
-      StaleReadPatch followers,
+      Followers followers,
       Consumer<Fault> halt) {
     this.applier = applier;
     this.cipher = cipher;
@@ -130,7 +127,7 @@ final class LogStateMachine extends BaseStateMachine implements Authenticator {
 
   @Override
   public DataApi data() {
-    return new MissingSyncHookPatch(syncMark);
+    return RatisPatches.reportingSyncsTo(syncMark);
   }
 
   AppliedIndex appliedIndex() {
@@ -198,13 +195,14 @@ final class LogStateMachine extends BaseStateMachine implements Authenticator {
    * Waits until the current entry has been applied, and durably stores the leader's snapshot. Ratis
    * calls this when it has verified the last chunk, before it discards the log and replies.
    *
-   * @throws IllegalStateException if a {@link LostReloadPatch} is pending. The leader then sends
-   *     its snapshot again
+   * @throws IllegalStateException if the previous snapshot is still being loaded. The leader then
+   *     sends its snapshot again
    */
   @Override
   public void pause() {
     checkState(
-        !LostReloadPatch.isPending(division()), "The previous snapshot is still being loaded.");
+        !RatisPatches.isLoadingSnapshot(division()),
+        "The previous snapshot is still being loaded.");
     applyLock.lock();
     try {
       getLifeCycle().transition(LifeCycle.State.PAUSING);
@@ -228,11 +226,11 @@ final class LogStateMachine extends BaseStateMachine implements Authenticator {
           e instanceof Fault fault
               ? fault
               : StoreError.STORE_UNAVAILABLE.fault(e, "Cannot install the leader's snapshot."));
-      HangingShutdownPatch.allowExit(division());
+      RatisPatches.allowShutdown(division());
       throw e;
     } catch (Error e) {
       halt.accept(Halts.faultOf(e));
-      HangingShutdownPatch.allowExit(division());
+      RatisPatches.allowShutdown(division());
       throw e;
     }
   }
@@ -310,7 +308,9 @@ final class LogStateMachine extends BaseStateMachine implements Authenticator {
     Link link = chain.next();
     // Keep the link in the transaction. The leader applies its own entries from memory, and only
     // the stored form of an entry contains its link.
-    return sealedLog.sealing(transaction.setStateMachineContext(link), link, protection.seal());
+    return RatisPatches.storingAs(
+        transaction.setStateMachineContext(link),
+        entry -> sealedLog.seal(entry, link, protection.seal()));
   }
 
   @Override
@@ -344,7 +344,7 @@ final class LogStateMachine extends BaseStateMachine implements Authenticator {
       return CompletableFuture.completedFuture(new Results(apply(position, link, data)));
     } catch (RuntimeException | Error failure) {
       halt.accept(applyFailure(position, failure));
-      HangingShutdownPatch.allowExit(division());
+      RatisPatches.allowShutdown(division());
       throw failure;
     }
   }
@@ -398,7 +398,7 @@ final class LogStateMachine extends BaseStateMachine implements Authenticator {
       storedLog.syncConfiguration(index);
     } catch (IOException e) {
       notifyLogFailed(e, null);
-      HangingShutdownPatch.allowExit(division());
+      RatisPatches.allowShutdown(division());
       throw new UncheckedIOException(e);
     }
   }
@@ -424,8 +424,7 @@ final class LogStateMachine extends BaseStateMachine implements Authenticator {
     RaftServer.Division division = division();
     long known =
         Math.min(
-            RedeliveryPatch.deliveredIndex(division),
-            division.getRaftLog().getLastCommittedIndex());
+            RatisPatches.deliveredIndex(division), division.getRaftLog().getLastCommittedIndex());
     return known < applied ? RaftLog.INVALID_LOG_INDEX : snapshotter.poll(applied);
   }
 

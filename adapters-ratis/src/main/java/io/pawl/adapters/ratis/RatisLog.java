@@ -5,19 +5,7 @@ import io.pawl.adapters.ratis.disk.AuthenticatedHistory;
 import io.pawl.adapters.ratis.disk.LogScrub;
 import io.pawl.adapters.ratis.disk.RequiredKeys;
 import io.pawl.adapters.ratis.disk.StoredLog;
-import io.pawl.adapters.ratis.patches.PatchedRpc;
-import io.pawl.adapters.ratis.patches.election.SlowVotePatch;
-import io.pawl.adapters.ratis.patches.election.SoloElectionPatch;
-import io.pawl.adapters.ratis.patches.log.BlockedStatusPatch;
-import io.pawl.adapters.ratis.patches.log.PatchedLog;
-import io.pawl.adapters.ratis.patches.replication.SlowHeartbeatPatch;
-import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
-import io.pawl.adapters.ratis.patches.runtime.DeadThreadPatch;
-import io.pawl.adapters.ratis.patches.runtime.IncompleteShutdownPatch;
-import io.pawl.adapters.ratis.patches.runtime.SharedThreads;
-import io.pawl.adapters.ratis.patches.updater.LostReloadPatch;
-import io.pawl.adapters.ratis.patches.updater.LostWakeupPatch;
-import io.pawl.adapters.ratis.patches.updater.RedeliveryPatch;
+import io.pawl.adapters.ratis.patches.RatisPatches;
 import io.pawl.adapters.ratis.relay.Leader;
 import io.pawl.adapters.ratis.relay.LocalLeader;
 import io.pawl.adapters.ratis.relay.RaftPeers;
@@ -74,7 +62,7 @@ final class RatisLog implements RunningLog {
   private final LocalLeader local;
   private final RemoteLeader remote;
   private final ReadBarrier barrier;
-  private final BlockedStatusPatch logHook = new BlockedStatusPatch();
+  private final RatisPatches patches;
   private final HealthMonitor health;
   private final LogCompactor compactor;
 
@@ -85,12 +73,13 @@ final class RatisLog implements RunningLog {
       LogEngine.Settings settings, Applier applier, LogCipher cipher, ResourceStack resources)
       throws IOException {
     this.resources = resources;
-    resources.add(SharedThreads.retain());
+    resources.add(RatisPatches.retainSharedThreads());
     NetworkThreads threads = resources.add(new NetworkThreads());
     this.cipher = cipher;
     stored = StoredLog.of(settings.files());
-    StaleReadPatch confirmation = new StaleReadPatch();
-    stateMachine = new LogStateMachine(settings, applier, cipher, confirmation, halted::complete);
+    patches = new RatisPatches(settings);
+    stateMachine =
+        new LogStateMachine(settings, applier, cipher, patches.followers(), halted::complete);
     resources.add(stateMachine.snapshotter());
     resources.add(stateMachine.syncMark());
     history =
@@ -100,58 +89,50 @@ final class RatisLog implements RunningLog {
     // Ratis falls back on these peers whenever it has no configuration entry.
     boolean bootstraps = settings.bootstrap() && history.isEmpty() && isInitial(applier);
     List<RaftPeer> peers = bootstraps ? List.of(RaftPeers.peer(settings.self())) : List.of();
-    DeadThreadPatch serverThreads = resources.add(new DeadThreadPatch(settings.self().id()));
+    RelayService relays =
+        new RelayService(settings, applier.catalog(), this::localLeader, threads.blockingCalls());
     server =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(settings.self().id()))
             .setGroup(RaftGroup.valueOf(group, peers))
             .setProperties(RatisProperties.of(settings))
             .setParameters(
-                new PatchedRpc.Dependencies(
-                        confirmation,
-                        () -> ownProblem().or(settings.notReadyReason()).or(this::possibleFork),
-                        settings.tls(),
-                        settings.clock(),
-                        threads,
-                        new RelayService(
-                                settings,
-                                applier.catalog(),
-                                this::localLeader,
-                                threads.blockingCalls())
-                            ::addTo)
-                    .parameters())
-            .setThreadGroup(serverThreads)
+                patches.rpcParameters(
+                    threads,
+                    relays::addTo,
+                    () -> ownProblem().or(settings.notReadyReason()).or(this::possibleFork)))
+            .setThreadGroup(patches.threadGroup())
             .setStateMachineRegistry(this::stateMachineFor)
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     division = server.getDivision(group);
-    resources.add(() -> IncompleteShutdownPatch.close(division));
-    serverThreads.watch(division);
+    resources.add(() -> patches.close(division));
     RaftConfiguration fallback = division.getRaftConf();
-    LostWakeupPatch.installInUpdater(division);
-    RedeliveryPatch.install(division);
-    SlowHeartbeatPatch.install(division);
-    SlowVotePatch.install(division);
-    PatchedLog.install(
+    patches.install(
         division,
         new FileIdentity(stored.directory()),
         stateMachine.syncMark()::commitLimit,
-        logHook,
         log ->
             history.checkLoaded(
                 log,
                 division.getRaftConf().equals(fallback) ? null : division.getRaftConf(),
                 applier.lastApplied().position().term()));
-    local = new LocalLeader(division, confirmation, cipher, settings.admission(), applier);
+    local = new LocalLeader(division, patches.followers(), cipher, settings.admission(), applier);
     remote =
         new RemoteLeader(
             settings, applier.catalog(), this::leader, division.getInfo()::getCurrentTerm, threads);
     resources.add(remote);
     barrier =
         new ReadBarrier(() -> route().readIndex(), stateMachine.appliedIndex(), Timeouts.RELAY);
-    health = new HealthMonitor(stateMachine, division, logHook, local, remote::readIndex);
+    health = new HealthMonitor(stateMachine, division, patches, local, remote::readIndex);
     resources.add(health);
-    compactor = new LogCompactor(this, division, stateMachine.snapshotter(), stored.directory());
+    compactor =
+        new LogCompactor(
+            this,
+            division,
+            stateMachine.snapshotter(),
+            stored.directory(),
+            () -> RatisPatches.closeOpenSegment(division));
   }
 
   /** Returns whether the state is empty, or has just been restored from a backup. */
@@ -164,7 +145,7 @@ final class RatisLog implements RunningLog {
     RaftConfiguration members = division.getRaftConf();
     long lastTerm =
         Math.max(status().last().term(), stateMachine.getLastAppliedTermIndex().getTerm());
-    return SoloElectionPatch.isSolo(lastTerm) && history.termOf(members) > lastTerm
+    return RatisPatches.isSoloTerm(lastTerm) && history.termOf(members) > lastTerm
         ? Optional.of("Its last entry is from a single member, and older than its configuration.")
         : history.notReadyReason(members).or(stateMachine.chain()::notReadyReason);
   }
@@ -256,7 +237,7 @@ final class RatisLog implements RunningLog {
         info.getCurrentTerm(),
         applied,
         isOpen ? Math.max(0, division.getRaftLog().getLastCommittedIndex()) : applied,
-        stateMachine.lastPosition(logHook.lastEntry()));
+        stateMachine.lastPosition(patches.lastEntry()));
   }
 
   /** Every election appends a configuration, so an idle log often ends with one. */
@@ -298,7 +279,7 @@ final class RatisLog implements RunningLog {
   }
 
   private Optional<String> ownProblem() {
-    return LostReloadPatch.isPending(division)
+    return RatisPatches.isLoadingSnapshot(division)
         ? Optional.of("This member is loading a snapshot.")
         : health.diskProblem();
   }

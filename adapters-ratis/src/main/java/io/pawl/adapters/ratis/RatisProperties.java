@@ -6,7 +6,7 @@ import static io.pawl.adapters.ratis.transport.MessageLimits.MAX_MESSAGE_BYTES;
 
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.disk.LogInspection;
-import io.pawl.adapters.ratis.patches.PatchedRpc;
+import io.pawl.adapters.ratis.patches.RatisPatches;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.ports.log.LogEngine;
 import java.util.List;
@@ -34,7 +34,7 @@ final class RatisProperties {
     RaftServerConfigKeys.setStorageDir(properties, List.of(settings.files().directory().toFile()));
     settings.bind().ifPresent(address -> listenOn(properties, address));
     RaftConfigKeys.Rpc.setType(
-        properties, settings.bind().isPresent() ? new PatchedRpc() : new StandaloneRpc());
+        properties, settings.bind().isPresent() ? RatisPatches.rpcType() : new StandaloneRpc());
     // An append carries up to 4 MiB of entries, and Ratis requires another 1 MiB of headroom.
     GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MAX_MESSAGE_BYTES));
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(

@@ -61,8 +61,7 @@ record LinkedHistory(List<LogEntryProto> entries, long term, Link next) {
             .build();
     LogEntryProto entry =
         new SealedLog(GROUP, CIPHER, () -> false)
-            .sealing(transaction, next, CIPHER::seal)
-            .initLogEntry(term, entries.size());
+            .seal(transaction.initLogEntry(term, entries.size()), next, CIPHER::seal);
     long lineage = next.lineage();
     long digest = lineage == 0 ? number : 0;
     return with(entry, new Link(lineage, new Link.Parent(lineage, digest, term, entries.size())));

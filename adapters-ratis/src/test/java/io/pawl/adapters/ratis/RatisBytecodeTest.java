@@ -58,7 +58,9 @@ final class RatisBytecodeTest {
             "GrpcClientRpc.sendRequest");
   }
 
-  /** {@link RatisEngine} disables the first, and removes the handler that the second installs. */
+  /**
+   * {@code SystemExitPatch} disables the first, and removes the handler that the second installs.
+   */
   @Test
   void only_a_failed_bind_and_an_uncaught_exception_exit() {
     assertThat(

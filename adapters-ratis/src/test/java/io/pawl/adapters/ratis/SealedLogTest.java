@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.adapters.ratis.patches.RatisPatches;
 import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.adapters.ratis.sealed.SealedLog;
 import java.util.List;
@@ -37,8 +38,9 @@ final class SealedLogTest {
                   .build())
           .setLogData(SECRET)
           .build();
-  private final LogEntryProto stored =
-      log.sealing(proposed, Link.NONE, cipher::seal).initLogEntry(3, 5);
+  private final TransactionContext sealing =
+      RatisPatches.storingAs(proposed, entry -> log.seal(entry, Link.NONE, cipher::seal));
+  private final LogEntryProto stored = sealing.initLogEntry(3, 5);
 
   private static TransactionContext replicated(LogEntryProto entry) {
     return TransactionContext.newBuilder()
@@ -56,8 +58,7 @@ final class SealedLogTest {
 
   @Test
   void the_log_cannot_read_the_plaintext_from_the_transaction() {
-    assertThatThrownBy(log.sealing(proposed, Link.NONE, cipher::seal)::getLogEntry)
-        .hasMessageContaining("could expose plaintext");
+    assertThatThrownBy(sealing::getLogEntry).hasMessageContaining("could expose plaintext");
   }
 
   @Test

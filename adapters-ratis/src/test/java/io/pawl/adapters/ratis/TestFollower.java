@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
+import io.pawl.adapters.ratis.patches.RatisPatches;
 import io.pawl.ports.log.LogEngine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ final class TestFollower implements AutoCloseable {
     TestCluster cluster = new TestCluster(directory, 3);
     LogEngine.Settings settings = cluster.settings("n2", null);
     RaftProperties properties = RatisProperties.of(settings);
-    Parameters parameters = TestLeader.parameters(new StaleReadPatch());
+    Parameters parameters = TestLeader.parameters(new RatisPatches(settings));
     disableElections(properties);
     overrides.accept(properties, parameters);
     this.disk = disk;

@@ -3,8 +3,7 @@ package io.pawl.adapters.ratis;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.net.HostAndPort;
-import io.pawl.adapters.ratis.patches.PatchedRpc;
-import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
+import io.pawl.adapters.ratis.patches.RatisPatches;
 import io.pawl.adapters.ratis.relay.RaftPeers;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
@@ -44,7 +43,7 @@ final class TestLeader implements AutoCloseable {
       TimeDuration.valueOf(300, TimeUnit.MILLISECONDS);
 
   private final List<FakeFollower> followers = new ArrayList<>();
-  private final StaleReadPatch confirmation = new StaleReadPatch();
+  private final RatisPatches patches;
   private final CheckedSupplier<RaftServer, IOException> newServer;
   private MemoryApplier applier = new MemoryApplier();
   private RaftServer server;
@@ -88,7 +87,8 @@ final class TestLeader implements AutoCloseable {
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, minTimeout);
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, minTimeout.multiply(2));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, MAX_FIRST_ELECTION_TIMEOUT);
-    Parameters parameters = parameters(confirmation);
+    patches = new RatisPatches(settings);
+    Parameters parameters = parameters(patches);
     overrides.accept(properties, parameters);
     newServer =
         () ->
@@ -99,7 +99,7 @@ final class TestLeader implements AutoCloseable {
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachine(
                     new LogStateMachine(
-                        settings, applier, new FakeCipher(), confirmation, ignored -> {}))
+                        settings, applier, new FakeCipher(), patches.followers(), ignored -> {}))
                 .setGroup(RaftGroup.valueOf(TestCluster.GROUP, members))
                 .build();
     server = newServer.get();
@@ -120,15 +120,8 @@ final class TestLeader implements AutoCloseable {
     return RaftPeerId.valueOf("n%s-1".formatted(follower + 1));
   }
 
-  static Parameters parameters(StaleReadPatch confirmation) {
-    return new PatchedRpc.Dependencies(
-            confirmation,
-            Optional::empty,
-            null,
-            InstantSource.system(),
-            TestCluster.NETWORK_THREADS,
-            server -> {})
-        .parameters();
+  static Parameters parameters(RatisPatches patches) {
+    return patches.rpcParameters(TestCluster.NETWORK_THREADS, server -> {}, Optional::empty);
   }
 
   /** Starts the leader, and waits until it is ready and all followers have its first entry. */
@@ -210,17 +203,17 @@ final class TestLeader implements AutoCloseable {
 
   /** Returns the leader's match index for a follower. */
   long matchIndex(int follower) {
-    return confirmation.matchIndex(followerId(follower));
+    return patches.followers().matchIndex(followerId(follower));
   }
 
   /** Confirms leadership for a read on the leader. */
   CompletableFuture<Boolean> confirm() {
-    return confirmation.confirm(division, division.getId());
+    return patches.followers().confirm(division, division.getId());
   }
 
   /** Confirms leadership for a read on a follower that is in the leader's term. */
   CompletableFuture<Boolean> confirmFor(int follower) {
-    return confirmation.confirm(division, followerId(follower));
+    return patches.followers().confirm(division, followerId(follower));
   }
 
   @Override

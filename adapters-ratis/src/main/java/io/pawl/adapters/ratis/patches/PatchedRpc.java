@@ -48,7 +48,7 @@ public final class PatchedRpc implements RpcType {
    * @param clock used to detect that the certificate of an open connection has expired
    * @param services registers additional gRPC services on the member port
    */
-  public record Dependencies(
+  record Dependencies(
       StaleReadPatch confirmation,
       Supplier<Optional<String>> notReadyReason,
       @Nullable SSLContext tls,
@@ -56,7 +56,7 @@ public final class PatchedRpc implements RpcType {
       NetworkThreads threads,
       Consumer<NettyServerBuilder> services) {
 
-    public Parameters parameters() {
+    Parameters parameters() {
       Parameters parameters = new Parameters();
       parameters.put(PARAMETER, this, Dependencies.class);
       return parameters;

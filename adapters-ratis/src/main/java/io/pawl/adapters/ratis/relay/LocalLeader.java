@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.relay;
 
-import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
+import io.pawl.adapters.ratis.replication.Followers;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -51,7 +51,7 @@ public final class LocalLeader implements Leader {
   private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(5);
 
   private final RaftServer.Division division;
-  private final StaleReadPatch confirmation;
+  private final Followers followers;
   private final Function<Proposal, Optional<Result>> admission;
   private final MembershipChanges changes;
   private final LogCipher cipher;
@@ -84,18 +84,18 @@ public final class LocalLeader implements Leader {
 
   public LocalLeader(
       RaftServer.Division division,
-      StaleReadPatch confirmation,
+      Followers followers,
       LogCipher cipher,
       Function<Proposal, Optional<Result>> admission,
       Applier applier) {
     this.cipher = cipher;
     this.applier = applier;
     this.division = division;
-    this.confirmation = confirmation;
+    this.followers = followers;
     this.admission = admission;
     this.changes =
         new MembershipChanges(
-            division.getRaftServer(), division, confirmation, applier::clusterVersion);
+            division.getRaftServer(), division, followers, applier::clusterVersion);
   }
 
   /**
@@ -132,7 +132,7 @@ public final class LocalLeader implements Leader {
     relayedAtNanos.keySet().retainAll(responsive);
     long now = System.nanoTime();
     responsive.forEach(id -> relayedAtNanos.putIfAbsent(id, now));
-    if (confirmation.millisAsLeader() < timeout.toMillis()) {
+    if (followers.millisAsLeader() < timeout.toMillis()) {
       return Set.of();
     }
     return responsive.stream()
@@ -156,7 +156,7 @@ public final class LocalLeader implements Leader {
    */
   public long replicatedWithoutLeader() {
     return responsiveFollowers().stream()
-        .map(confirmation::matchIndex)
+        .map(followers::matchIndex)
         .sorted(Comparator.reverseOrder())
         .skip(division.getRaftConf().getCurrentPeers().size() / 2)
         .findFirst()
@@ -166,8 +166,7 @@ public final class LocalLeader implements Leader {
   private List<RaftPeerId> responsiveFollowers() {
     return division.getRaftConf().getCurrentPeers().stream()
         .map(RaftPeer::getId)
-        .filter(
-            id -> confirmation.millisSinceLastReply(id) < division.properties().maxRpcTimeoutMs())
+        .filter(id -> followers.millisSinceLastReply(id) < division.properties().maxRpcTimeoutMs())
         .toList();
   }
 
@@ -333,8 +332,8 @@ public final class LocalLeader implements Leader {
     }
     // Use the commit index, because a follower can apply an entry before the leader does.
     long index = division.getRaftLog().getLastCommittedIndex();
-    confirmation.announceCommit(requester, index);
-    return confirmation
+    followers.announceCommit(requester, index);
+    return followers
         .confirm(division, requester)
         .thenApply(
             confirmed -> {

@@ -2,8 +2,8 @@
 package io.pawl.adapters.ratis.relay;
 
 import com.google.common.collect.ImmutableList;
-import io.pawl.adapters.ratis.patches.election.SoloElectionPatch;
-import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
+import io.pawl.adapters.ratis.patches.RatisPatches;
+import io.pawl.adapters.ratis.replication.Followers;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -69,8 +69,8 @@ final class MembershipChanges {
 
   private final RaftServer server;
   private final RaftServer.Division division;
-  private final StaleReadPatch confirmation;
-  private final SoloElectionPatch soloTerms;
+  private final Followers followers;
+
   private final Supplier<ClusterVersion> appliedVersion;
   private final ClientId clientId = ClientId.randomId();
   private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
@@ -88,13 +88,12 @@ final class MembershipChanges {
   MembershipChanges(
       RaftServer server,
       RaftServer.Division division,
-      StaleReadPatch confirmation,
+      Followers followers,
       Supplier<ClusterVersion> appliedVersion) {
     this.appliedVersion = appliedVersion;
     this.server = server;
     this.division = division;
-    this.confirmation = confirmation;
-    this.soloTerms = new SoloElectionPatch(division);
+    this.followers = followers;
   }
 
   /**
@@ -114,7 +113,7 @@ final class MembershipChanges {
           throw startChange(current, withAddresses(current, joining));
         }
         long committed = division.getRaftLog().getLastCommittedIndex();
-        return Math.min(committed, confirmation.matchIndex(existing.getId()));
+        return Math.min(committed, followers.matchIndex(existing.getId()));
       }
     }
     if (applicant.wasMember()) {
@@ -131,7 +130,7 @@ final class MembershipChanges {
       if (name.equals(node.name())) {
         Fault.throwIfPresent(
             Applicant.refusalToReplace(existing.getId().toString(), applicant.predecessors()));
-        if (confirmation.millisAsLeader() < UNREACHABLE_AFTER_MILLIS) {
+        if (followers.millisAsLeader() < UNREACHABLE_AFTER_MILLIS) {
           // A new leader cannot tell yet which members are unreachable.
           throw changeInProgress(current);
         }
@@ -228,10 +227,10 @@ final class MembershipChanges {
     if (!pending.isDone() || !members.getPreviousPeers().isEmpty()) {
       throw changeInProgress(members.getCurrentPeers());
     }
-    if (soloTerms.needsReelection()) {
+    if (RatisPatches.needsReelection(division)) {
       LOG.info("Starting an election, because this member is no longer the only one.");
       // On another thread, because storing the vote waits for the disk.
-      pending = CompletableFuture.runAsync(soloTerms::reelect, Timers.WORKERS);
+      pending = CompletableFuture.runAsync(() -> RatisPatches.reelect(division), Timers.WORKERS);
       throw changeInProgress(members.getCurrentPeers());
     }
     return List.copyOf(members.getCurrentPeers());
@@ -253,7 +252,7 @@ final class MembershipChanges {
 
   private boolean isReachable(RaftPeer member) {
     return member.getId().equals(division.getId())
-        || confirmation.millisSinceLastReply(member.getId()) < UNREACHABLE_AFTER_MILLIS;
+        || followers.millisSinceLastReply(member.getId()) < UNREACHABLE_AFTER_MILLIS;
   }
 
   private static boolean hasSameAddresses(RaftPeer one, RaftPeer other) {
@@ -296,7 +295,7 @@ final class MembershipChanges {
     Predicate<RaftPeer> hasResponded =
         member ->
             member.getId().equals(division.getId())
-                || confirmation.millisSinceLastReply(member.getId()) < sinceRequest;
+                || followers.millisSinceLastReply(member.getId()) < sinceRequest;
     if (current.size() == 1
         || 2 * next.stream().filter(current::contains).filter(hasResponded).count() > next.size()) {
       return;
@@ -378,7 +377,7 @@ final class MembershipChanges {
     return members
         .filter(this::isReachable)
         .map(RaftPeer::getId)
-        .max(Comparator.comparing(confirmation::matchIndex));
+        .max(Comparator.comparing(followers::matchIndex));
   }
 
   /** Gives up the leadership without choosing a successor. */

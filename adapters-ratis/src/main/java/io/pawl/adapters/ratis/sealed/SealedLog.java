@@ -1,19 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.sealed;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.adapters.ratis.patches.reflection.Interceptor;
-import io.pawl.adapters.ratis.patches.reflection.Interceptor.Handler;
-import io.pawl.adapters.ratis.patches.reflection.Interceptor.Invocation;
-import io.pawl.adapters.ratis.patches.reflection.RatisMethod;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.ports.log.LogCipher;
 import java.time.Duration;
-import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -37,29 +30,12 @@ public record SealedLog(RaftGroupId group, LogCipher cipher, BooleanSupplier isC
   private static final int ATTEMPTS_PER_WARNING = 100;
 
   /**
-   * Returns the transaction for Ratis to append, which seals its entry once Ratis has assigned the
-   * term and index. It fails every other call, so that no plaintext can reach the log. The original
-   * transaction keeps the plaintext for the leader to apply.
+   * Returns an entry in the form that the log stores: with its link, and bound to its position.
    *
    * @param seal takes the entry's data and its context, and returns what to store
    */
-  public TransactionContext sealing(
-      TransactionContext transaction, Link link, BinaryOperator<byte[]> seal) {
-    Handler initLogEntry =
-        call ->
-            SealedEntry.seal(
-                link.addTo((LogEntryProto) requireNonNull(call.proceed())), group, seal);
-    return new Interceptor<>(
-            TransactionContext.class,
-            Map.of(RatisMethod.INIT_LOG_ENTRY, initLogEntry),
-            SealedLog::reject)
-        .wrap(transaction);
-  }
-
-  private static Object reject(Invocation call) {
-    throw new IllegalStateException(
-        "Ratis called %s during an append, which could expose plaintext."
-            .formatted(call.methodName()));
+  public LogEntryProto seal(LogEntryProto entry, Link link, BinaryOperator<byte[]> seal) {
+    return SealedEntry.seal(link.addTo(entry), group, seal);
   }
 
   /**

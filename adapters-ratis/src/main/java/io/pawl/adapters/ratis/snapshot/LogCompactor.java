@@ -2,7 +2,6 @@
 package io.pawl.adapters.ratis.snapshot;
 
 import io.pawl.adapters.ratis.disk.StoredLog;
-import io.pawl.adapters.ratis.patches.log.UnpurgedSegmentPatch;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Noop;
@@ -17,10 +16,19 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.function.CheckedSupplier;
 
-/** Implements {@link RunningLog#takeSnapshot} and {@link RunningLog#compact}. */
+/**
+ * Implements {@link RunningLog#takeSnapshot} and {@link RunningLog#compact}.
+ *
+ * @param closeSegment closes the log's open segment, and returns the index of its last entry
+ */
 public record LogCompactor(
-    RunningLog log, RaftServer.Division division, Snapshotter snapshotter, Path groupDirectory) {
+    RunningLog log,
+    RaftServer.Division division,
+    Snapshotter snapshotter,
+    Path groupDirectory,
+    CheckedSupplier<Long, IOException> closeSegment) {
   /** Appended only to advance the log. Its result is ignored, so the request ID can be constant. */
   private static final Proposal NOOP = new Proposal(new RequestId(0, 0, 0), new Noop());
 
@@ -36,7 +44,7 @@ public record LogCompactor(
 
   public void compact() {
     try {
-      long last = UnpurgedSegmentPatch.close(division.getRaftLog());
+      long last = closeSegment.get();
       // A snapshot can only end at a proposal, but the segment may end with a configuration.
       // Appending a proposal lets the snapshot cover the whole segment, and keeps the log nonempty.
       var unused = log.propose(NOOP).join();

@@ -17,7 +17,7 @@ import org.apache.ratis.util.MD5FileUtil;
 
 /**
  * The temporary files of incoming snapshots. Ratis writes each transfer to a directory of its own,
- * {@code tmp/snapshot-ID}, and {@link PartialSnapshotPatch} ensures that there is at most one.
+ * {@code tmp/snapshot-ID}, and {@code PartialSnapshotPatch} ensures that there is at most one.
  *
  * @param groupDirectory the Raft group's storage directory
  */

@@ -27,21 +27,7 @@ public final class LibraryRules {
   /** These classes may change with any release of Ratis. */
   static final ArchRule only_the_patches_use_ratis_internals =
       classes()
-          .that(
-              not(
-                  named(
-                      "io.pawl.adapters.ratis.patches.PatchedRpc",
-                      "io.pawl.adapters.ratis.patches.election.UnfitCandidatePatch",
-                      "io.pawl.adapters.ratis.patches.election.RaftState",
-                      "io.pawl.adapters.ratis.patches.replication.AppendStream",
-                      "io.pawl.adapters.ratis.patches.replication.Leadership",
-                      "io.pawl.adapters.ratis.patches.replication.ObservedLeaderState",
-                      "io.pawl.adapters.ratis.patches.replication.StaleReadPatch",
-                      "io.pawl.adapters.ratis.patches.replication.PatchedAppender",
-                      "io.pawl.adapters.ratis.patches.snapshot.BlockingTransferPatch",
-                      "io.pawl.adapters.ratis.patches.snapshot.SnapshotStream",
-                      "io.pawl.adapters.ratis.patches.transport.StaleAddressPatch",
-                      "io.pawl.adapters.ratis.patches.transport.DeadConnectionPatch")))
+          .that(not(named("io.pawl.adapters.ratis.patches..")))
           .should(
               neverDependOn(
                   resideInAnyPackage(

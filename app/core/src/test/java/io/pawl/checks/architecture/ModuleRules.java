@@ -123,5 +123,17 @@ final class ModuleRules {
           .orShould()
           .callMethod(Class.class, "forName", String.class);
 
+  /**
+   * The adapter can be read without the patches, and a fixed Ratis can replace them one at a time.
+   * Their reflection is out of the adapter's reach too.
+   */
+  static final ArchRule the_patches_to_ratis_have_one_entry_point =
+      classes()
+          .that(not(named("io.pawl.adapters.ratis.patches..")))
+          .should(
+              neverDependOn(
+                  named("io.pawl.adapters.ratis.patches..")
+                      .and(not(named("io.pawl.adapters.ratis.patches.RatisPatches")))));
+
   private ModuleRules() {}
 }

@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis.patches.replication;
 
 import com.google.common.collect.ImmutableSet;
+import io.pawl.adapters.ratis.replication.Followers;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Ratis contacts a quorum only once per commit index, so a deposed leader that has not yet heard
  * of its successor could return stale data.
  */
-public final class StaleReadPatch {
+public final class StaleReadPatch implements Followers {
   /** This member's most recent term as leader, which may have ended. Null if it has never led. */
   private volatile @Nullable Leadership latest;
 
@@ -44,28 +45,25 @@ public final class StaleReadPatch {
     return leadership;
   }
 
-  /** Returns the time since this member last became leader, or 0 if it never has. */
+  @Override
   public long millisAsLeader() {
     Leadership leadership = latest;
     return leadership == null ? 0 : leadership.ageMillis();
   }
 
-  /** Returns the time since a follower last replied, or {@code Long.MAX_VALUE} if it is unknown. */
+  @Override
   public long millisSinceLastReply(RaftPeerId follower) {
     return follower(follower)
         .map(info -> info.getLastRpcResponseTime().elapsedTimeMs())
         .orElse(Long.MAX_VALUE);
   }
 
-  /** Returns the highest index known to be replicated on a follower. */
+  @Override
   public long matchIndex(RaftPeerId follower) {
     return follower(follower).map(FollowerInfo::getMatchIndex).orElse(RaftLog.INVALID_LOG_INDEX);
   }
 
-  /**
-   * Returns the lowest match index among the followers that have replied recently, including a
-   * joining node, or {@code Long.MAX_VALUE} if there is none.
-   */
+  @Override
   public long lowestMatchIndex(Duration recently) {
     return Stream.ofNullable(latest)
         .flatMap(leadership -> leadership.followers().stream())
@@ -79,7 +77,7 @@ public final class StaleReadPatch {
     return Optional.ofNullable(latest).flatMap(leadership -> leadership.follower(id));
   }
 
-  /** Sends the commit index to a follower immediately, unless {@code index} was already sent. */
+  @Override
   public void announceCommit(RaftPeerId follower, long index) {
     Leadership leadership = latest;
     if (leadership != null) {
@@ -87,13 +85,7 @@ public final class StaleReadPatch {
     }
   }
 
-  /**
-   * Completes with true if no newer leader had been elected when the read arrived, or with false if
-   * that could not be confirmed in time.
-   *
-   * @param reader a member known to have been in this leader's term after the read arrived,
-   *     possibly the leader itself. If it forms a quorum with the leader, no heartbeat is needed
-   */
+  @Override
   public CompletableFuture<Boolean> confirm(RaftServer.Division division, RaftPeerId reader) {
     RaftConfiguration members = division.getRaftConf();
     Set<RaftPeerId> confirmed = ImmutableSet.of(reader, division.getId());

@@ -13,8 +13,11 @@ import org.jspecify.annotations.Nullable;
  * The threads of a Ratis server. Ratis does not notice when one of them dies, so the member would
  * look alive, but never commit or stand for election again. This group fails its log instead.
  */
-public final class DeadThreadPatch extends ThreadGroup implements AutoCloseable {
-  /** Null once closed, because Java 17 keeps a thread group for as long as its parent. */
+public final class DeadThreadPatch extends ThreadGroup {
+  /**
+   * Null once the division has closed, because Java 17 keeps a thread group for as long as its
+   * parent.
+   */
   private volatile RaftServer.@Nullable Division division;
 
   public DeadThreadPatch(String name) {
@@ -59,8 +62,8 @@ public final class DeadThreadPatch extends ThreadGroup implements AutoCloseable 
     return leader != null && thread.equals(RatisField.LEADER_THREAD.get(leader));
   }
 
-  @Override
-  public void close() {
+  /** Must be called once the division has closed. */
+  public void unwatch() {
     division = null;
   }
 }
