@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.pawl.adapters.ratis.relay.Requests;
 import io.pawl.ports.support.StackReserve;
 import io.pawl.ports.support.Timers;
 import java.time.Duration;
@@ -68,7 +69,7 @@ final class ReadBarrier {
     // Loop rather than recurse: in a single-member cluster, every request completes immediately.
     for (var round = takeNext(); round != null; round = takeNext()) {
       CompletableFuture<Boolean> sent = round;
-      CompletableFuture<Long> index = readIndex.get();
+      CompletableFuture<Long> index = Requests.start(readIndex);
       if (!index.isDone()) {
         var unused =
             index.whenComplete(

@@ -22,8 +22,14 @@ final class ReadBarrierTest {
   private final List<CompletableFuture<Long>> requests = new ArrayList<>();
   private final AppliedIndex applied = new AppliedIndex();
   private final ReadBarrier barrier = new ReadBarrier(this::request, applied, Duration.ofHours(1));
+  private boolean throwsOnce;
 
   private CompletableFuture<Long> request() {
+    if (throwsOnce) {
+      throwsOnce = false;
+      throw new IllegalStateException("Injected.");
+    }
+
     CompletableFuture<Long> index = new CompletableFuture<>();
     requests.add(index);
     return index;
@@ -57,6 +63,22 @@ final class ReadBarrierTest {
 
     assertThat(first).isCompletedWithValue(false);
     assertThat(second).isCompletedWithValue(true);
+  }
+
+  @Test
+  void a_request_that_throws_fails_only_its_own_reads() {
+    applied.advanceTo(1);
+    CompletableFuture<Boolean> first = barrier.await();
+    CompletableFuture<Boolean> second = barrier.await();
+
+    throwsOnce = true;
+    requests.get(0).complete(1L);
+
+    assertThat(first).isCompletedWithValue(true);
+    assertThat(second).isCompletedWithValue(false);
+    CompletableFuture<Boolean> third = barrier.await();
+    requests.get(1).complete(1L);
+    assertThat(third).isCompletedWithValue(true);
   }
 
   @Test

@@ -73,7 +73,7 @@ final class ProposalBatcher {
   }
 
   /**
-   * @param sender sends a batch and returns one result per proposal. Its future may fail with a
+   * @param sender sends a batch and returns one result per proposal. It may throw or fail with a
    *     {@link Fault} only if the batch is certain never to be appended
    */
   ProposalBatcher(Function<ByteString, CompletableFuture<List<Result>>> sender, Duration timeout) {
@@ -126,10 +126,8 @@ final class ProposalBatcher {
       if (batch.isEmpty()) {
         return;
       }
-      // A batch is the concatenation of its encoded proposals.
       CompletableFuture<List<Result>> results =
-          sender
-              .apply(ByteString.copyFrom(batch.stream().map(Pending::proposal).toList()))
+          Requests.start(() -> sender.apply(encode(batch)))
               .exceptionally(failure -> refusals(failure, batch.size()));
       if (!results.isDone()) {
         var unused =
@@ -145,6 +143,11 @@ final class ProposalBatcher {
       clearInFlight();
       complete(batch, results.join());
     }
+  }
+
+  /** A batch is the concatenation of its encoded proposals. */
+  private static ByteString encode(List<Pending> batch) {
+    return ByteString.copyFrom(batch.stream().map(Pending::proposal).toList());
   }
 
   private static List<Result> refusals(Throwable failure, int count) {

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 final class ProposalBatcherTest {
   private final List<Entry> entries = new ArrayList<>();
   private final ProposalBatcher batcher = new ProposalBatcher(this::append, Duration.ofHours(1));
+  private boolean throwsOnce;
 
   private record Entry(List<Proposal> proposals, CompletableFuture<List<Result>> results) {
 
@@ -42,6 +43,11 @@ final class ProposalBatcherTest {
   }
 
   private CompletableFuture<List<Result>> append(ByteString entry) {
+    if (throwsOnce) {
+      throwsOnce = false;
+      throw new IllegalStateException("Injected.");
+    }
+
     List<Proposal> proposals =
         MemoryApplier.CATALOG.decodeEntry(Bytes.wrap(entry.toByteArray())).orElseThrow();
     entries.add(new Entry(proposals, new CompletableFuture<>()));
@@ -61,6 +67,20 @@ final class ProposalBatcherTest {
     assertThat(results)
         .extracting(CompletableFuture::join)
         .containsExactly(new Result.Done(0, 0), new Result.Done(1, 0), new Result.Done(2, 0));
+  }
+
+  @Test
+  void a_sender_that_throws_affects_only_its_own_batch() {
+    List<CompletableFuture<Result>> results = submit(2);
+
+    throwsOnce = true;
+    entries.get(0).complete();
+
+    assertThat(results.get(0)).isCompletedWithValue(new Result.Done(0, 0));
+    assertThat(results.get(1)).isCompletedWithValue(new Result.Unknown());
+    CompletableFuture<Result> later = submit(1).get(0);
+    entries.get(1).complete();
+    assertThat(later).isCompletedWithValue(new Result.Done(0, 0));
   }
 
   @Test
