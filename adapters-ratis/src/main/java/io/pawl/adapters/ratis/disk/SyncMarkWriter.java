@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.function.CheckedRunnable;
@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  * a second fsync, and so may lag after a power failure.
  */
 public final class SyncMarkWriter implements Closeable {
-  private static final Duration SYNC_INTERVAL = Duration.ofMillis(100);
+  private static final Duration SYNC_DELAY = Duration.ofMillis(100);
 
   private final SyncMark stored;
   private final Consumer<IOException> onFailure;
-  private final AtomicBoolean isDirty = new AtomicBoolean();
+
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           new ThreadFactoryBuilder().setNameFormat("pawl-sync-mark").setDaemon(true).build());
@@ -40,6 +40,9 @@ public final class SyncMarkWriter implements Closeable {
   private volatile @Nullable RandomAccessFile file;
 
   private long mark;
+
+  /** The sync that has yet to start, if the mark has changed since the last one. */
+  private @Nullable Future<?> nextSync;
 
   /**
    * For each queued truncation, the last index that it keeps. The mark must not exceed any of them.
@@ -57,9 +60,7 @@ public final class SyncMarkWriter implements Closeable {
   public synchronized void open() throws IOException {
     mark = stored.read().orElse(RaftLog.INVALID_LOG_INDEX);
     file = new RandomAccessFile(stored.file().toFile(), "rw");
-    long interval = SYNC_INTERVAL.toMillis();
-    timer.scheduleWithFixedDelay(
-        () -> attempt(this::syncIfDirty), interval, interval, MILLISECONDS);
+    scheduleSync(); // Also starts the thread, which could fail later.
   }
 
   /**
@@ -112,13 +113,27 @@ public final class SyncMarkWriter implements Closeable {
     mark = Math.min(index, commitLimit);
     file().seek(0);
     file().write(SyncMark.encode(mark).toArray());
-    isDirty.set(true);
+    scheduleSync();
   }
 
-  private void syncIfDirty() throws IOException {
-    if (isDirty.getAndSet(false)) {
-      // Skipping the metadata avoids a commit of the file system's journal.
-      file().getChannel().force(/* metaData= */ false);
+  /** All writes until the sync starts share it. An idle log needs no sync, and so no timer. */
+  private synchronized void scheduleSync() {
+    if (nextSync == null) {
+      nextSync = timer.schedule(() -> attempt(this::sync), SYNC_DELAY.toMillis(), MILLISECONDS);
+    }
+  }
+
+  private void sync() throws IOException {
+    synchronized (this) {
+      nextSync = null;
+    }
+    // Skipping the metadata avoids a commit of the file system's journal.
+    file().getChannel().force(/* metaData= */ false);
+  }
+
+  private synchronized void cancelNextSync() {
+    if (nextSync != null) {
+      nextSync.cancel(/* mayInterruptIfRunning= */ false);
     }
   }
 
@@ -136,6 +151,7 @@ public final class SyncMarkWriter implements Closeable {
 
   @Override
   public void close() throws IOException {
+    cancelNextSync();
     timer.shutdown();
     try (RandomAccessFile opened = file) {
       if (opened != null) {
