@@ -5,10 +5,13 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.FakeFollower.Loss;
+import io.pawl.adapters.ratis.patches.replication.LateCommitPatch;
+import io.pawl.domain.commit.Commit;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.util.TimeDuration;
@@ -133,6 +136,34 @@ final class LeadershipTest {
 
       await(() -> leader.follower(0).committed() == index);
       await(() -> leader.follower(1).committed() == index);
+    }
+  }
+
+  /** The test would time out before either the delay or the next periodic heartbeat. */
+  @Test
+  void followers_learn_at_once_of_a_commit_that_ends_a_turn_but_not_of_others() throws IOException {
+    try (TestLeader leader =
+        new TestLeader(
+            directory,
+            2,
+            LONG_ELECTION_TIMEOUT,
+            (properties, parameters) ->
+                properties.setLong(
+                    LateCommitPatch.DELAY_MILLIS_KEY, LONG_ELECTION_TIMEOUT.toMillis()))) {
+      leader.start();
+
+      for (int i = 0; i < 20; i++) {
+        Deadline.join(leader.propose(new Commit(List.of(), List.of(), 0)));
+        long index = leader.division().getRaftLog().getLastCommittedIndex();
+        await(() -> leader.matchIndex(0) == index);
+        assertThat(leader.follower(0).committed()).isLessThan(index);
+      }
+
+      Deadline.join(leader.propose(Commit.releasing(7)));
+
+      long turnEnd = leader.division().getRaftLog().getLastCommittedIndex();
+      await(() -> leader.follower(0).committed() == turnEnd);
+      await(() -> leader.follower(1).committed() == turnEnd);
     }
   }
 

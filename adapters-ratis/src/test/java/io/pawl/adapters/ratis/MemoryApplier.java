@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.base.Splitter;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.KeyRingSlice;
@@ -26,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 /** A fake applier that records the number and log position of every proposal it applies. */
 public final class MemoryApplier implements Applier {
   public static final Catalog CATALOG =
-      new Catalog(List.of(new RegistrySlice(), new KeyRingSlice()));
+      new Catalog(List.of(new RegistrySlice(), new KeyRingSlice(), new CommitSlice()));
 
   private static final LogPosition NOTHING = new LogPosition(0, 0);
 

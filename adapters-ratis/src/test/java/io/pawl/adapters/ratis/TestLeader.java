@@ -4,7 +4,12 @@ package io.pawl.adapters.ratis;
 import com.google.common.base.Stopwatch;
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.patches.RatisPatches;
+import io.pawl.adapters.ratis.relay.LocalLeader;
 import io.pawl.adapters.ratis.relay.RaftPeers;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.machine.Result;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;
@@ -167,6 +172,13 @@ final class TestLeader implements AutoCloseable {
   /** Appends an entry, and completes with its index once it is committed. */
   CompletableFuture<Long> append() throws IOException {
     return submit(RaftClientRequest.writeRequestType()).thenApply(RaftClientReply::getLogIndex);
+  }
+
+  /** Proposes a command the way a member does. */
+  CompletableFuture<Result> propose(Command command) {
+    return new LocalLeader(
+            division, patches.followers(), new FakeCipher(), admitted -> Optional.empty(), applier)
+        .propose(new Proposal(new RequestId(0, 0, CallId.getAndIncrement()), command));
   }
 
   /** Reads through Ratis' own read path, which Pawl does not use. */

@@ -102,6 +102,12 @@ public record Commit(List<Read> reads, List<Write> writes, int applyWeight, Opti
     return writes.stream().allMatch(Write::isRemoval) ? Priority.SWEEP : Priority.ROUTINE;
   }
 
+  /** The next transaction's turn begins once its member has applied the end of this one's. */
+  @Override
+  public boolean isAwaited() {
+    return claim.isPresent();
+  }
+
   /** Lets the offline checks find the nonces that this command contains. */
   @Override
   public List<BoundEnvelope> envelopes() {

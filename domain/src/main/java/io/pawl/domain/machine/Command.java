@@ -64,6 +64,15 @@ public interface Command {
     return 0;
   }
 
+  /**
+   * Whether calls on other members are likely to be waiting for their member to apply this command.
+   * The leader then tells the followers of its commit at once, which costs a message to each. It
+   * never affects the outcome.
+   */
+  default boolean isAwaited() {
+    return false;
+  }
+
   /** The ciphertexts in this command, in which tools search for repeated nonces. */
   default List<BoundEnvelope> envelopes() {
     return List.of();

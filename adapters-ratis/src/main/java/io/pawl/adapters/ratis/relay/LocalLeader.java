@@ -206,12 +206,28 @@ public final class LocalLeader implements Leader {
                   .apply(proposal)
                   .or(() -> admitUpgrade(proposal))
                   .map(CompletableFuture::completedFuture)
-                  .orElseGet(() -> batcher.add(proposal)));
+                  .orElseGet(() -> enqueue(proposal)));
     }
     abandonEarlierTerms();
     prerequisites.flush();
     batcher.flush();
     return results;
+  }
+
+  private CompletableFuture<Result> enqueue(Proposal proposal) {
+    CompletableFuture<Result> result = batcher.add(proposal);
+    if (proposal.command().isAwaited()) {
+      var unused = result.thenRun(this::announceCommit);
+    }
+    return result;
+  }
+
+  private void announceCommit() {
+    long index = division.getRaftLog().getLastCommittedIndex();
+    division
+        .getRaftConf()
+        .getCurrentPeers()
+        .forEach(peer -> followers.announceCommit(peer.getId(), index));
   }
 
   /**

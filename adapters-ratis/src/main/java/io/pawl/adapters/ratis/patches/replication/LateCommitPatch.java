@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches.replication;
 
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.Timestamp;
 
@@ -11,15 +12,24 @@ import org.apache.ratis.util.Timestamp;
  * <p>An index that somebody is waiting for is sent at once. Any other is sent after a short delay,
  * because under load the next entry carries it for free (ADR 0078).
  */
-final class LateCommitPatch {
+public final class LateCommitPatch {
+  /** The Ratis property with which tests change the delay. */
+  public static final String DELAY_MILLIS_KEY = "pawl.commit.announcement.delay.millis";
+
   /** Exceeds the gap between a client's consecutive writes, even on a slow disk. */
-  private static final long DELAY_MILLIS = 25;
+  private static final long DEFAULT_DELAY_MILLIS = 25;
+
+  private final long delayMillis;
 
   /** The highest commit index sent. If that request is lost, a periodic heartbeat repeats it. */
   private volatile long sent = RaftLog.INVALID_LOG_INDEX;
 
   /** The highest commit index that the follower is waiting for. */
   private volatile long awaited = RaftLog.INVALID_LOG_INDEX;
+
+  LateCommitPatch(RaftProperties properties) {
+    this.delayMillis = properties.getLong(DELAY_MILLIS_KEY, DEFAULT_DELAY_MILLIS);
+  }
 
   /** Records that the follower is waiting for an index. Calls must not overlap. */
   void expedite(long index) {
@@ -37,6 +47,6 @@ final class LateCommitPatch {
 
   /** Returns how much longer a new commit index may wait for an entry to carry it. */
   long millisLeft(Timestamp lastEntriesSentAt) {
-    return hasSent(awaited) ? DELAY_MILLIS - lastEntriesSentAt.elapsedTimeMs() : 0;
+    return hasSent(awaited) ? delayMillis - lastEntriesSentAt.elapsedTimeMs() : 0;
   }
 }

@@ -59,7 +59,7 @@ final class PatchedAppender extends GrpcLogAppender {
   private final BlockingTransferPatch snapshots;
   private final SlowLinkPatch window;
   private final LostAckPatch resends;
-  private final LateCommitPatch announcements = new LateCommitPatch();
+  private final LateCommitPatch announcements;
 
   /** Whether the follower needs a snapshot, and gets only heartbeats until it has installed it. */
   private volatile boolean awaitsSnapshot;
@@ -94,6 +94,7 @@ final class PatchedAppender extends GrpcLogAppender {
     this.snapshots = new BlockingTransferPatch(this, source, reconnector, transferTimeout);
     this.window = new SlowLinkPatch(transferTimeout);
     this.resends = new LostAckPatch(follower, replyTimeoutMillis);
+    this.announcements = new LateCommitPatch(server.getRaftServer().getProperties());
   }
 
   /** Must not use the fields of this class, because the superclass constructor calls it. */
