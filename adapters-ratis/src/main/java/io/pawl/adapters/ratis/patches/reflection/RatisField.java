@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis.patches.reflection;
 
 import com.google.common.base.Suppliers;
+import com.google.common.reflect.Reflection;
 import java.lang.reflect.Field;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -60,7 +61,7 @@ public enum RatisField {
     field = Suppliers.memoize(() -> Members.field(owner, declaration));
   }
 
-  public Field resolve() {
+  Field resolve() {
     return field.get();
   }
 
@@ -80,6 +81,13 @@ public enum RatisField {
   public void decorate(Object owner, UnaryOperator<Object> decorator) {
     Supplier<?> original = (Supplier<?>) get(owner);
     set(owner, MemoizedSupplier.valueOf(() -> decorator.apply(original.get())));
+  }
+
+  /** Replaces a factory whose interface has one method, but is not public. */
+  public void setFactory(Object owner, Supplier<?> factory) {
+    set(
+        owner,
+        Reflection.newProxy(resolve().getType(), (proxy, method, arguments) -> factory.get()));
   }
 
   public void set(Object owner, Object value) {

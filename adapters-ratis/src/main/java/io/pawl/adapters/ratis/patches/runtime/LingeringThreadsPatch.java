@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches.runtime;
 
-import com.google.common.reflect.Reflection;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import java.util.concurrent.ScheduledFuture;
@@ -25,11 +24,8 @@ public final class LingeringThreadsPatch {
     RatisField.NETTY_TASK_PERIOD.set(idleCheck, -NETTY_IDLE_NANOS);
     RatisField.NETTY_TASK_DEADLINE.set(idleCheck, 0L);
 
-    // The factory's interface is not public, and has one method.
-    Class<?> factory = RatisField.GRPC_DESTROYER_FACTORY.resolve().getType();
-    RatisField.GRPC_DESTROYER_FACTORY.set(
-        RatisField.GRPC_RESOURCES.getStatic(),
-        Reflection.newProxy(factory, (proxy, method, arguments) -> new ImmediateDestroyer()));
+    RatisField.GRPC_DESTROYER_FACTORY.setFactory(
+        RatisField.GRPC_RESOURCES.getStatic(), ImmediateDestroyer::new);
   }
 
   /** gRPC schedules the shutdown of a shared pool here, once the pool has no more users. */
