@@ -243,13 +243,16 @@ final class Execution {
     return inTurn(
         queues.proposals(),
         Queues.weight(request, proposal),
-        () -> environment.replica().orElseThrow().propose(proposal));
+        () -> environment.replica().orElseThrow().consensus().propose(proposal));
   }
 
   /** Passes a read barrier. Completes with false if there is no quorum. */
   CompletableFuture<Boolean> catchUp() {
     return resume(
-            environment.replica().map(it -> it.log().readBarrier()).orElse(completedFuture(false)))
+            environment
+                .replica()
+                .map(it -> it.consensus().log().readBarrier())
+                .orElse(completedFuture(false)))
         .thenApply(
             isCurrent -> {
               attempts.observeBarrier(isCurrent);
