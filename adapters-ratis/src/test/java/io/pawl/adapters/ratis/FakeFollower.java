@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,6 +39,7 @@ final class FakeFollower implements AutoCloseable {
   private final AtomicLong lastIndex = new AtomicLong(-1);
   private final AtomicLong acknowledged = new AtomicLong(-1);
   private final AtomicLong committed = new AtomicLong(-1);
+  private final Set<Long> announced = ConcurrentHashMap.newKeySet();
   private final AtomicLong heartbeats = new AtomicLong();
   private final Queue<Long> received = new ConcurrentLinkedQueue<>();
   private final AtomicReference<Loss> loss = new AtomicReference<>(Loss.NONE);
@@ -141,6 +144,11 @@ final class FakeFollower implements AutoCloseable {
     return acknowledged.get();
   }
 
+  /** Returns the commit indexes that heartbeats have carried. */
+  Set<Long> announced() {
+    return announced;
+  }
+
   /** Returns the highest commit index received. */
   long committed() {
     return committed.get();
@@ -180,6 +188,7 @@ final class FakeFollower implements AutoCloseable {
     boolean heartbeat = request.getEntriesCount() == 0;
     if (heartbeat) {
       heartbeats.incrementAndGet();
+      announced.add(request.getLeaderCommit());
     }
     committed.accumulateAndGet(request.getLeaderCommit(), Math::max);
     for (LogEntryProto entry : request.getEntriesList()) {

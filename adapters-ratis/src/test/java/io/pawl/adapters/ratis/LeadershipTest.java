@@ -152,18 +152,20 @@ final class LeadershipTest {
                     LateCommitPatch.DELAY_MILLIS_KEY, LONG_ELECTION_TIMEOUT.toMillis()))) {
       leader.start();
 
+      long start = leader.division().getRaftLog().getLastCommittedIndex();
+
       for (int i = 0; i < 20; i++) {
         Deadline.join(leader.propose(new Commit(List.of(), List.of(), 0)));
-        long index = leader.division().getRaftLog().getLastCommittedIndex();
-        await(() -> leader.matchIndex(0) == index);
-        assertThat(leader.follower(0).committed()).isLessThan(index);
       }
-
       Deadline.join(leader.propose(Commit.releasing(7)));
 
       long turnEnd = leader.division().getRaftLog().getLastCommittedIndex();
-      await(() -> leader.follower(0).committed() == turnEnd);
-      await(() -> leader.follower(1).committed() == turnEnd);
+      for (FakeFollower follower : List.of(leader.follower(0), leader.follower(1))) {
+        await(() -> follower.announced().contains(turnEnd));
+        assertThat(follower.announced())
+            .filteredOn(index -> index > start)
+            .containsExactly(turnEnd);
+      }
     }
   }
 
