@@ -78,8 +78,7 @@ final class RatisProperties {
     RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setForceSyncNum(properties, LogInspection.MAX_UNSYNCED_ENTRIES);
-    // Makes Ratis wait for the MissingSyncHookPatch after it has synced the log, rather than
-    // before.
+    // Makes Ratis wait for the MissingSyncHookPatch after it has synced the log, not before.
     RaftServerConfigKeys.Log.StateMachineData.setSync(properties, false);
     // Metadata entries would append and sync a second entry for every commit, only to make the next
     // startup slightly faster.

@@ -224,10 +224,9 @@ public final class LocalLeader implements Leader {
 
   private void announceCommit() {
     long index = division.getRaftLog().getLastCommittedIndex();
-    division
-        .getRaftConf()
-        .getCurrentPeers()
-        .forEach(peer -> followers.announceCommit(peer.getId(), index));
+    for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
+      followers.announceCommit(peer.getId(), index);
+    }
   }
 
   /**
