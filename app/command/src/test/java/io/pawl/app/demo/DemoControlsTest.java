@@ -69,7 +69,7 @@ final class DemoControlsTest {
             "The members have different states"),
         argumentSet(
             "a store's digest is not checked",
-            Patch.of("EncryptedStore", "!stored.equals(Optional.of(sum))", "false"),
+            Patch.of("ReservedRows", "!stored.equals(Optional.of(sum))", "false"),
             "The tampering was not detected."),
         argumentSet(
             "nothing is encrypted", CoreBugs.NO_ENCRYPTION, "A plaintext was written to disk."));

@@ -262,7 +262,7 @@ final class RewritableStoreTest {
   }
 
   private Optional<Bytes> wrappedKey() {
-    return engine.open(directory()).get(EncryptedStore.KEY);
+    return engine.open(directory()).get(ReservedRows.KEY);
   }
 
   private void putRing(int firstId, Kek kek) {

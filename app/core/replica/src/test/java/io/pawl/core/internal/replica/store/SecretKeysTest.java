@@ -121,8 +121,8 @@ final class SecretKeysTest {
     TestStates.open(otherDisk, other, KEK).close();
 
     for (Optional<Bytes> layout :
-        List.of(Optional.<Bytes>empty(), otherDisk.get(EncryptedStore.LAYOUT))) {
-      disk.commit(Map.of(EncryptedStore.LAYOUT, layout));
+        List.of(Optional.<Bytes>empty(), otherDisk.get(ReservedRows.LAYOUT))) {
+      disk.commit(Map.of(ReservedRows.LAYOUT, layout));
 
       assertThatThrownBy(() -> TestStates.open(disk, other, KEK))
           .hasMessageStartingWith("STORE_CORRUPTED");

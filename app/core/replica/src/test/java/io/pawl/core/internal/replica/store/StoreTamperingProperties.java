@@ -4,7 +4,7 @@ package io.pawl.core.internal.replica.store;
 import static io.pawl.core.internal.replica.TestStates.KEK;
 import static io.pawl.core.internal.replica.TestStates.open;
 import static io.pawl.core.internal.replica.TestStates.rows;
-import static io.pawl.core.internal.replica.store.EncryptedStore.KEY;
+import static io.pawl.core.internal.replica.store.ReservedRows.KEY;
 import static net.jqwik.api.Combinators.combine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
