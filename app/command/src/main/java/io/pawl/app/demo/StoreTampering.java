@@ -2,7 +2,9 @@
 package io.pawl.app.demo;
 
 import io.pawl.core.internal.node.directory.Engines;
-import io.pawl.core.internal.replica.store.EncryptedEngine;
+import io.pawl.core.internal.replica.store.DiskLocation;
+import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.core.internal.replica.store.StoreEncryption;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
@@ -47,8 +49,11 @@ record StoreTampering(Engine engine, Path directory, ClusterId cluster) {
   /** Opens the store as its member does, and returns why that fails. */
   Fault verify(Kek kek) {
     try {
-      new EncryptedEngine(engine, CommitSlice.CATALOG, cluster, kek, new SystemEntropy())
-          .open(directory)
+      LocalStore.open(
+              new DiskLocation(engine, () -> directory),
+              new StoreEncryption(CommitSlice.CATALOG, cluster, kek, new SystemEntropy()),
+              LocalStore.Settings.OFFLINE,
+              Runnable::run)
           .close();
     } catch (Fault detection) {
       return detection;

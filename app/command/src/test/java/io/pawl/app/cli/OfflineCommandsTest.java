@@ -9,10 +9,10 @@ import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -110,7 +110,7 @@ final class OfflineCommandsTest {
   @Test
   void inspect_decodes_the_last_evicted_result() {
     String id = "0123456789abcdef".repeat(3);
-    InMemoryStore store = new InMemoryStore();
+    LocalStore store = TestStates.newStore();
     Path snapshot = directory.resolve("snapshot");
     try (Kek opened = new KekLocation.InFile(kek).open()) {
       StoreApplier applier = TestStates.bootstrap(CommitSlice.CATALOG, store, opened);

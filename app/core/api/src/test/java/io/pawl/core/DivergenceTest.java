@@ -3,9 +3,9 @@ package io.pawl.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.WriterRegistryStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class DivergenceTest {
       node.put("a", TestCluster.SECRET);
       ClusterId id = node.embedded().cluster();
       node.stop();
-      try (WriterRegistryStore store = StoreFiles.open(node, id)) {
+      try (LocalStore store = StoreFiles.open(node, id)) {
         store.commit(Map.of(Bytes.utf8("!revision"), Optional.of(Bytes.ofHex("0000000000000063"))));
       }
 

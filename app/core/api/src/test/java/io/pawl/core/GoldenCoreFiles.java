@@ -12,17 +12,17 @@ import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.GoldenStates;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
-import io.pawl.core.internal.replica.store.EncryptedEngine;
+import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.core.internal.replica.store.StoreEncryption;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.kek.Kek;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.SystemEntropy;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,10 +131,12 @@ record GoldenCoreFiles(Path root) {
     Path member = data().resolve(manifestField("id"));
     try (Kek kek = new KekLocation.InFile(kek()).open();
         UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster));
-        WriterRegistryStore store =
-            new EncryptedEngine(Engines.named(ENGINE), CATALOG, cluster, kek, new SystemEntropy())
-                .open(member.resolve("store-" + ENGINE))) {
-      InMemoryStore replayed = new InMemoryStore();
+        LocalStore store =
+            TestStates.open(
+                Engines.named(ENGINE),
+                member.resolve("store-" + ENGINE),
+                new StoreEncryption(CATALOG, cluster, kek, new SystemEntropy()))) {
+      LocalStore replayed = TestStates.newStore(CATALOG);
       new OfflineLog(member.resolve("log"), cluster)
           .replay(
               new StoreApplier(CATALOG, cluster, replayed, kek::unwrap),
@@ -148,7 +150,7 @@ record GoldenCoreFiles(Path root) {
   }
 
   private static String fingerprint(Path snapshot, ClusterId cluster, Kek kek) {
-    InMemoryStore loaded = new InMemoryStore();
+    LocalStore loaded = TestStates.newStore(CATALOG);
     new StoreApplier(CATALOG, cluster, loaded, kek::unwrap).readSnapshot(snapshot);
     return GoldenStates.fingerprint(CATALOG, loaded);
   }

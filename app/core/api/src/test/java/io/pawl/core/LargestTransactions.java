@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
-import io.pawl.core.internal.replica.store.CachedStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
@@ -67,7 +67,7 @@ final class LargestTransactions {
     Limits limits =
         Limits.DEFAULT
             .withMaxRows(ROW_LIMIT)
-            .withMaxCache(isStoreFull ? CachedStore.BASE_BYTES : Long.MAX_VALUE);
+            .withMaxCache(isStoreFull ? LocalStore.BASE_CACHE_BYTES : Long.MAX_VALUE);
     Path home = Path.of(args[1]);
     try (Nodes nodes = new Nodes(home, 1)) {
       nodes.startAll(it -> nodes.builder(it).store(engine).limits(limits));

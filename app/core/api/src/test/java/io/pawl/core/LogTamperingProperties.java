@@ -11,8 +11,10 @@ import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
@@ -25,7 +27,6 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -203,7 +204,7 @@ final class LogTamperingProperties {
 
   /** A member with an empty store, for which the whole log is an unapplied tail. */
   private static final class EmptyMember {
-    private final InMemoryStore store = new InMemoryStore();
+    private final LocalStore store = TestStates.newStore(CommitSlice.CATALOG);
     private final StoreApplier applier =
         new StoreApplier(CommitSlice.CATALOG, cluster, store, kek::unwrap);
     private final RaftCipher cipher =

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
@@ -49,7 +50,7 @@ final class StolenDiskTest {
 
       String loot = everythingReadableOn(node);
       Map<Bytes, Bytes> rows;
-      try (WriterRegistryStore store = StoreFiles.open(node, cluster)) {
+      try (LocalStore store = StoreFiles.open(node, cluster)) {
         rows = TestStates.rows(store);
       }
 

@@ -2,7 +2,9 @@
 package io.pawl.core;
 
 import io.pawl.core.internal.node.directory.Engines;
-import io.pawl.core.internal.replica.store.EncryptedEngine;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.core.internal.replica.store.StoreEncryption;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.store.WriterRegistryStore;
@@ -20,14 +22,11 @@ final class StoreFiles {
   }
 
   /** Opens it with the KEK, so that rows are decrypted and changes are authentic. */
-  static WriterRegistryStore open(TestNode node, ClusterId cluster) throws IOException {
-    return new EncryptedEngine(
-            Engines.named(node.config.engine),
-            CommitSlice.CATALOG,
-            cluster,
-            node.config.kek(),
-            new SystemEntropy())
-        .open(directoryOf(node));
+  static LocalStore open(TestNode node, ClusterId cluster) throws IOException {
+    return TestStates.open(
+        Engines.named(node.config.engine),
+        directoryOf(node),
+        new StoreEncryption(CommitSlice.CATALOG, cluster, node.config.kek(), new SystemEntropy()));
   }
 
   static Path directoryOf(TestNode node) throws IOException {

@@ -9,8 +9,7 @@ import com.google.common.reflect.Reflection;
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.core.internal.replica.TestStates;
-import io.pawl.core.internal.replica.store.EncryptedEngine;
-import io.pawl.core.internal.replica.store.RewritableStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.KeyRing;
@@ -103,7 +102,7 @@ final class StoreRewriteTest {
   /** Returns the directory of a store whose key ring has changed. */
   private Path outdatedStore(Engine engine, String name) throws IOException {
     Path home = directory.resolve(name);
-    try (RewritableStore store = open(engine, home)) {
+    try (LocalStore store = open(engine, home)) {
       store.commit(Map.of(KeyRingCodec.KEY, Optional.of(ring(1))));
       store.commit(Map.of(KeyRingCodec.KEY, Optional.of(CURRENT_RING), KEY, Optional.of(ROW)));
       assertThat(store.isOutdated()).isTrue();
@@ -122,7 +121,7 @@ final class StoreRewriteTest {
   }
 
   private static void assertRewrites(Engine engine, Path home) throws IOException {
-    try (RewritableStore store = open(engine, home)) {
+    try (LocalStore store = open(engine, home)) {
       store.rewriteIfOutdated(() -> {});
 
       assertThat(store.isOutdated()).isFalse();
@@ -133,18 +132,15 @@ final class StoreRewriteTest {
   }
 
   private static void rewrite(Engine engine, Path home) throws IOException {
-    try (RewritableStore store = open(engine, home)) {
+    try (LocalStore store = open(engine, home)) {
       store.rewriteIfOutdated(() -> {});
     }
   }
 
-  private static RewritableStore open(Engine engine, Path home) throws IOException {
+  private static LocalStore open(Engine engine, Path home) throws IOException {
     Path store = Files.createDirectories(home.resolve("store"));
-    return new RewritableStore(
-        new EncryptedEngine(
-            engine, TestStates.CATALOG, TestStates.CLUSTER, TestStates.KEK, TestStates.ENTROPY),
-        () -> store,
-        loss -> {});
+    return TestStates.open(
+        engine, store, TestStates.encryption(TestStates.CATALOG, TestStates.KEK));
   }
 
   private interface Step {

@@ -65,6 +65,12 @@ final class ArchitectureTest extends ArchitectureContract {
   }
 
   @Test
+  void a_decorator_of_the_storage_port_is_detected() {
+    assertThat(violationsOf(WriteRules.only_engines_implement_the_storage_port))
+        .contains("DecoratedStore");
+  }
+
+  @Test
   void a_name_that_matches_no_class_is_detected() {
     assertThat(RuleNames.in(StaleNames.class).filter(RuleNames::isStale))
         .containsExactly(

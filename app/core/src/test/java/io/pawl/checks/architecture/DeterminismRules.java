@@ -85,7 +85,8 @@ public final class DeterminismRules {
       getTimeAndRandomnessFromPorts(USE_CASES);
 
   /**
-   * A blocking call waits on its caller's thread. A rewrite of the store has threads of its own.
+   * A blocking call waits on its caller's thread. Opening or rewriting a store waits only for other
+   * threads, which a simulation does not have.
    */
   static final ArchRule use_cases_never_block =
       neverBlock(
@@ -94,7 +95,7 @@ public final class DeterminismRules {
                   named(
                       "io.pawl.core.internal.replica.call.ApplicationExecutors",
                       "io.pawl.core.internal.replica.call.Calls",
-                      "io.pawl.core.internal.replica.store.RewritableStore",
+                      "io.pawl.core.internal.replica.store.CurrentFiles",
                       "io.pawl.core.internal.replica.store.RowPipe"))));
 
   /** Snapshots and stores are files. */

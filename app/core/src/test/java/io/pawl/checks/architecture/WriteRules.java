@@ -6,6 +6,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.containAnyCodeUnitsThat;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.have;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
@@ -24,9 +25,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.jobs.Proposer;
 import io.pawl.core.internal.replica.store.BatchWriter;
-import io.pawl.core.internal.replica.store.CachedStore;
-import io.pawl.core.internal.replica.store.EncryptedStore;
-import io.pawl.core.internal.replica.store.RewritableStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Result;
@@ -94,25 +93,30 @@ public final class WriteRules {
       noInstanceofLadderOver(assignableTo(Command.class));
 
   /**
-   * Replicas stay identical only if every write comes from the log or a snapshot. The decorators
-   * pass on the applier's writes, and the simulation corrupts stores on purpose.
+   * Replicas stay identical only if every write comes from the log or a snapshot. The store passes
+   * on the applier's writes, and the simulation corrupts stores on purpose.
    */
   public static final ArchRule only_the_applier_writes_to_the_store =
       classes()
           .that()
-          .doNotBelongToAnyOf(
-              StoreApplier.class,
-              BatchWriter.class,
-              InterceptedStore.class,
-              CachedStore.class,
-              RewritableStore.class,
-              EncryptedStore.class)
+          .doNotBelongToAnyOf(StoreApplier.class, BatchWriter.class, InterceptedStore.class)
           .and(
               not(
                   named(
-                      "io.pawl.core.internal.replica.store.StoreCopy",
+                      "io.pawl.core.internal.replica.store.EncryptedStore",
                       "io.pawl.core.simulation..")))
           .should(never("commit to a store", WriteRules::commitsToAStore));
+
+  /**
+   * Whatever a member adds to an engine is a part of its {@link LocalStore}, and not another
+   * decorator of the port. An engine may wrap the stores of another engine.
+   */
+  static final ArchRule only_engines_implement_the_storage_port =
+      classes()
+          .that()
+          .implement(WriterRegistryStore.class)
+          .and(not(named("io.pawl.ports..", "io.pawl.adapters..")))
+          .should(be(describe("nested in an engine", WriteRules::isNestedInAnEngine)));
 
   private WriteRules() {}
 
@@ -173,8 +177,16 @@ public final class WriteRules {
     return code.getInstanceofChecks().stream().map(InstanceofCheck::getRawType).distinct();
   }
 
+  private static boolean isNestedInAnEngine(JavaClass type) {
+    return type.getEnclosingClass()
+        .filter(assignableTo(WriterRegistryStore.Engine.class))
+        .isPresent();
+  }
+
   private static boolean commitsToAStore(JavaAccess<?> access) {
     return access.getName().equals("commit")
-        && access.getTargetOwner().isAssignableTo(WriterRegistryStore.class);
+        && assignableTo(LocalStore.class)
+            .or(assignableTo(WriterRegistryStore.class))
+            .test(access.getTargetOwner());
   }
 }

@@ -10,9 +10,9 @@ import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
-import io.pawl.core.internal.replica.store.CachedStore;
-import io.pawl.core.internal.replica.store.EncryptedEngine;
-import io.pawl.core.internal.replica.store.MonitoredStore;
+import io.pawl.core.internal.replica.store.DiskLocation;
+import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.core.internal.replica.store.StoreEncryption;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.commit.SealedRows;
@@ -29,7 +29,6 @@ import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.Applier;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.testkit.InMemoryKek;
@@ -80,7 +79,7 @@ public class ApplierBenchmark {
 
   private final SplittableRandom random = new SplittableRandom(1);
   private Path directory;
-  private WriterRegistryStore store;
+  private LocalStore store;
   private StoreApplier applier;
   private Bytes envelope;
   private long index;
@@ -90,10 +89,12 @@ public class ApplierBenchmark {
     Kek kek = new InMemoryKek(1);
     Entropy entropy = new SystemEntropy();
     directory = Files.createTempDirectory("pawl-benchmark");
-    WriterRegistryStore encrypted =
-        new EncryptedEngine(Engines.named(engine), CommitSlice.CATALOG, CLUSTER, kek, entropy)
-            .open(directory);
-    store = new CachedStore(new MonitoredStore(encrypted, corruption -> {}, System::nanoTime));
+    store =
+        LocalStore.open(
+            new DiskLocation(Engines.named(engine), () -> directory),
+            new StoreEncryption(CommitSlice.CATALOG, CLUSTER, kek, entropy),
+            new LocalStore.Settings(LocalStore.BASE_CACHE_BYTES, failure -> {}, System::nanoTime),
+            Runnable::run);
     applier = new StoreApplier(CommitSlice.CATALOG, CLUSTER, store, kek::unwrap);
 
     UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(CLUSTER));

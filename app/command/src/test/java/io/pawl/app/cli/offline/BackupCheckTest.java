@@ -9,7 +9,6 @@ import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.key.KeyChange;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code pawl backup check} reveals about a backup that someone has tampered with. */
 final class BackupCheckTest {
-  private final StoreApplier applier = TestStates.bootstrap(new InMemoryStore());
+  private final StoreApplier applier = TestStates.bootstrap(TestStates.newStore());
 
   @TempDir Path directory;
 

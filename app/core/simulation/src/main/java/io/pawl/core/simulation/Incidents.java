@@ -14,13 +14,9 @@ import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
-import io.pawl.ports.testkit.InMemoryStore;
-import io.pawl.ports.testkit.LossyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -85,8 +81,8 @@ final class Incidents {
       case PARTITION -> switchOn(node.log()::setPartitioned, end);
       case CLOCK_SKEW -> shiftClock(node, world.upTo(Incident.MAX_CLOCK_SKEW), end);
       case CLOCK_JUMP -> shiftClock(node, CLOCK_JUMP, end);
-      case CRASH -> crash(node, node.store(), end);
-      case STORE_LOSS -> crash(node, Nodes.emptyStore(), end);
+      case CRASH -> crash(node, node.disk(), end);
+      case STORE_LOSS -> crash(node, new SimulatedDisk(), end);
       case CLONE -> runClone(node, end);
       case REPLACEMENT -> replace(node, end);
     };
@@ -132,25 +128,17 @@ final class Incidents {
   }
 
   private CompletableFuture<?> crash(
-      SimulatedNode node, LossyStore next, CompletableFuture<?> end) {
+      SimulatedNode node, SimulatedDisk next, CompletableFuture<?> end) {
     node.kill();
-    int lost = world.random().nextInt(node.store().unsyncedCommits() + 1);
-    node.store().lose(lost);
+    node.disk().crash(world.random());
     return end.thenRun(() -> nodes.start(node.self(), next));
   }
 
   private CompletableFuture<?> runClone(SimulatedNode node, CompletableFuture<?> end) {
     node.kill();
-    InMemoryStore copy = new InMemoryStore();
-    node.store()
-        .scan(
-            Bytes.EMPTY,
-            (key, row) -> {
-              copy.commit(Map.of(key, Optional.of(row)));
-              return true;
-            });
-    nodes.start(node.self(), node.store());
-    SimulatedNode clone = nodes.launch(node.self(), new LossyStore(copy));
+    SimulatedDisk copy = node.disk().duplicate();
+    nodes.start(node.self(), node.disk());
+    SimulatedNode clone = nodes.launch(node.self(), copy);
     clones.add(clone);
     // Make both processes encrypt now, so that they race for an epoch under the storage key. That
     // would rarely happen by chance.
@@ -183,7 +171,7 @@ final class Incidents {
     Applicant applicant =
         new Applicant(
             successor, ClusterVersion.SUPPORTED, /* wasMember= */ false, List.of(node.self().id()));
-    return end.thenRun(() -> nodes.start(successor, Nodes.emptyStore()))
+    return end.thenRun(() -> nodes.start(successor, new SimulatedDisk()))
         .thenCompose(started -> join(applicant))
         .thenRun(() -> isReplacing = false);
   }

@@ -10,8 +10,6 @@ import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.Peers;
 import io.pawl.ports.testkit.InMemoryCluster;
-import io.pawl.ports.testkit.InMemoryStore;
-import io.pawl.ports.testkit.LossyStore;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +38,7 @@ final class Nodes {
         IntStream.rangeClosed(1, setup.members()).mapToObj(n -> newMember("n" + n)).toList();
     first = members.get(0);
     consensus = new InMemoryCluster(world.time(), world.random(), members);
-    members.forEach(member -> start(member, emptyStore()));
+    members.forEach(member -> start(member, new SimulatedDisk()));
   }
 
   /** The identity of a node with a new data directory. */
@@ -48,19 +46,15 @@ final class Nodes {
     return new Member(Member.id(new NodeName(name), world.random().nextInt()), name, name);
   }
 
-  static LossyStore emptyStore() {
-    return new LossyStore(new InMemoryStore());
-  }
-
   /** Starts a process that takes over its member's name. */
-  void start(Member member, LossyStore store) {
-    latest.put(member.node(), launch(member, store));
+  void start(Member member, SimulatedDisk disk) {
+    latest.put(member.node(), launch(member, disk));
   }
 
   /**
    * Starts a process. Unless it takes over its name, the other members' requests do not reach it.
    */
-  SimulatedNode launch(Member member, LossyStore store) {
+  SimulatedNode launch(Member member, SimulatedDisk disk) {
     SimulatedNode node;
     try {
       node =
@@ -68,7 +62,7 @@ final class Nodes {
               setup.catalog(),
               member,
               member.equals(first),
-              store,
+              disk,
               new SimulatedSystem(world),
               isConnected ->
                   setup.peers().apply(new SimulatedPeers(world, isConnected, this::reachable)),

@@ -8,6 +8,7 @@ import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.Database;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -15,7 +16,6 @@ import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.testkit.LossyStore;
 import io.pawl.ports.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -202,8 +202,8 @@ public final class SimulatedCluster {
   /** Checks the members before and after each kind of restart, and that keys can be retired. */
   void checkMembers() {
     checkStores();
-    restartAll("restarts every member", SimulatedNode::store);
-    restartAll("restarts every member without its store", node -> Nodes.emptyStore());
+    restartAll("restarts every member", SimulatedNode::disk);
+    restartAll("restarts every member without its store", node -> new SimulatedDisk());
     Stream.of(Purpose.values()).forEach(this::retireOldestKey);
     interruptInstallation(anyNode());
   }
@@ -229,15 +229,18 @@ public final class SimulatedCluster {
     await(node.log().takeSnapshot());
     node.kill();
     Bytes stale = Bytes.utf8("~stale");
-    node.store().commit(Map.of(State.APPLIED, Optional.empty(), stale, Optional.of(Bytes.EMPTY)));
-    nodes.start(node.self(), node.store());
+    try (LocalStore store =
+        SimulatedNode.openStore(node.replica().catalog(), node.disk(), node.system())) {
+      store.commit(Map.of(State.APPLIED, Optional.empty(), stale, Optional.of(Bytes.EMPTY)));
+    }
+    nodes.start(node.self(), node.disk());
     checkStores();
   }
 
-  private void restartAll(String description, Function<SimulatedNode, LossyStore> store) {
+  private void restartAll(String description, Function<SimulatedNode, SimulatedDisk> disk) {
     record("check", description);
     nodes.all().forEach(SimulatedNode::kill);
-    nodes.all().forEach(node -> nodes.start(node.self(), store.apply(node)));
+    nodes.all().forEach(node -> nodes.start(node.self(), disk.apply(node)));
     checkStores();
   }
 

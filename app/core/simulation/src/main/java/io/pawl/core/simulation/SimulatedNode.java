@@ -11,7 +11,8 @@ import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StoreEraser;
-import io.pawl.core.internal.replica.store.PlainStore;
+import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.core.internal.replica.store.StoreEncryption;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
@@ -26,7 +27,6 @@ import io.pawl.ports.peers.Peers;
 import io.pawl.ports.testkit.InMemoryCluster;
 import io.pawl.ports.testkit.InMemoryKek;
 import io.pawl.ports.testkit.InMemoryLog;
-import io.pawl.ports.testkit.LossyStore;
 import java.lang.reflect.Constructor;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +37,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** One process of a member, from its start to its exit. Only its store and its log outlive it. */
+/** One process of a member, from its start to its exit. Only its disk and its log outlive it. */
 final class SimulatedNode {
   private static final ClusterId CLUSTER = new ClusterId(1, 2);
 
@@ -46,7 +46,8 @@ final class SimulatedNode {
   private static final String IN_MEMORY = "memory";
 
   private final Member self;
-  private final LossyStore store;
+  private final SimulatedDisk disk;
+  private final LocalStore store;
   private final SimulatedSystem system;
   private final Replica replica;
   private final Calls calls;
@@ -63,13 +64,14 @@ final class SimulatedNode {
       Catalog catalog,
       Member self,
       boolean isFirst,
-      LossyStore store,
+      SimulatedDisk disk,
       SimulatedSystem system,
       Function<BooleanSupplier, Peers> peers,
       InMemoryCluster consensus) {
     this.self = self;
-    this.store = store;
+    this.disk = disk;
     this.system = system;
+    this.store = openStore(catalog, disk, system);
     TrustedClock clock = new TrustedClock(system);
     Replica.Ports ports =
         new Replica.Ports(
@@ -89,10 +91,10 @@ final class SimulatedNode {
                 0,
                 version -> {},
                 this::status,
-                StoreEraser.NONE,
+                new Eraser(store),
                 () -> {},
                 this::checkJobFailure),
-            new PlainStore(store),
+            store,
             log -> consensus.start(self, log.applier(), log.cipher(), log.notReadyReason()));
     calls =
         new Calls(
@@ -108,6 +110,15 @@ final class SimulatedNode {
     database = newDatabase(calls);
 
     new BackgroundTasks(replica, self, () -> true, survey -> {}).list().forEach(this::repeat);
+  }
+
+  /** Opens the production store. Any sign of corruption fails the run. */
+  static LocalStore openStore(Catalog catalog, SimulatedDisk disk, SimulatedSystem system) {
+    return LocalStore.open(
+        disk,
+        new StoreEncryption(catalog, CLUSTER, new InMemoryKek(KEK_SEED), system),
+        new LocalStore.Settings(LocalStore.BASE_CACHE_BYTES, system::fail, system::nanos),
+        Runnable::run);
   }
 
   /**
@@ -199,7 +210,11 @@ final class SimulatedNode {
     return self;
   }
 
-  LossyStore store() {
+  SimulatedDisk disk() {
+    return disk;
+  }
+
+  LocalStore store() {
     return store;
   }
 
@@ -234,6 +249,17 @@ final class SimulatedNode {
         List.of(),
         Optional.empty(),
         Optional.empty());
+  }
+
+  /** Rewrites the store in one step. A disk in memory always has room for that. */
+  private record Eraser(LocalStore store) implements StoreEraser {
+    @Override
+    public void check() {}
+
+    @Override
+    public void erase() {
+      store.rewriteIfOutdated(() -> {});
+    }
   }
 
   /** The node's name, such as {@code n1}. */

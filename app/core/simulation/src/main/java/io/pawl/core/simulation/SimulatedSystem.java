@@ -3,6 +3,7 @@ package io.pawl.core.simulation;
 
 import io.pawl.core.internal.replica.call.ApplicationExecutors;
 import io.pawl.core.internal.replica.jobs.Task;
+import io.pawl.domain.fault.Fault;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
@@ -28,6 +29,11 @@ final class SimulatedSystem implements Scheduler, Entropy, ApplicationExecutors.
 
   CompletableFuture<Void> exit() {
     return exit;
+  }
+
+  /** Ends the run because of a failure that no incident explains. */
+  void fail(Fault fault) {
+    world.fail(new AssertionError(fault));
   }
 
   void shiftClock(Duration offset) {

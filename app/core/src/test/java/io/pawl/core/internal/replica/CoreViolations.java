@@ -4,6 +4,7 @@ package io.pawl.core.internal.replica;
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.checks.architecture.Sources;
 import io.pawl.core.internal.node.NodeViolations;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -12,7 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A part of the replica that depends outward, writes to the store, and reveals a key. */
+/**
+ * A part of the replica that depends outward, writes to the store, decorates it, and reveals a key.
+ */
 public interface CoreViolations {
   OfflineLog adapter();
 
@@ -21,13 +24,15 @@ public interface CoreViolations {
   /** Stands for the secret store, which is not on the core's class path. */
   Sources outsider();
 
-  default void commits(WriterRegistryStore store) {
+  default void commits(LocalStore store) {
     store.commit(Map.of());
   }
 
   default Consumer<Map<Bytes, Optional<Bytes>>> committer(WriterRegistryStore store) {
     return store::commit;
   }
+
+  abstract class DecoratedStore implements WriterRegistryStore {}
 
   default byte[] revealsAKey(SecretBytes key) {
     return key.toArray(SecretAccess.granted());

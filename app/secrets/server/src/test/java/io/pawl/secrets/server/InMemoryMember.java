@@ -20,7 +20,7 @@ import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StoreEraser;
-import io.pawl.core.internal.replica.store.PlainStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
@@ -37,7 +37,6 @@ import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Peers;
 import io.pawl.ports.peers.RowCount;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
 import io.pawl.ports.testkit.InMemoryKek;
@@ -95,7 +94,7 @@ public final class InMemoryMember {
   public InMemoryMember(
       List<Feature> features,
       Member self,
-      WriterRegistryStore store,
+      LocalStore store,
       Function<Replica.LogContext, RunningLog> startLog,
       Scheduler scheduler,
       Entropy entropy) {
@@ -118,7 +117,7 @@ public final class InMemoryMember {
                   StoreEraser.NONE,
                   () -> {},
                   failure -> {});
-          return Replica.open(settings, new PlainStore(store), startLog);
+          return Replica.open(settings, store, startLog);
         });
   }
 

@@ -4,6 +4,8 @@ package io.pawl.secrets.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.replica.ScriptedLog;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Result;
@@ -23,7 +25,13 @@ import java.util.function.Supplier;
 /** An {@link InMemoryMember} on a scripted log, in virtual time. */
 public final class ScriptedFollower extends ScriptedLog {
   public final InMemoryMember member;
-  public final CountingStore store = new CountingStore();
+  public final CountingStore engine = new CountingStore();
+
+  /**
+   * Has no cache and no secret keys, so that the engine sees each scan, and each row that is read.
+   */
+  public final LocalStore store = TestStates.open(engine, TestStates.KEK);
+
   public final VirtualTime time = new VirtualTime();
 
   public ScriptedFollower(List<Feature> features) {

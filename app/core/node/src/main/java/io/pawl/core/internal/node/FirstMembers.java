@@ -14,6 +14,7 @@ import io.pawl.core.internal.replica.keys.KekChoice;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
@@ -26,7 +27,6 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.DiskSpace;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.OwnerOnly;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -147,7 +147,7 @@ record FirstMembers(NodeStorage storage) {
    */
   private void convertBackup(ClusterId cluster, Path backup, Platform.Backup options) {
     MemberIdentity scratch = storage.directory().allocateMember(NO_CLUSTER, false);
-    try (WriterRegistryStore store = storage.openStore(scratch);
+    try (LocalStore store = storage.openStore(scratch);
         UnwrappedKeys keys = new UnwrappedKeys(storage.kek(), new Keystore(cluster))) {
       State state = storage.catalog().state(store);
       StoreApplier applier = new StoreApplier(storage.catalog(), cluster, store, keys::find);
@@ -168,7 +168,7 @@ record FirstMembers(NodeStorage storage) {
 
   /** Builds a member's store and log from the converted backup. */
   private void build(MemberIdentity first) {
-    try (WriterRegistryStore store = storage.openStore(first)) {
+    try (LocalStore store = storage.openStore(first)) {
       StoreApplier applier =
           new StoreApplier(storage.catalog(), first.clusterId(), store, storage.kek()::unwrap);
       applier.readSnapshot(storage.directory().source());
@@ -189,7 +189,7 @@ record FirstMembers(NodeStorage storage) {
   private Extent writeBackup(MemberIdentity member, boolean force, Consumer<State> authorization) {
     DataDirectory directory = storage.directory();
     MemberIdentity scratch = directory.allocateMember(member.clusterId(), false);
-    try (WriterRegistryStore replayed = storage.openStore(scratch);
+    try (LocalStore replayed = storage.openStore(scratch);
         UnwrappedKeys keys = new UnwrappedKeys(storage.kek(), new Keystore(member.clusterId()))) {
       StoreApplier replay =
           new StoreApplier(storage.catalog(), member.clusterId(), replayed, storage.kek()::unwrap);
@@ -229,7 +229,7 @@ record FirstMembers(NodeStorage storage) {
    * unusable, in which case the state has to come from the member's snapshot and log.
    */
   private boolean exportStore(MemberIdentity member) {
-    try (WriterRegistryStore store = storage.openStore(member)) {
+    try (LocalStore store = storage.openStore(member)) {
       var unused =
           new StoreApplier(storage.catalog(), member.clusterId(), store, storage.kek()::unwrap)
               .writeSnapshot(storage.directory().source());

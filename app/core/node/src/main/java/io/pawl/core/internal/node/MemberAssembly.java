@@ -12,8 +12,6 @@ import io.pawl.core.internal.node.repair.Scrubber;
 import io.pawl.core.internal.replica.BackgroundTasks;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Task;
-import io.pawl.core.internal.replica.store.LayeredStore;
-import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.Member;
@@ -112,10 +110,7 @@ final class MemberAssembly {
             storage.erasure(),
             frontend::onDecryptionFailure,
             /* onJobFailure= */ any -> {});
-    LocalStore store =
-        new LayeredStore(
-            storage.store(), storage.monitored(), node.settings().limits().maxCacheBytes());
-    return Replica.open(settings, store, context -> startLog(context, admission));
+    return Replica.open(settings, storage.store(), context -> startLog(context, admission));
   }
 
   private RunningLog startLog(Replica.LogContext context, Admission admission) {

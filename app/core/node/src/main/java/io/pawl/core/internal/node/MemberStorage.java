@@ -2,15 +2,13 @@
 package io.pawl.core.internal.node;
 
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
-import io.pawl.core.internal.replica.store.MonitoredStore;
-import io.pawl.core.internal.replica.store.RewritableStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.peers.RowCount;
 import java.util.function.Consumer;
 
 /** A running member's store, with what watches over its size and erases its old keys. */
-record MemberStorage(
-    RewritableStore store, MonitoredStore monitored, StoreErasure erasure, long maxRows) {
+record MemberStorage(LocalStore store, StoreErasure erasure, long maxRows) {
 
   /**
    * Opens the store, which the caller must close.
@@ -18,10 +16,9 @@ record MemberStorage(
    * @param onFailure told if the store is corrupt or lost. It must not block
    */
   static MemberStorage open(NodeResources node, MemberIdentity member, Consumer<Fault> onFailure) {
-    RewritableStore store = new MemberStore(node, member).open(onFailure);
+    LocalStore store = new MemberStore(node, member).open(onFailure);
     return new MemberStorage(
         store,
-        new MonitoredStore(store, onFailure, node.scheduler()::nanos),
         new StoreErasure(node, member, store, onFailure),
         node.settings().limits().maxRows());
   }

@@ -7,11 +7,15 @@ import io.pawl.core.internal.node.repair.DiagnosingEngine;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
-import io.pawl.core.internal.replica.store.EncryptedEngine;
-import io.pawl.core.internal.replica.store.EncryptedStore;
+import io.pawl.core.internal.replica.store.DiskLocation;
+import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.core.internal.replica.store.StoreEncryption;
+import io.pawl.core.internal.replica.store.StoreLocation;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.system.Entropy;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
 
 /** The resources needed to work on a node's files without starting it. */
@@ -23,14 +27,23 @@ record NodeStorage(
     Entropy entropy,
     LongSupplier unixMillis) {
 
-  /** Opens a member's store, whose rows are encrypted. */
-  EncryptedStore openStore(MemberIdentity member) {
-    return engineOf(member).open(directory.filesOf(member).storeDirectory());
+  /** Opens the store of a member that is not running. */
+  LocalStore openStore(MemberIdentity member) {
+    return openStore(member, LocalStore.Settings.OFFLINE);
   }
 
-  EncryptedEngine engineOf(MemberIdentity member) {
-    return new EncryptedEngine(
-        new DiagnosingEngine(settings.engine()), catalog, member.clusterId(), kek, entropy);
+  LocalStore openStore(MemberIdentity member, LocalStore.Settings use) {
+    StoreLocation location =
+        new DiskLocation(
+            new DiagnosingEngine(settings.engine()), directory.filesOf(member)::storeDirectory);
+    StoreEncryption encryption = new StoreEncryption(catalog, member.clusterId(), kek, entropy);
+    ExecutorService indexer =
+        Executors.newSingleThreadExecutor(task -> new Thread(task, "pawl-row-pipe"));
+    try {
+      return LocalStore.open(location, encryption, use, indexer);
+    } finally {
+      indexer.shutdown();
+    }
   }
 
   KeyGenerator keyGenerator(UnwrappedKeys keys) {

@@ -38,7 +38,7 @@ record StatusReporter(
         .keyProblem()
         .map(node.wording()::messageOf)
         .or(replica::logProblem)
-        .or(storage.monitored()::problem)
+        .or(storage.store()::problem)
         .or(() -> removal(replica))
         .or(() -> joining(replica));
   }

@@ -8,7 +8,7 @@ import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.replica.jobs.SingleFlight;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StoreEraser;
-import io.pawl.core.internal.replica.store.RewritableStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
@@ -40,7 +40,7 @@ final class StoreErasure implements StoreEraser {
 
   private final NodeResources node;
   private final MemberIdentity member;
-  private final RewritableStore store;
+  private final LocalStore store;
   private final Consumer<Fault> onCorruption;
   private final SingleFlight<Void> background = new SingleFlight<>();
 
@@ -50,10 +50,7 @@ final class StoreErasure implements StoreEraser {
   private record KeyProgress(KeyRing ring, long leftToReencrypt) {}
 
   StoreErasure(
-      NodeResources node,
-      MemberIdentity member,
-      RewritableStore store,
-      Consumer<Fault> onCorruption) {
+      NodeResources node, MemberIdentity member, LocalStore store, Consumer<Fault> onCorruption) {
     this.node = node;
     this.member = member;
     this.store = store;

@@ -136,8 +136,8 @@ public final class Replica implements AutoCloseable {
       Settings settings, LocalStore store, Function<LogContext, RunningLog> startLog) {
     return ResourceStack.ownedBy(
         resources -> {
-          resources.add(store.rows());
-          State stored = settings.catalog().state(store.rows());
+          resources.add(store);
+          State stored = settings.catalog().state(store);
           LogKeys logKeys = unwrapKeys(settings, stored, resources);
           Storage storage = newStorage(settings, store, stored, logKeys.unwrapped());
           resources.add(storage.transactions());

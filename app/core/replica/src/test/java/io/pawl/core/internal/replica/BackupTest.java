@@ -7,6 +7,7 @@ import com.google.common.collect.Maps;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyRing;
@@ -23,7 +24,6 @@ import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,9 +43,9 @@ final class BackupTest {
 
   @TempDir Path directory;
 
-  private final InMemoryStore source = new InMemoryStore();
+  private final LocalStore source = TestStates.newStore(CATALOG);
   private final StoreApplier original = TestStates.bootstrap(CATALOG, source, TestStates.KEK);
-  private final InMemoryStore target = new InMemoryStore();
+  private final LocalStore target = TestStates.newStore(CATALOG);
 
   private static final class Tables implements Slice, Extension {
     @Override

@@ -26,7 +26,6 @@ import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.testkit.InMemoryKek;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -168,7 +167,7 @@ final class KeyMaintenanceTest {
   @Test
   void a_new_member_unwraps_the_key_of_its_first_snapshot(@TempDir Path directory) {
     Path snapshot = directory.resolve("snapshot");
-    LogPosition position = TestStates.bootstrap(new InMemoryStore()).writeSnapshot(snapshot);
+    LogPosition position = TestStates.bootstrap(TestStates.newStore()).writeSnapshot(snapshot);
 
     member.context().applier().readSnapshot(snapshot);
 

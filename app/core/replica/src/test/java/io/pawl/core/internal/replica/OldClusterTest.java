@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.ClusterVersion;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class OldClusterTest {
   private static final ClusterVersion OLD = new ClusterVersion(4);
 
-  private final InMemoryStore store = new InMemoryStore();
+  private final LocalStore store = TestStates.newStore();
 
   @Test
   void its_first_entry_is_not_applied() {
@@ -58,14 +58,14 @@ final class OldClusterTest {
     assertTooOld(() -> applierOf(oldStore()));
   }
 
-  private static InMemoryStore oldStore() {
-    InMemoryStore old = new InMemoryStore();
+  private static LocalStore oldStore() {
+    LocalStore old = TestStates.newStore();
     var unused = TestStates.bootstrap(old);
     TestStates.setClusterVersion(old, OLD);
     return old;
   }
 
-  private static StoreApplier applierOf(InMemoryStore store) {
+  private static StoreApplier applierOf(LocalStore store) {
     return new StoreApplier(TestStates.CATALOG, TestStates.CLUSTER, store, KEK::unwrap);
   }
 

@@ -11,7 +11,7 @@ import com.google.common.reflect.Reflection;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StoreEraser;
-import io.pawl.core.internal.replica.store.PlainStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -39,7 +39,6 @@ import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.testkit.InMemoryCluster;
 import io.pawl.ports.testkit.InMemoryKek;
-import io.pawl.ports.testkit.InMemoryStore;
 import io.pawl.ports.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.List;
@@ -162,10 +161,10 @@ final class ReplicaTest {
             StoreEraser.NONE,
             alerts::incrementAndGet,
             failure -> {});
-    InMemoryStore store = new InMemoryStore();
+    LocalStore store = TestStates.newStore();
     return Replica.open(
         settings,
-        new PlainStore(store),
+        store,
         context ->
             synchronous(
                 cluster.start(

@@ -4,6 +4,7 @@ package io.pawl.core.internal.replica;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.Catalog;
@@ -19,7 +20,6 @@ import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.RunningLog;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -40,7 +40,7 @@ public class ScriptedLog implements RunningLog {
   /** Proposals take no virtual time, so an endless retry would hang instead of timing out. */
   private static final int MAX_REFUSALS_IN_A_ROW = 20;
 
-  public final InMemoryStore leaderStore;
+  public final LocalStore leaderStore;
   public final StoreApplier leader;
 
   /** Handlers for the next proposals, one each. Without a handler, a proposal just commits. */
@@ -55,7 +55,7 @@ public class ScriptedLog implements RunningLog {
 
   public ScriptedLog(Catalog catalog) {
     log = new ArrayList<>();
-    leaderStore = new InMemoryStore();
+    leaderStore = TestStates.newStore(catalog);
     leader = new StoreApplier(catalog, TestStates.CLUSTER, leaderStore, TestStates.KEK::unwrap);
     applier = leader;
   }

@@ -11,7 +11,7 @@ import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.StoreEraser;
-import io.pawl.core.internal.replica.store.PlainStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyTable;
@@ -27,7 +27,6 @@ import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
-import io.pawl.ports.testkit.InMemoryStore;
 import io.pawl.ports.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ public final class ScriptedReplica {
   public final VirtualTime time = new VirtualTime();
   public final TrustedClock clock = new TrustedClock(time);
   public final ScriptedPeers peers = new ScriptedPeers();
-  public final InMemoryStore store = new InMemoryStore();
+  public final LocalStore store;
   public final Log log;
   public Replica replica;
   public final Calls calls = calls(this::runSoon, this::runSoon);
@@ -61,6 +60,7 @@ public final class ScriptedReplica {
   /** Starts the first member of a cluster that has no keys yet. */
   public ScriptedReplica(Catalog catalog) {
     this.catalog = catalog;
+    store = TestStates.newStore(catalog);
     log = new Log(catalog);
     clock.observe(new ClockComparison(List.of(), 0), time.millis());
     restart(TestStates.KEK);
@@ -91,7 +91,7 @@ public final class ScriptedReplica {
     replica =
         Replica.open(
             settings,
-            new PlainStore(store),
+            store,
             started -> {
               context = started;
               return log.deliverTo(started.applier());

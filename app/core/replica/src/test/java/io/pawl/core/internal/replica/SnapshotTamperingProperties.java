@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.core.internal.replica.store.Tampering;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
@@ -16,7 +17,6 @@ import io.pawl.domain.seal.KeyWrap;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.StreamingCipher;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -54,7 +54,7 @@ class SnapshotTamperingProperties {
   @BeforeContainer
   static void writeSnapshots() throws IOException {
     file = Files.createTempFile("pawl-", ".snapshot");
-    InMemoryStore store = new InMemoryStore();
+    LocalStore store = TestStates.newStore();
     StoreApplier applier = TestStates.bootstrap(store);
     // Pads the snapshot with a row whose table accepts any content.
     store.commit(Map.of(Bytes.utf8("!forgotten"), Optional.of(Bytes.wrap(new byte[2 * SEGMENT]))));
@@ -110,7 +110,7 @@ class SnapshotTamperingProperties {
 
   private static void assertRejected(Bytes content) throws IOException {
     Files.write(file, content.toArray());
-    InMemoryStore store = new InMemoryStore();
+    LocalStore store = TestStates.newStore();
     StoreApplier applier = TestStates.bootstrap(store);
     Map<Bytes, Bytes> before = rows(store);
     List<ThrowingCallable> readers =

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.pawl.core.internal.replica.store.PlainStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.core.internal.replica.transaction.ApplyListener;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -55,12 +55,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class StoreApplierTest {
   @TempDir Path directory;
-  private final CrashingStore store = new CrashingStore();
+  private final CrashingStore disk = new CrashingStore();
+  private final LocalStore store = TestStates.open(disk, KEK);
   private final StoreApplier applier = applier(store);
-  private final InMemoryStore source = new InMemoryStore();
+  private final LocalStore source = TestStates.newStore();
   private Path snapshot;
 
-  /** Drops all writes after a given number of commits, as if the process had been killed. */
+  /** Fails all writes after a given number of commits, as if the process had been killed. */
   private static final class CrashingStore implements WriterRegistryStore {
     private final InMemoryStore rows = new InMemoryStore();
     private int commitsLeft = Integer.MAX_VALUE;
@@ -82,9 +83,10 @@ final class StoreApplierTest {
 
     @Override
     public void commit(Map<Bytes, Optional<Bytes>> changes) {
-      if (commitsLeft-- > 0) {
-        rows.commit(changes);
+      if (commitsLeft-- <= 0) {
+        throw StoreError.STORE_UNAVAILABLE.fault("Injected.");
       }
+      rows.commit(changes);
       isSynced = false;
       afterCommit.run();
     }
@@ -98,7 +100,7 @@ final class StoreApplierTest {
     public void close() {}
   }
 
-  private static StoreApplier applier(WriterRegistryStore store) {
+  private static StoreApplier applier(LocalStore store) {
     return new StoreApplier(TestStates.CATALOG, CLUSTER, store, KEK::unwrap);
   }
 
@@ -178,7 +180,7 @@ final class StoreApplierTest {
 
   @Test
   void digests_match_only_while_members_apply_the_same_entries() {
-    StoreApplier other = applier(new InMemoryStore());
+    StoreApplier other = applier(TestStates.newStore());
     apply(other, 1);
     assertThat(other.digestAt(1)).isPresent().isEqualTo(applier.digestAt(1));
 
@@ -198,7 +200,7 @@ final class StoreApplierTest {
         new StoreApplier(
             TestStates.CATALOG,
             CLUSTER,
-            new PlainStore(source),
+            source,
             KEK::unwrap,
             Long.MAX_VALUE,
             version -> {},
@@ -244,8 +246,8 @@ final class StoreApplierTest {
     applier(source).writeSnapshot(snapshot);
 
     for (int commits = 1; !applier.applied().equals(new LogPosition(1, 2)); commits++) {
-      store.commitsLeft = commits;
-      applier.readSnapshot(snapshot);
+      disk.commitsLeft = commits;
+      var unused = catchThrowableOfType(Fault.class, () -> applier.readSnapshot(snapshot));
       assertThat(applier.applied().index()).as("after %s commits", commits).isIn(0L, 2L);
     }
     assertThat(rows(store)).isEqualTo(rows(source));
@@ -255,7 +257,7 @@ final class StoreApplierTest {
   @Test
   void readers_see_no_state_while_a_snapshot_is_being_installed() {
     List<Throwable> reads = new ArrayList<>();
-    store.afterCommit =
+    disk.afterCommit =
         () ->
             reads.add(
                 catchThrowableOfType(
@@ -275,7 +277,7 @@ final class StoreApplierTest {
 
     for (Consumer<State> read : reads) {
       applier.readSnapshot(snapshot);
-      store.beforeRead.add(
+      disk.beforeRead.add(
           installationEnds ? () -> applier.readSnapshot(snapshot) : this::failToInstall);
 
       assertThatThrownBy(() -> read.accept(applier.readableState()))
@@ -305,23 +307,20 @@ final class StoreApplierTest {
   }
 
   private void failToInstall() {
-    store.afterCommit =
-        () -> {
-          throw StoreError.STORE_UNAVAILABLE.fault("Injected.");
-        };
+    disk.commitsLeft = 1;
     assertThatThrownBy(() -> applier.readSnapshot(snapshot)).hasMessageContaining("Injected.");
-    store.afterCommit = () -> {};
+    disk.commitsLeft = Integer.MAX_VALUE;
   }
 
   /** The log then drops the entries from which the store could recover its commits. */
   @Test
   void the_store_is_durable_once_a_snapshot_has_been_installed_written_or_restored() {
     applier.readSnapshot(snapshot);
-    assertThat(store.isSynced).isTrue();
+    assertThat(disk.isSynced).isTrue();
 
     apply(applier, 3);
     applier.writeSnapshot(snapshot);
-    assertThat(store.isSynced).isTrue();
+    assertThat(disk.isSynced).isTrue();
 
     applier.restore(
         snapshot,
@@ -334,7 +333,7 @@ final class StoreApplierTest {
                 List.of(),
                 ClusterVersion.INITIAL,
                 Optional.empty()));
-    assertThat(store.isSynced).isTrue();
+    assertThat(disk.isSynced).isTrue();
   }
 
   @Test
@@ -362,7 +361,7 @@ final class StoreApplierTest {
             new StoreApplier(
                 TestStates.CATALOG,
                 CLUSTER,
-                new PlainStore(source),
+                source,
                 KEK::unwrap,
                 0,
                 version -> announced.add(stored.clusterVersion() + " to " + version),

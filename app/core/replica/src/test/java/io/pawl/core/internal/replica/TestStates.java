@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica;
 
-import com.google.common.collect.Maps;
-import io.pawl.core.internal.replica.store.EncryptedEngine;
+import io.pawl.core.internal.replica.store.DiskLocation;
+import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.core.internal.replica.store.StoreEncryption;
+import io.pawl.core.internal.replica.store.StoreLocation;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.KeyChange;
@@ -32,9 +34,6 @@ import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.testkit.InMemoryKek;
 import io.pawl.ports.testkit.InMemoryStore;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -49,47 +48,70 @@ public final class TestStates {
       new Catalog(List.of(new RegistrySlice(), new KeyRingSlice()));
   public static final Kek KEK = new InMemoryKek(1);
   public static final Entropy ENTROPY = new SystemEntropy();
+  public static final LocalStore.Settings CACHED =
+      new LocalStore.Settings(LocalStore.BASE_CACHE_BYTES, failure -> {}, () -> 0);
 
   private TestStates() {}
 
-  /** Opens an in-memory store as a member would open the files of an engine. */
-  public static WriterRegistryStore open(WriterRegistryStore disk, Kek kek) {
+  /** Returns an empty store in memory. */
+  public static LocalStore newStore() {
+    return newStore(CATALOG);
+  }
+
+  public static LocalStore newStore(Catalog catalog) {
+    return open(new InMemoryStore(), catalog, CACHED);
+  }
+
+  /** Opens a store on these rows of an engine. It has no cache, so every read reaches them. */
+  public static LocalStore open(WriterRegistryStore disk, Kek kek) {
     return open(disk, CATALOG, kek);
   }
 
-  public static WriterRegistryStore open(WriterRegistryStore disk, Catalog catalog, Kek kek) {
-    try {
-      Path home = Files.createTempDirectory("pawl-store");
-      try {
-        Path directory = Files.createDirectory(home.resolve("store"));
-        Engine engine = new InMemoryEngine(directory, disk, new InMemoryStore());
-        return new EncryptedEngine(engine, catalog, CLUSTER, kek, ENTROPY).open(directory);
-      } finally {
-        TestDirectories.delete(home);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  public static LocalStore open(WriterRegistryStore disk, Catalog catalog, Kek kek) {
+    return LocalStore.open(
+        new FixedLocation(disk),
+        encryption(catalog, kek),
+        LocalStore.Settings.OFFLINE,
+        Runnable::run);
   }
 
-  /** Keeps a store in {@code disk}, even after a rewrite has replaced it with {@code copy}. */
-  private record InMemoryEngine(Path home, WriterRegistryStore disk, WriterRegistryStore copy)
-      implements Engine {
+  public static LocalStore open(
+      WriterRegistryStore disk, Catalog catalog, LocalStore.Settings settings) {
+    return LocalStore.open(
+        new FixedLocation(disk), encryption(catalog, KEK), settings, Runnable::run);
+  }
+
+  /** Opens the store in a stopped member's directory. */
+  public static LocalStore open(Engine engine, Path directory, StoreEncryption encryption) {
+    return LocalStore.open(
+        new DiskLocation(engine, () -> directory),
+        encryption,
+        LocalStore.Settings.OFFLINE,
+        Runnable::run);
+  }
+
+  public static StoreEncryption encryption(Catalog catalog, Kek kek) {
+    return new StoreEncryption(catalog, CLUSTER, kek, ENTROPY);
+  }
+
+  /** The location of a store that is never rewritten. */
+  private record FixedLocation(WriterRegistryStore open) implements StoreLocation {
     @Override
-    public String name() {
-      return "memory";
+    public WriterRegistryStore createCopy() {
+      throw new UnsupportedOperationException();
     }
 
     @Override
-    public WriterRegistryStore open(Path directory) {
-      if (!directory.equals(home)) {
-        return copy;
-      }
-      if (!rows(copy).isEmpty()) {
-        disk.commit(Maps.transformValues(rows(disk), row -> Optional.empty()));
-        disk.commit(Maps.transformValues(rows(copy), Optional::of));
-      }
-      return disk;
+    public WriterRegistryStore replaceWithCopy() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void deleteCopies() {}
+
+    @Override
+    public Path scratch() {
+      return Path.of(System.getProperty("java.io.tmpdir"));
     }
   }
 
@@ -104,12 +126,12 @@ public final class TestStates {
     return new Catalog(List.of(schema -> schema.tables(tables)));
   }
 
-  public static StoreApplier bootstrap(WriterRegistryStore store) {
+  public static StoreApplier bootstrap(LocalStore store) {
     return bootstrap(CATALOG, store, KEK);
   }
 
   /** Applies a bootstrap to an empty store, as entry 1. */
-  public static StoreApplier bootstrap(Catalog catalog, WriterRegistryStore store, Kek kek) {
+  public static StoreApplier bootstrap(Catalog catalog, LocalStore store, Kek kek) {
     StoreApplier applier = new StoreApplier(catalog, CLUSTER, store, kek::unwrap);
     apply(
         applier,
@@ -124,7 +146,7 @@ public final class TestStates {
   }
 
   /** Overwrites the cluster version, which no command can lower. */
-  static void setClusterVersion(WriterRegistryStore store, ClusterVersion version) {
+  static void setClusterVersion(LocalStore store, ClusterVersion version) {
     Bytes row = version.writeTo(new ByteWriter()).toBytes();
     store.commit(Map.of(State.CLUSTER_VERSION, Optional.of(row)));
   }

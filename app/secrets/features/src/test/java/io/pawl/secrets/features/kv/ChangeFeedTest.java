@@ -195,7 +195,7 @@ final class ChangeFeedTest {
       put(names);
       written.addAll(names);
     }
-    follower.store.resetCounts();
+    follower.engine.resetCounts();
 
     List<String> received = new ArrayList<>();
     while (received.size() < written.size()) {
@@ -205,7 +205,7 @@ final class ChangeFeedTest {
     }
 
     assertThat(received).isEqualTo(written);
-    assertThat(follower.store.scans).as("a page per revision").isEqualTo(3);
+    assertThat(follower.engine.scans).as("a page per revision").isEqualTo(3);
   }
 
   @Test
@@ -216,7 +216,7 @@ final class ChangeFeedTest {
     settle();
 
     assertThat(waiting).allMatch(batch -> names(batch.join()).equals(List.of("app/a")));
-    assertThat(follower.store.scans).isOne();
+    assertThat(follower.engine.scans).isOne();
   }
 
   @Test
@@ -227,7 +227,7 @@ final class ChangeFeedTest {
     settle();
 
     assertThat(waiting).filteredOn(CompletableFuture::isDone).containsExactly(waiting.get(7));
-    assertThat(follower.store.gets).isLessThan(100);
+    assertThat(follower.engine.gets).isLessThan(100);
   }
 
   @Test
@@ -241,7 +241,7 @@ final class ChangeFeedTest {
 
     assertThat(waiting).allMatch(CompletableFuture::isDone);
     assertThat(follower.barriers).isEqualTo(2);
-    assertThat(follower.store.scans).isZero();
+    assertThat(follower.engine.scans).isZero();
   }
 
   @Test
@@ -391,7 +391,7 @@ final class ChangeFeedTest {
             .mapToObj(i -> watch(prefix.apply(i), Optional.empty()).next())
             .toList();
     settle();
-    follower.store.resetCounts();
+    follower.engine.resetCounts();
     return waiting;
   }
 

@@ -57,11 +57,11 @@ final class ListingsTest {
   @Test
   void a_search_reads_a_bounded_number_of_names_per_page_and_omits_no_match() {
     List<String> names = putLongNames(600);
-    follower.store.resetCounts();
+    follower.engine.resetCounts();
 
     ValueReads.Listing first = follower.succeed(reads.list(prefix("dir/"), "599", "", 100));
 
-    assertThat(follower.store.rowsScanned).isLessThan(400);
+    assertThat(follower.engine.rowsScanned).isLessThan(400);
     assertThat(first.entries()).isEmpty();
     String after = first.next().orElseThrow();
     assertThat(follower.succeed(reads.list(prefix("dir/"), "599", after, 100)).entries())
@@ -76,14 +76,14 @@ final class ListingsTest {
     List<Rule> rules = List.of(Rule.of("secret/data/*", Capability.READ));
     follower.commitElsewhere(AccessFixtures.ownPolicy("bob", rules));
     follower.catchUp();
-    follower.store.resetCounts();
+    follower.engine.resetCounts();
 
     ValueReads.Listing listing =
         InMemoryMember.resultOf(
             follower.run(InMemoryMember.certificate("bob"), reads.list(prefix("di"), "", "", 100)));
 
     assertThat(listing.entries()).isEmpty();
-    assertThat(follower.store.rowsScanned).isLessThan(10);
+    assertThat(follower.engine.rowsScanned).isLessThan(10);
   }
 
   /** Otherwise, timing a binary search over cursors would spell out the hidden names. */
@@ -104,13 +104,13 @@ final class ListingsTest {
   }
 
   private long rowsScannedForBob(String text, String after) {
-    follower.store.resetCounts();
+    follower.engine.resetCounts();
     ValueReads.Listing listing =
         InMemoryMember.resultOf(
             follower.run(
                 InMemoryMember.certificate("bob"), reads.list(prefix(text), "", after, 100)));
     assertThat(listing.entries()).isEmpty();
-    return follower.store.rowsScanned;
+    return follower.engine.rowsScanned;
   }
 
   @Test
@@ -119,18 +119,18 @@ final class ListingsTest {
 
     assertThatThrownBy(() -> follower.succeed(reads.children(KvMounts.DEFAULT, "dir")))
         .hasMessageContaining("DIRECTORY_TOO_LARGE");
-    assertThat(follower.store.scans).isLessThan(names.size());
+    assertThat(follower.engine.scans).isLessThan(names.size());
     assertThat(follower.succeed(reads.children(KvMounts.DEFAULT, ""))).containsExactly("dir/");
   }
 
   @Test
   void listing_the_keys_does_not_read_their_writers() {
     var unused = putLongNames(1);
-    follower.store.resetCounts();
+    follower.engine.resetCounts();
 
     assertThat(follower.succeed(member.keys.list()).keys())
         .anyMatch(key -> key.writers().writers() == 1);
-    assertThat(follower.store.scans).isZero();
+    assertThat(follower.engine.scans).isZero();
   }
 
   @Test
@@ -140,7 +140,7 @@ final class ListingsTest {
     Token token = follower.succeed(member.tokens.create("app0", false, Set.of(), 0)).token();
     follower.succeed(member.tokens.revoke(new TokenRef.ByAccessor(token.accessor())));
 
-    assertThat(follower.store.rowsScanned).isLessThan(250);
+    assertThat(follower.engine.rowsScanned).isLessThan(250);
   }
 
   private void addTokens(int count) {

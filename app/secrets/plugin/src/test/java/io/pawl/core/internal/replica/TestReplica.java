@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
-import io.pawl.core.internal.replica.store.CachedStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.key.KeyRing;
@@ -63,7 +63,8 @@ final class TestReplica implements SystemUnderTest {
   private int swaps;
   private Optional<Path> snapshot = Optional.empty();
   private Optional<DekId> snapshotKey = Optional.empty();
-  private LossyStore store;
+  private LossyStore disk;
+  private LocalStore store;
   private StoreApplier applier;
 
   TestReplica() {
@@ -74,11 +75,12 @@ final class TestReplica implements SystemUnderTest {
     Engine engine = ENGINES.get(swaps % ENGINES.size());
     try {
       Path files = Files.createDirectories(directory.resolve("store-" + swaps));
-      store = new LossyStore(engine.open(files));
+      disk = new LossyStore(engine.open(files));
+      store = TestStates.open(disk, Features.CATALOG, TestStates.CACHED);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    applier = new StoreApplier(Features.CATALOG, cluster, new CachedStore(store), FAKE_KEYS);
+    applier = new StoreApplier(Features.CATALOG, cluster, store, FAKE_KEYS);
   }
 
   @Override
@@ -94,7 +96,7 @@ final class TestReplica implements SystemUnderTest {
     takeSnapshot();
     ClusterId origin = cluster;
     cluster = new ClusterId(origin.high(), origin.low() + 1);
-    applier = new StoreApplier(Features.CATALOG, cluster, new CachedStore(store), FAKE_KEYS);
+    applier = new StoreApplier(Features.CATALOG, cluster, store, FAKE_KEYS);
     applier.restore(
         snapshot.orElseThrow(), keepTokens ? tx -> {} : AccessSlice::removeCredentials, () -> keys);
     lastIndex = 1;
@@ -123,7 +125,7 @@ final class TestReplica implements SystemUnderTest {
   void crash(int lostCommits) {
     recoverFrom(
         () -> {
-          store.lose(lostCommits);
+          disk.lose(lostCommits);
           store.close();
           open();
         });

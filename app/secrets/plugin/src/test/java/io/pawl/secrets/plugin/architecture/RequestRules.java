@@ -20,6 +20,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.checks.architecture.DeterminismRules;
 import io.pawl.checks.architecture.WriteRules;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.Proposal;
@@ -53,6 +54,7 @@ final class RequestRules {
                   belongToAnyOf(
                       State.class,
                       OrderedBytes.class,
+                      LocalStore.class,
                       WriterRegistryStore.class,
                       Applier.class,
                       Snapshots.class,

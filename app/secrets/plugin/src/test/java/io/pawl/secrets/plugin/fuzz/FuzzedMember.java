@@ -5,6 +5,7 @@ import static io.pawl.secrets.features.kv.ValueFixtures.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
@@ -14,7 +15,6 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.InMemoryCluster;
 import io.pawl.ports.testkit.InMemoryLog;
-import io.pawl.ports.testkit.InMemoryStore;
 import io.pawl.ports.testkit.VirtualTime;
 import io.pawl.secrets.api.Level;
 import io.pawl.secrets.features.Providers;
@@ -75,7 +75,7 @@ final class FuzzedMember {
         new InMemoryMember(
             FEATURES,
             SELF,
-            new InMemoryStore(),
+            TestStates.newStore(Features.CATALOG),
             it -> cluster.start(SELF, it.applier(), it.cipher(), it.notReadyReason()),
             time,
             new FixedEntropy());

@@ -3,9 +3,12 @@ package io.pawl.secrets.plugin.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
 import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.InMemoryStore;
@@ -35,8 +38,10 @@ final class SnapshotTarget implements FuzzTarget {
 
   @Override
   public List<Bytes> seeds() throws IOException {
+    LocalStore store = TestStates.newStore(Features.CATALOG);
+    store.commit(Maps.transformValues(Samples.rows(original), Optional::of));
     var unused =
-        new StoreApplier(Features.CATALOG, Samples.CLUSTER, original, KEYS).writeSnapshot(file);
+        new StoreApplier(Features.CATALOG, Samples.CLUSTER, store, KEYS).writeSnapshot(file);
     return List.of(Bytes.wrap(Files.readAllBytes(file)));
   }
 

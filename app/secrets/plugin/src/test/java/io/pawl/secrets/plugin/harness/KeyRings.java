@@ -3,6 +3,7 @@ package io.pawl.secrets.plugin.harness;
 
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.KeyRing;
@@ -15,7 +16,6 @@ import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.kek.Kek;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.secrets.plugin.Features;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class KeyRings {
     ClusterId cluster = node.clusterId();
     node.awaitSettled();
     node.stop();
-    try (WriterRegistryStore store = node.openStore(cluster);
+    try (LocalStore store = node.openStore(cluster);
         Kek kek = new KekLocation.InFile(node.kek).open()) {
       KeyRing ring = KeyTable.ring(Features.CATALOG.state(store)).orElseThrow();
       List<RingKey> keys = new ArrayList<>(ring.keys());

@@ -14,7 +14,9 @@ import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.replica.Programs;
-import io.pawl.core.internal.replica.store.EncryptedEngine;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.core.internal.replica.store.StoreEncryption;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DatabaseId;
@@ -298,11 +300,12 @@ public final class TestNode implements AutoCloseable {
   }
 
   /** Opens the stopped node's store with its KEK, so that changes are authentic. */
-  public WriterRegistryStore openStore(ClusterId cluster) throws IOException {
+  public LocalStore openStore(ClusterId cluster) throws IOException {
     try (Kek opened = (kekSource == null ? kekFiles() : kekSource).open()) {
-      return new EncryptedEngine(
-              Engines.named(engine), Features.CATALOG, cluster, opened, new SystemEntropy())
-          .open(memberDirectory().resolve("store-" + engine));
+      return TestStates.open(
+          Engines.named(engine),
+          memberDirectory().resolve("store-" + engine),
+          new StoreEncryption(Features.CATALOG, cluster, opened, new SystemEntropy()));
     }
   }
 

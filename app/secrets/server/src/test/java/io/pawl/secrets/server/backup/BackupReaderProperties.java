@@ -8,12 +8,12 @@ import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotHeader;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.InMemoryKek;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,14 +35,14 @@ final class BackupReaderProperties {
   /** Longer than the header. */
   private static final int MIN_PART_BYTES = 200;
 
-  private final InMemoryStore store = new InMemoryStore();
+  private final LocalStore store = TestStates.newStore();
   private final Bytes backup;
 
   BackupReaderProperties() throws IOException {
     backup = backUpWithRowOf(2 * SEGMENT_BYTES, store);
   }
 
-  private static Bytes backUpWithRowOf(int bytes, InMemoryStore store) throws IOException {
+  private static Bytes backUpWithRowOf(int bytes, LocalStore store) throws IOException {
     StoreApplier applier = TestStates.bootstrap(store);
     store.commit(Map.of(Bytes.utf8("large"), Optional.of(Bytes.wrap(new byte[bytes]))));
     Path file = Files.createTempFile("pawl", ".backup");
@@ -85,7 +85,7 @@ final class BackupReaderProperties {
   @Example
   @Tag("faults")
   void the_largest_row_that_a_command_may_write_is_read() throws IOException {
-    Bytes largest = backUpWithRowOf(WriteLimits.MAX_ROW_BYTES, new InMemoryStore());
+    Bytes largest = backUpWithRowOf(WriteLimits.MAX_ROW_BYTES, TestStates.newStore());
 
     assertThat(read(largest, 1 << 20)).containsKey(Bytes.utf8("large"));
   }
@@ -93,7 +93,7 @@ final class BackupReaderProperties {
   @Example
   @Tag("faults")
   void a_row_is_not_buffered_without_limit() throws IOException {
-    Bytes crafted = backUpWithRowOf(WriteLimits.MAX_ROW_BYTES + (2 << 20), new InMemoryStore());
+    Bytes crafted = backUpWithRowOf(WriteLimits.MAX_ROW_BYTES + (2 << 20), TestStates.newStore());
 
     assertThatThrownBy(() -> read(crafted, 1 << 20)).hasMessageContaining("SNAPSHOT_MALFORMED");
   }

@@ -24,7 +24,6 @@ import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.testkit.InMemoryKek;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +69,7 @@ final class BackupReaderTest {
   /** With a key service, unwrapping a full ring can take so long that the restore is abandoned. */
   @Test
   void a_running_cluster_unwraps_only_the_keys_that_it_needs() throws IOException {
-    StoreApplier original = TestStates.bootstrap(new InMemoryStore());
+    StoreApplier original = TestStates.bootstrap(TestStates.newStore());
     original.writeBackup(directory.resolve("backup"), 0);
     List<DekId> unwrapped = new ArrayList<>();
     Kek kek =

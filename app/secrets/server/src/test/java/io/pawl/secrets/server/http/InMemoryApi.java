@@ -12,7 +12,9 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.clock.ClockComparison;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
@@ -30,9 +32,9 @@ import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.testkit.InMemoryCluster;
 import io.pawl.ports.testkit.InMemoryLog;
-import io.pawl.ports.testkit.InMemoryStore;
 import io.pawl.ports.testkit.VirtualTime;
 import io.pawl.secrets.server.InMemoryMember;
+import io.pawl.secrets.server.Server;
 import io.pawl.secrets.server.audit.AuditRecord;
 import io.pawl.secrets.server.pipeline.Account;
 import io.pawl.secrets.server.pipeline.Caller;
@@ -74,7 +76,7 @@ public final class InMemoryApi {
 
   private record Node(
       InMemoryLog log,
-      InMemoryStore store,
+      LocalStore store,
       StoreApplier applier,
       InMemoryMember member,
       Router router) {}
@@ -186,7 +188,8 @@ public final class InMemoryApi {
   public InMemoryApi(List<Feature> features, List<Routes> otherRoutes) {
     this.features = features;
     this.otherRoutes = otherRoutes;
-    MEMBERS.forEach(member -> nodes.add(start(member, new InMemoryStore())));
+    MEMBERS.forEach(
+        member -> nodes.add(start(member, TestStates.newStore(Server.catalogOf(features)))));
     time.runUntil(() -> nodes.get(0).log().leader().isPresent());
     KeyChange.Bootstrap keys = nodes.get(0).member().firstKeys();
     commit(
@@ -207,7 +210,7 @@ public final class InMemoryApi {
     time.await(node.member().replica.keys().maintenance().adoptLatestKeys());
   }
 
-  private Node start(Member self, InMemoryStore store) {
+  private Node start(Member self, LocalStore store) {
     List<InMemoryLog> started = new ArrayList<>();
     InMemoryMember member =
         new InMemoryMember(
@@ -331,7 +334,11 @@ public final class InMemoryApi {
   public void restart(int member, boolean losesStore) {
     Node old = nodes.get(member);
     old.log().close();
-    nodes.set(member, start(MEMBERS.get(member), losesStore ? new InMemoryStore() : old.store()));
+    nodes.set(
+        member,
+        start(
+            MEMBERS.get(member),
+            losesStore ? TestStates.newStore(Server.catalogOf(features)) : old.store()));
     adoptKeys(nodes.get(member));
   }
 

@@ -20,6 +20,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -48,6 +49,7 @@ final class SlowRequestTest {
   private volatile String parsingThread = "";
 
   SlowRequestTest() throws IOException {
+    follower.store.commit(Map.of(ROW, Optional.of(ROW)));
     for (String secret : List.of("first", "second")) {
       follower.commitElsewhere(AccessFixtures.create(AccessFixtures.token(secret, "ops", true)));
     }
@@ -60,7 +62,7 @@ final class SlowRequestTest {
           return Routes.probe(Response.of(204).with("length", call.body().length()));
         });
     routes.post(
-        "/row", call -> Routes.probe(Response.of(follower.store.get(ROW).isEmpty() ? 204 : 500)));
+        "/row", call -> Routes.probe(Response.of(follower.store.get(ROW).isPresent() ? 204 : 500)));
     Router router =
         new Router(
             follower.member.pipeline,
@@ -99,7 +101,7 @@ final class SlowRequestTest {
   }
 
   private void assertOnlyTheseWait(Bytes endOfSlowKey, String path) {
-    follower.store.beforeGet =
+    follower.engine.beforeGet =
         key -> {
           if (key.toHex().endsWith(endOfSlowKey.toHex())) {
             stuckReads.incrementAndGet();

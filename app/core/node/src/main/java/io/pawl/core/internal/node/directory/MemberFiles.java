@@ -4,7 +4,7 @@ package io.pawl.core.internal.node.directory;
 import com.google.common.collect.Streams;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.pawl.core.internal.replica.store.EncryptedEngine;
+import io.pawl.core.internal.replica.store.DiskLocation;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.DurableFile;
 import java.io.File;
@@ -62,7 +62,7 @@ public final class MemberFiles {
   }
 
   private Stream<Path> storePaths(String engineName) {
-    return EncryptedEngine.directoriesOf(store(engineName)).stream();
+    return DiskLocation.directoriesOf(store(engineName)).stream();
   }
 
   /** Returns the paths that Pawl may have created. */

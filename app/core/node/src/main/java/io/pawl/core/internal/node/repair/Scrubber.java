@@ -7,10 +7,9 @@ import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.RateLimiter;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.core.internal.node.lifecycle.Damage;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogMaintenance;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.Halts;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
@@ -40,7 +39,7 @@ public final class Scrubber implements AutoCloseable {
     FAILED
   }
 
-  private final WriterRegistryStore store;
+  private final LocalStore store;
   private final LogMaintenance log;
   private final Consumer<Outcome> onOutcome;
   private final Consumer<Fault> onMemberFailure;
@@ -52,12 +51,11 @@ public final class Scrubber implements AutoCloseable {
           new ThreadFactoryBuilder().setNameFormat("pawl-scrub").setDaemon(true).build());
 
   /**
-   * @param store must verify what a complete scan reads
    * @param onMemberFailure starts the repair, or halts the node after an {@link Error}, without
    *     blocking
    */
   public Scrubber(
-      WriterRegistryStore store,
+      LocalStore store,
       LogMaintenance log,
       Consumer<Outcome> onOutcome,
       Consumer<Fault> onMemberFailure) {
@@ -77,13 +75,7 @@ public final class Scrubber implements AutoCloseable {
   private void scrub() {
     Stopwatch elapsed = Stopwatch.createStarted();
     try {
-      store.verifyFiles(this::pace);
-      store.scan(
-          Bytes.EMPTY,
-          (key, row) -> {
-            pace(key.length() + row.length());
-            return true;
-          });
+      store.scrub(this::pace);
       log.scrub(this::pace);
       onOutcome.accept(Outcome.INTACT);
       LOG.info("Scrubbed the store, the log and the snapshot in {}. All are intact.", elapsed);

@@ -7,7 +7,7 @@ import com.google.common.net.HostAndPort;
 import io.pawl.core.internal.node.backup.BackupSchedule;
 import io.pawl.core.internal.node.capacity.CapacityCheck;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
-import io.pawl.core.internal.replica.store.CachedStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.log.Member;
@@ -79,7 +79,7 @@ public record NodeSettings(
           Duration.ofDays(1),
           Duration.ofMinutes(15),
           Long.MAX_VALUE,
-          CachedStore.BASE_BYTES,
+          LocalStore.BASE_CACHE_BYTES,
           Duration.ofSeconds(30));
     }
 

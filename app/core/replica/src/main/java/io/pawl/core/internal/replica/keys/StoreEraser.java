@@ -5,7 +5,7 @@ import io.pawl.domain.fault.Fault;
 
 /** Erases old keys from one member's files, other than its log and its snapshots. Methods block. */
 public interface StoreEraser {
-  /** For a store that has no files. */
+  /** For a store that is never rewritten. */
   StoreEraser NONE =
       new StoreEraser() {
         @Override

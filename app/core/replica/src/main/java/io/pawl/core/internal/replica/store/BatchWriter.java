@@ -3,7 +3,6 @@ package io.pawl.core.internal.replica.store;
 
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.WriterRegistryStore;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,11 +11,11 @@ import java.util.Optional;
 public final class BatchWriter {
   private static final int COMMIT_BYTES = 4 << 20;
 
-  private final WriterRegistryStore store;
+  private final LocalStore store;
   private final Map<Bytes, Optional<Bytes>> rows = new HashMap<>();
   private long bytes;
 
-  public BatchWriter(WriterRegistryStore store) {
+  public BatchWriter(LocalStore store) {
     this.store = store;
   }
 

@@ -11,12 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
 /**
- * Passes rows to a consumer on a second thread, in order, so that a scan and the work on its rows
+ * Passes rows to a consumer on an executor, in order, so that a scan and the work on its rows can
  * use two cores. It holds at most two batches. If the consumer throws, it gets no more rows, and
  * {@link #add} or {@link #close} throws the same exception. Not thread-safe.
  */
@@ -24,19 +23,19 @@ final class RowPipe implements AutoCloseable {
   private static final int BATCH_BYTES = 256 << 10;
 
   private final BiConsumer<Bytes, Bytes> consumer;
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(task -> new Thread(task, "pawl-row-pipe"));
+  private final Executor executor;
 
   private CompletableFuture<?> previous = completedFuture(true);
   private List<Map.Entry<Bytes, Bytes>> batch = new ArrayList<>();
   private long batchBytes;
   private boolean hasThrown;
 
-  RowPipe(BiConsumer<Bytes, Bytes> consumer) {
+  RowPipe(BiConsumer<Bytes, Bytes> consumer, Executor executor) {
     this.consumer = consumer;
+    this.executor = executor;
   }
 
-  public void add(Bytes key, Bytes row) {
+  void add(Bytes key, Bytes row) {
     batch.add(Map.entry(key, row));
     batchBytes += key.length() + row.length();
     if (batchBytes >= BATCH_BYTES) {
@@ -51,7 +50,7 @@ final class RowPipe implements AutoCloseable {
     awaitPrevious();
     previous =
         CompletableFuture.runAsync(
-            () -> full.forEach(row -> consumer.accept(row.getKey(), row.getValue())), thread);
+            () -> full.forEach(row -> consumer.accept(row.getKey(), row.getValue())), executor);
   }
 
   private void awaitPrevious() {
@@ -67,13 +66,9 @@ final class RowPipe implements AutoCloseable {
   /** Waits until the consumer has seen every row. */
   @Override
   public void close() {
-    try {
-      if (!hasThrown) {
-        flush();
-        awaitPrevious();
-      }
-    } finally {
-      thread.shutdown();
+    if (!hasThrown) {
+      flush();
+      awaitPrevious();
     }
   }
 }

@@ -30,7 +30,7 @@ record StoreDirectory(Path path) {
     return List.of(scratch(), original(), copy(), path);
   }
 
-  private Path copy() {
+  Path copy() {
     return path.resolveSibling(path.getFileName() + ".pawl-new");
   }
 
@@ -42,9 +42,8 @@ record StoreDirectory(Path path) {
     return path.resolveSibling(path.getFileName() + ".pawl-tmp");
   }
 
-  Path createCopy() throws IOException {
+  void createCopy() throws IOException {
     DurableFile.createDirectories(copy());
-    return copy();
   }
 
   /** Replaces the store with its copy. Both must be closed. */

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Decorators that encrypt, cache and monitor the rows of any storage engine. */
+/**
+ * A member's store, which encrypts and caches the rows of any storage engine. Start at {@link
+ * io.pawl.core.internal.replica.store.LocalStore}.
+ */
 @NullMarked
 package io.pawl.core.internal.replica.store;
 

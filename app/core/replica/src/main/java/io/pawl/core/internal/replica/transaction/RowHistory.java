@@ -81,7 +81,7 @@ public final class RowHistory {
   void save(Set<Bytes> keys) {
     long next = latest + 1;
     for (Bytes key : keys) {
-      Optional<Bytes> row = store.rows().get(key);
+      Optional<Bytes> row = store.get(key);
       versions.computeIfAbsent(key, any -> new ConcurrentSkipListMap<>()).putIfAbsent(next, row);
       int bytes = OVERHEAD_BYTES + key.length() + row.map(Bytes::length).orElse(0);
       saved.add(new Saved(key, next, bytes));
@@ -156,7 +156,7 @@ public final class RowHistory {
     }
 
     Optional<Bytes> get(Bytes key) {
-      Optional<Bytes> current = store.cachedRow(key).or(() -> load(key));
+      Optional<Bytes> current = store.getIfCached(key).or(() -> load(key));
       Optional<Bytes> row = replacedVersionOf(key).map(Map.Entry::getValue).orElse(current);
       requireIntact();
       return row;
@@ -166,7 +166,7 @@ public final class RowHistory {
       StackReserve.LARGE.require();
       loads.acquireUninterruptibly();
       try {
-        return store.rows().get(key);
+        return store.get(key);
       } finally {
         loads.release();
       }

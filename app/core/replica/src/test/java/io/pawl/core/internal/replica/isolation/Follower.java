@@ -11,14 +11,13 @@ import io.pawl.core.internal.replica.clock.ClockComparison;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StoreEraser;
-import io.pawl.core.internal.replica.store.PlainStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.registry.NodeName;
-import io.pawl.ports.testkit.InMemoryStore;
 import io.pawl.ports.testkit.VirtualTime;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -59,9 +58,8 @@ final class Follower implements AutoCloseable {
             StoreEraser.NONE,
             () -> {},
             failure -> {});
-    InMemoryStore store = new InMemoryStore();
-    replica =
-        Replica.open(settings, new PlainStore(store), context -> log.deliverTo(context.applier()));
+    LocalStore store = TestStates.newStore(CommitSlice.CATALOG);
+    replica = Replica.open(settings, store, context -> log.deliverTo(context.applier()));
     if (isFirstMember) {
       log.commitElsewhere(replica.keys().generator().bootstrap(replica.state()));
     }

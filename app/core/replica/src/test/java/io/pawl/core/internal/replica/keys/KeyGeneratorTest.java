@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.LossyKek;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.seal.Keystore;
@@ -12,7 +13,6 @@ import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekReplacement;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.testkit.InMemoryKek;
-import io.pawl.ports.testkit.InMemoryStore;
 import org.junit.jupiter.api.Test;
 
 final class KeyGeneratorTest {
@@ -20,7 +20,7 @@ final class KeyGeneratorTest {
   @Test
   void no_key_is_rewrapped_with_a_kek_that_cannot_unwrap_it() {
     Kek old = new InMemoryKek(1);
-    InMemoryStore store = new InMemoryStore();
+    LocalStore store = TestStates.newStore();
     var unused = TestStates.bootstrap(TestStates.CATALOG, store, old);
     UnwrappedKeys keys =
         new UnwrappedKeys(

@@ -11,6 +11,7 @@ import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.KekChange;
@@ -24,7 +25,6 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekReplacement;
 import io.pawl.ports.testkit.InMemoryKek;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SnapshotFileTest {
   @TempDir Path directory;
   private Path file;
-  private final InMemoryStore store = new InMemoryStore();
+  private final LocalStore store = TestStates.newStore();
   private final StoreApplier applier = TestStates.bootstrap(store);
 
   @BeforeEach
@@ -141,7 +141,8 @@ final class SnapshotFileTest {
   void a_snapshot_of_another_cluster_with_the_same_kek_is_not_installed() {
     applier.writeSnapshot(file);
     StoreApplier other =
-        new StoreApplier(TestStates.CATALOG, new ClusterId(3, 4), new InMemoryStore(), KEK::unwrap);
+        new StoreApplier(
+            TestStates.CATALOG, new ClusterId(3, 4), TestStates.newStore(), KEK::unwrap);
 
     assertThatThrownBy(() -> other.readSnapshot(file)).hasMessageStartingWith("SNAPSHOT_FOREIGN");
   }

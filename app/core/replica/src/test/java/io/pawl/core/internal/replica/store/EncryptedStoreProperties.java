@@ -9,12 +9,12 @@ import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -57,7 +57,7 @@ final class EncryptedStoreProperties {
       TestStates.open(disk, catalog, KEK).commit(commit);
     }
 
-    WriterRegistryStore store = TestStates.open(disk, catalog, KEK);
+    LocalStore store = TestStates.open(disk, catalog, KEK);
 
     assertThat(store.get(from)).isEqualTo(model.get(from));
     rows(model).forEach((key, row) -> assertThat(store.get(key)).contains(row));
@@ -73,22 +73,25 @@ final class EncryptedStoreProperties {
       @ForAll("commits") List<Map<Bytes, Optional<Bytes>>> before,
       @ForAll("commits") List<Map<Bytes, Optional<Bytes>>> during) {
     InMemoryStore model = new InMemoryStore();
-    WriterRegistryStore store = TestStates.open(new InMemoryStore(), catalog, KEK);
+    LocalStore store = TestStates.open(new InMemoryStore(), catalog, KEK);
     before.forEach(model::commit);
     before.forEach(store::commit);
 
-    assertThat(scanWhileCommitting(store, during)).isEqualTo(scanWhileCommitting(model, during));
+    assertThat(scanWhileCommitting(store, store::commit, during))
+        .isEqualTo(scanWhileCommitting(model, model::commit, during));
     assertThat(rows(store)).isEqualTo(rows(model));
   }
 
   private static List<Map.Entry<Bytes, Bytes>> scanWhileCommitting(
-      WriterRegistryStore store, List<Map<Bytes, Optional<Bytes>>> commits) {
+      OrderedBytes store,
+      Consumer<Map<Bytes, Optional<Bytes>>> commit,
+      List<Map<Bytes, Optional<Bytes>>> commits) {
     List<Map.Entry<Bytes, Bytes>> seen = new ArrayList<>();
     store.scan(
         Bytes.EMPTY,
         (key, row) -> {
           if (seen.size() < commits.size()) {
-            store.commit(commits.get(seen.size()));
+            commit.accept(commits.get(seen.size()));
           }
           return seen.add(Map.entry(key, row));
         });

@@ -7,16 +7,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class RowPipeTest {
+  private static final Executor NEW_THREAD = task -> new Thread(task).start();
+
   @Test
   void the_consumer_has_seen_every_row_in_order_once_the_pipe_is_closed() {
     List<Integer> lengths = IntStream.range(0, 3000).boxed().toList();
     List<Integer> seen = new ArrayList<>();
 
-    try (RowPipe pipe = new RowPipe((key, row) -> seen.add(row.length()))) {
+    try (RowPipe pipe = new RowPipe((key, row) -> seen.add(row.length()), NEW_THREAD)) {
       lengths.forEach(length -> pipe.add(Bytes.EMPTY, Bytes.wrap(new byte[length])));
     }
 
@@ -29,7 +32,8 @@ final class RowPipeTest {
         new RowPipe(
             (key, row) -> {
               throw new IllegalStateException("A bug.");
-            });
+            },
+            NEW_THREAD);
     pipe.add(Bytes.EMPTY, Bytes.EMPTY);
 
     assertThatThrownBy(pipe::close).hasMessage("A bug.");
@@ -42,7 +46,8 @@ final class RowPipeTest {
         new RowPipe(
             (key, row) -> {
               throw new IllegalStateException("A bug.");
-            })) {
+            },
+            NEW_THREAD)) {
       pipe.add(Bytes.EMPTY, batch);
 
       assertThatThrownBy(() -> pipe.add(Bytes.EMPTY, batch)).hasMessage("A bug.");

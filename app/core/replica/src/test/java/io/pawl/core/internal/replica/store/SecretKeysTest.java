@@ -31,7 +31,7 @@ final class SecretKeysTest {
 
   private final CountingDisk disk =
       new CountingDisk(new InMemoryStore(), new AtomicInteger(), new ArrayList<>());
-  private final EncryptedStore store = (EncryptedStore) TestStates.open(disk, CATALOG, KEK);
+  private final LocalStore store = TestStates.open(disk, CATALOG, KEK);
 
   private static Bytes key(long number) {
     return Bytes.utf8(TABLE).concat(Rows.u64(number));
@@ -64,7 +64,7 @@ final class SecretKeysTest {
     fill(Optional.of(READABLE));
     assertThat(store.dataRows())
         .isEqualTo(5000)
-        .isEqualTo(((EncryptedStore) TestStates.open(disk, CATALOG, KEK)).dataRows());
+        .isEqualTo(TestStates.open(disk, CATALOG, KEK).dataRows());
 
     fill(Optional.empty());
     assertThat(store.dataRows()).isZero();

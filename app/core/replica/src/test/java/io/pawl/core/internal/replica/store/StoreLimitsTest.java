@@ -22,7 +22,6 @@ import io.pawl.domain.machine.TableSpec;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.InterceptedStore;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.nio.file.Path;
@@ -41,7 +40,7 @@ final class StoreLimitsTest {
   private static final Bytes OVERLONG = Bytes.utf8("p".repeat(MAX_KEY_BYTES + 1));
 
   private final StrictStore engine = new StrictStore();
-  private final WriterRegistryStore store =
+  private final LocalStore store =
       TestStates.open(engine, TestStates.catalogHiding(Set.of("s")), KEK);
 
   /** Rejects the keys that the port rules out. */
@@ -123,7 +122,7 @@ final class StoreLimitsTest {
 
   @Test
   void a_longer_key_from_before_cluster_version_4_stays_usable() {
-    WriterRegistryStore lenient = TestStates.open(new InMemoryStore(), KEK);
+    LocalStore lenient = TestStates.open(new InMemoryStore(), KEK);
 
     lenient.commit(Map.of(OVERLONG, Optional.of(OVERLONG)));
     assertThat(lenient.get(OVERLONG)).contains(OVERLONG);
@@ -143,7 +142,7 @@ final class StoreLimitsTest {
                 schema ->
                     schema.tables(
                         TableSpec.Content.CREDENTIALS, List.of(TableSpec.index(prefix)))));
-    InMemoryStore source = new InMemoryStore();
+    LocalStore source = TestStates.newStore(catalog);
     StoreApplier original = TestStates.bootstrap(catalog, source, KEK);
     int credentials = 5000;
     for (int n = 0; n < credentials; n++) {
@@ -151,7 +150,8 @@ final class StoreLimitsTest {
     }
     Path backup = directory.resolve("backup");
     original.writeBackup(backup, 0);
-    StrictStore target = new StrictStore();
+    StrictStore disk = new StrictStore();
+    LocalStore target = TestStates.open(disk, catalog, KEK);
 
     new StoreApplier(catalog, CLUSTER, target, KEK::unwrap)
         .restore(
@@ -160,7 +160,7 @@ final class StoreLimitsTest {
             StoreLimitsTest::newKeys);
 
     assertThat(TestStates.rows(target).keySet()).noneMatch(key -> key.startsWith(prefix));
-    assertThat(target.largestCommit).isLessThan(credentials);
+    assertThat(disk.largestCommit).isLessThan(credentials);
   }
 
   @Test
@@ -168,12 +168,12 @@ final class StoreLimitsTest {
       @TempDir Path directory) {
     Catalog catalog =
         TestStates.CATALOG.with(schema -> schema.tables(List.of(TableSpec.index(Bytes.utf8("p")))));
-    InMemoryStore source = new InMemoryStore();
+    LocalStore source = TestStates.newStore(catalog);
     StoreApplier original = TestStates.bootstrap(catalog, source, KEK);
     source.commit(Map.of(OVERLONG, Optional.of(OVERLONG)));
     Path backup = directory.resolve("backup");
     original.writeBackup(backup, 0);
-    WriterRegistryStore target = TestStates.open(new InMemoryStore(), KEK);
+    LocalStore target = TestStates.open(new InMemoryStore(), KEK);
 
     new StoreApplier(catalog, CLUSTER, target, KEK::unwrap)
         .restore(backup, tx -> {}, StoreLimitsTest::newKeys);

@@ -14,7 +14,6 @@ import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,7 +110,7 @@ class StoreTamperingProperties {
   void any_mix_of_deleted_and_replayed_rows_is_detected(
       @ForAll("histories") List<Map<Bytes, Optional<Bytes>>> history, @ForAll Random random) {
     InMemoryStore disk = new InMemoryStore();
-    WriterRegistryStore store = open(disk, KEK);
+    LocalStore store = open(disk, KEK);
     List<Map<Bytes, Bytes>> images = new ArrayList<>(List.of(Map.of(), rows(disk)));
     for (Map<Bytes, Optional<Bytes>> commit : history) {
       store.commit(commit);

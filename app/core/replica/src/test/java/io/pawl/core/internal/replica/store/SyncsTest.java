@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestStates;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +20,7 @@ final class SyncsTest {
 
   @Test
   void a_snapshot_is_durable_once_it_is_written() throws Throwable {
-    StoreApplier applier = TestStates.bootstrap(new InMemoryStore());
+    StoreApplier applier = TestStates.bootstrap(TestStates.newStore());
     Path snapshot = home.resolve("snapshot");
 
     assertThat(syncsOf(() -> applier.writeSnapshot(snapshot))).containsExactly(snapshot);

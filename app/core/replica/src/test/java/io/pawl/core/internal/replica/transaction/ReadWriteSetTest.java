@@ -9,10 +9,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.RawLedger;
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.store.Direction;
-import io.pawl.core.internal.replica.store.PlainStore;
+import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,9 +64,9 @@ final class ReadWriteSetTest {
 
   @Test
   void scans_that_touch_count_as_one() {
-    InMemoryStore store = new InMemoryStore();
+    LocalStore store = TestStates.newStore(CommitSlice.CATALOG);
     store.commit(Map.of(B, Optional.of(bytes(100))));
-    RowHistory.Reader reader = new RowHistory(new PlainStore(store)).open();
+    RowHistory.Reader reader = new RowHistory(store).open();
 
     for (Range<Bytes> range :
         List.of(

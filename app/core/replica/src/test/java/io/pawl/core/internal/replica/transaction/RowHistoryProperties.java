@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Range;
-import com.google.common.primitives.Ints;
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.store.Direction;
-import io.pawl.core.internal.replica.store.PlainStore;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.commit.Footprint;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,11 +32,12 @@ import net.jqwik.api.Provide;
 
 /** Compares readers with copies of the store that were taken when they were opened. */
 final class RowHistoryProperties {
+  private static final Catalog CATALOG = TestStates.catalogHiding(Set.of("t|"));
   private static final int KEYS = 6;
   private static final Range<Bytes> ALL = Range.closedOpen(key(0), key(KEYS));
 
-  private final InMemoryStore store = new InMemoryStore();
-  private final RowHistory history = new RowHistory(new PlainStore(store));
+  private final LocalStore store = TestStates.newStore(CATALOG);
+  private final RowHistory history = new RowHistory(store);
 
   enum Action {
     PUT,
@@ -52,8 +54,8 @@ final class RowHistoryProperties {
   @Property(tries = 200)
   void a_reader_sees_its_state_before_during_and_after_each_change(
       @ForAll("steps") List<Step> steps) {
-    InMemoryStore rows = new InMemoryStore();
-    RowHistory versions = new RowHistory(new PlainStore(rows));
+    LocalStore rows = TestStates.newStore(CATALOG);
+    RowHistory versions = new RowHistory(rows);
     NavigableMap<Bytes, Bytes> model = new TreeMap<>();
     List<Open> readers = new ArrayList<>();
     int writes = 0;
@@ -156,6 +158,6 @@ final class RowHistoryProperties {
   }
 
   private static Bytes key(int number) {
-    return Bytes.wrap(Ints.toByteArray(number));
+    return Bytes.utf8("t|").concat(Rows.u64(number));
   }
 }

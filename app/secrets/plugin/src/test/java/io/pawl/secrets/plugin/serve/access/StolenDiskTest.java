@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.RecordedSchema;
 import io.pawl.domain.machine.Slice;
@@ -73,7 +74,7 @@ final class StolenDiskTest {
             });
       }
       List<String> marked = new ArrayList<>();
-      try (WriterRegistryStore store = node.openStore(cluster)) {
+      try (LocalStore store = node.openStore(cluster)) {
         store.scan(
             Bytes.EMPTY,
             (key, row) -> {
@@ -116,7 +117,7 @@ final class StolenDiskTest {
       stopWithStagedRows(node, backup);
 
       PlantedNames.assertHidden(node);
-      try (WriterRegistryStore store = node.openStore(cluster)) {
+      try (LocalStore store = node.openStore(cluster)) {
         assertThat(PlantedNames.tablesWith("!restore-batch|", store)).isNotEmpty();
         assertThat(PlantedNames.tablesWith(PlantedNames.MARKER, store))
             .hasSameSizeAs(Features.CATALOG.tablesWithSecretKeys());
@@ -153,7 +154,7 @@ final class StolenDiskTest {
   /** Covers the tables whose rows no request can put a marker in. */
   private static void markEveryTable(TestNode node, ClusterId cluster) throws IOException {
     Slices slices = Features.CATALOG.slices();
-    try (WriterRegistryStore store = node.openStore(cluster)) {
+    try (LocalStore store = node.openStore(cluster)) {
       slices.implementing(Slice.class).stream()
           .flatMap(slice -> RecordedSchema.of(slice, slices).tables().stream())
           .map(table -> table.prefix().concat(Bytes.utf8(PLANTED)))

@@ -9,7 +9,9 @@ import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
 import com.google.common.net.UrlEscapers;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.secrets.plugin.harness.TestNode;
@@ -56,7 +58,7 @@ final class SpuriousRepairTest {
     assertThat(node.http().status().term()).isEqualTo(before.term());
   }
 
-  private static List<String> keys(WriterRegistryStore store) {
+  private static List<String> keys(OrderedBytes store) {
     List<String> keys = new ArrayList<>();
     store.scan(Bytes.EMPTY, (key, row) -> keys.add(new String(key.toArray(), ISO_8859_1)));
     return keys;
@@ -113,7 +115,7 @@ final class SpuriousRepairTest {
     assertThat(node.start().http().put("a", "content").statusCode()).isEqualTo(204);
     ClusterId cluster = node.clusterId();
     node.stop();
-    try (WriterRegistryStore store = node.openStore(cluster)) {
+    try (LocalStore store = node.openStore(cluster)) {
       String key = keys(store).stream().filter(it -> it.startsWith(prefix)).findAny().orElseThrow();
       store.commit(Map.of(Bytes.wrap(key.getBytes(ISO_8859_1)), Optional.of(Bytes.ofHex("ff"))));
     }

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.offline.NonceReport;
 import io.pawl.core.internal.kek.KekLocation;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.seal.Envelope;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.features.kv.state.ValueTable;
 import io.pawl.secrets.plugin.Features;
@@ -67,7 +67,7 @@ final class ConcurrentWritersTest {
   private static void assertEveryMemberHasEncrypted(TestNode node, ClusterId id)
       throws IOException {
     List<Envelope> envelopes = new ArrayList<>();
-    try (WriterRegistryStore store = node.openStore(id)) {
+    try (LocalStore store = node.openStore(id)) {
       State tables = Features.CATALOG.state(store);
       StatePage<ValueTable.Listed> values =
           ValueTable.listAll(tables, Optional.empty(), Integer.MAX_VALUE);

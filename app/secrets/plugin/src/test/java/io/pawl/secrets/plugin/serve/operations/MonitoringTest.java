@@ -9,11 +9,11 @@ import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.registry.LocalEpoch;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.api.AccessApi;
@@ -291,7 +291,7 @@ final class MonitoringTest {
     Files.createFile(directory.resolve("backups"));
     cluster.node(0).limits = new Limits(1000, directory.toFile().getUsableSpace() * 2 / 3);
     for (int i = 0; i < cluster.size(); i++) {
-      try (WriterRegistryStore store = cluster.node(i).openStore(id)) {
+      try (LocalStore store = cluster.node(i).openStore(id)) {
         damageValue(store);
       }
       cluster.node(i).backups =
@@ -303,7 +303,7 @@ final class MonitoringTest {
   }
 
   /** The row is authentic, as if a bit had flipped in memory before the write. */
-  private static void damageValue(WriterRegistryStore store) {
+  private static void damageValue(LocalStore store) {
     Map<Bytes, Optional<Bytes>> damaged = new HashMap<>();
     store.scan(
         Bytes.utf8("!envelope|"),

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.Deadline;
 import io.pawl.secrets.api.Condition;
 import io.pawl.secrets.client.PawlClient;
@@ -68,7 +68,7 @@ final class GoldenFilesRecorderTest {
       Files.delete(TestDirectories.largestFile(node.data, "in_use\\.lock"));
       Files.copy(node.kek, golden.kek());
       TestDirectories.copy(node.data, golden.data());
-      try (WriterRegistryStore store = node.openStore(cluster)) {
+      try (LocalStore store = node.openStore(cluster)) {
         Files.writeString(
             golden.expectations(),
             Json.write(
@@ -83,7 +83,7 @@ final class GoldenFilesRecorderTest {
     }
   }
 
-  private static String backupFingerprint(WriterRegistryStore store) {
+  private static String backupFingerprint(LocalStore store) {
     InMemoryMachine backup = new InMemoryMachine(Features.CATALOG);
     store.scan(
         Bytes.EMPTY,

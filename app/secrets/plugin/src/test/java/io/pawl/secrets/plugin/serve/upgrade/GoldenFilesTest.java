@@ -13,14 +13,14 @@ import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.GoldenStates;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.kek.Kek;
-import io.pawl.ports.store.WriterRegistryStore;
-import io.pawl.ports.testkit.InMemoryStore;
 import io.pawl.secrets.client.PawlClient;
 import io.pawl.secrets.plugin.Features;
 import io.pawl.secrets.plugin.harness.GoldenFiles;
@@ -64,7 +64,7 @@ final class GoldenFilesTest {
 
     try (Kek kek = new KekLocation.InFile(node.kek).open();
         UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster))) {
-      InMemoryStore replayed = new InMemoryStore();
+      LocalStore replayed = TestStates.newStore(Features.CATALOG);
       new OfflineLog(node.memberDirectory().resolve("log"), cluster)
           .replay(
               new StoreApplier(Features.CATALOG, cluster, replayed, kek::unwrap),
@@ -76,7 +76,7 @@ final class GoldenFilesTest {
               golden.snapshot(), expected, golden.backup(), golden.expected().backupFingerprint());
       files.forEach(
           (file, fingerprint) -> {
-            InMemoryStore loaded = new InMemoryStore();
+            LocalStore loaded = TestStates.newStore(Features.CATALOG);
             new StoreApplier(Features.CATALOG, cluster, loaded, kek::unwrap).readSnapshot(file);
             assertThat(GoldenHistories.fingerprint(loaded)).as("%s", file).isEqualTo(fingerprint);
           });
@@ -90,7 +90,7 @@ final class GoldenFilesTest {
     TestNode node = nodeWithKekOf(golden, directory);
     TestDirectories.copy(golden.data(), node.data);
 
-    try (WriterRegistryStore store = node.openStore(ClusterId.parse(golden.expected().cluster()))) {
+    try (LocalStore store = node.openStore(ClusterId.parse(golden.expected().cluster()))) {
       assertThat(GoldenHistories.fingerprint(store)).isEqualTo(golden.expected().fingerprint());
     }
   }

@@ -16,7 +16,6 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekReplacement;
-import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.testkit.InMemoryKek;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.nio.file.Path;
@@ -28,12 +27,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class EncryptedEngineTest {
+final class EncryptedStoreTest {
   private static final Kek NEXT = new InMemoryKek(2);
   private static final Kek BOTH = new KekReplacement(NEXT, KEK);
 
   private final InMemoryStore disk = new InMemoryStore();
-  private final WriterRegistryStore store = open(disk, KEK);
+  private final LocalStore store = open(disk, KEK);
 
   @BeforeEach
   void bootstrap() {
@@ -42,7 +41,7 @@ final class EncryptedEngineTest {
 
   @Test
   void readers_see_neither_ciphertext_nor_the_stores_own_rows() {
-    WriterRegistryStore empty = open(new InMemoryStore(), KEK);
+    LocalStore empty = open(new InMemoryStore(), KEK);
     assertThat(rows(empty)).isEmpty();
 
     empty.commit(Map.of(Bytes.utf8("a"), Optional.of(Bytes.EMPTY)));
@@ -159,20 +158,19 @@ final class EncryptedEngineTest {
 
   @Test
   void the_row_count_follows_commits_and_survives_a_restart() {
-    EncryptedStore counting = (EncryptedStore) store;
-    long before = counting.dataRows();
+    long before = store.dataRows();
     for (int i = 0; i < 200; i++) {
-      counting.commit(Map.of(Bytes.utf8("row" + i % 100), Optional.of(Rows.u64(i))));
+      store.commit(Map.of(Bytes.utf8("row" + i % 100), Optional.of(Rows.u64(i))));
     }
-    counting.commit(
+    store.commit(
         Map.of(Bytes.utf8("row7"), Optional.empty(), Bytes.utf8("absent"), Optional.empty()));
 
-    counting.commit(Map.of(State.REVISION, Optional.of(Rows.u64(7))));
+    store.commit(Map.of(State.REVISION, Optional.of(Rows.u64(7))));
 
-    EncryptedStore reopened = (EncryptedStore) open(disk, KEK);
-    assertThat(counting.dataRows() + counting.overheadRows()).isEqualTo(rows(store).size());
-    assertThat(counting.dataRows()).isEqualTo(before + 99).isEqualTo(reopened.dataRows());
-    assertThat(counting.overheadRows()).isPositive().isEqualTo(reopened.overheadRows());
+    LocalStore reopened = open(disk, KEK);
+    assertThat(store.dataRows() + store.overheadRows()).isEqualTo(rows(store).size());
+    assertThat(store.dataRows()).isEqualTo(before + 99).isEqualTo(reopened.dataRows());
+    assertThat(store.overheadRows()).isPositive().isEqualTo(reopened.overheadRows());
   }
 
   /** It would not be counted, so retiring its storage key would destroy it. */

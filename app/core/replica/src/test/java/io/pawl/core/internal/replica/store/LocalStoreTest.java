@@ -13,9 +13,7 @@ import io.pawl.core.internal.replica.transaction.ApplyListener;
 import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.WriterRegistryStore;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.pawl.ports.testkit.InMemoryStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The shortcuts of a running member's store, with an application's rows. */
-final class LayeredStoreTest {
+/** What a store offers beyond the storage port, with an application's rows. */
+final class LocalStoreTest {
   private static final Bytes ROW = Bytes.utf8("row");
   private static final List<Bytes> KEYS =
       IntStream.range(10, 40).mapToObj(i -> storedKey("k" + i)).toList();
@@ -35,31 +33,18 @@ final class LayeredStoreTest {
 
   @TempDir Path home;
 
-  private final MovableEngine engine = new MovableEngine();
+  private final InMemoryStore disk = new InMemoryStore();
   private final List<Fault> corruptions = new ArrayList<>();
-  private RewritableStore encrypted;
-  private LayeredStore store;
+  private final LocalStore store = withCacheOf(Long.MAX_VALUE);
 
   @BeforeEach
-  void storeRows() throws IOException {
-    Path directory = Files.createDirectory(home.resolve("store"));
-    encrypted =
-        new RewritableStore(
-            new EncryptedEngine(
-                engine,
-                CommitSlice.CATALOG,
-                TestStates.CLUSTER,
-                TestStates.KEK,
-                TestStates.ENTROPY),
-            () -> directory,
-            loss -> {});
-    store = withCacheOf(Long.MAX_VALUE);
-    KEYS.forEach(key -> store.rows().commit(Map.of(key, Optional.of(ROW))));
+  void storeRows() {
+    KEYS.forEach(key -> store.commit(Map.of(key, Optional.of(ROW))));
   }
 
-  private LayeredStore withCacheOf(long maxBytes) {
-    return new LayeredStore(
-        encrypted, new MonitoredStore(encrypted, corruptions::add, () -> 0), maxBytes);
+  private LocalStore withCacheOf(long maxBytes) {
+    return TestStates.open(
+        disk, CommitSlice.CATALOG, new LocalStore.Settings(maxBytes, corruptions::add, () -> 0));
   }
 
   @Test
@@ -77,45 +62,53 @@ final class LayeredStoreTest {
 
   private List<Bytes> keysIn(Range<Bytes> range) {
     List<Bytes> keys = new ArrayList<>();
-    store
-        .rows()
-        .scanRange(range.lowerEndpoint(), range.upperEndpoint(), (key, row) -> keys.add(key));
+    store.scanRange(range.lowerEndpoint(), range.upperEndpoint(), (key, row) -> keys.add(key));
     return keys;
   }
 
   @Test
   void a_row_is_cached_once_it_is_read_unless_the_cache_has_no_room() {
     Bytes key = KEYS.get(0);
-    LayeredStore uncached = withCacheOf(0);
-    assertThat(store.cachedRow(key)).isEmpty();
+    LocalStore uncached = withCacheOf(0);
+    assertThat(store.getIfCached(key)).isEmpty();
 
-    assertThat(List.of(store, uncached))
-        .allSatisfy(it -> assertThat(it.rows().get(key)).contains(ROW));
+    assertThat(List.of(store, uncached)).allSatisfy(it -> assertThat(it.get(key)).contains(ROW));
 
-    assertThat(store.cachedRow(key)).contains(ROW);
-    assertThat(uncached.cachedRow(key)).isEmpty();
+    assertThat(store.getIfCached(key)).contains(ROW);
+    assertThat(uncached.getIfCached(key)).isEmpty();
   }
 
   @Test
   void the_rows_and_the_spare_heap_add_up_to_the_row_limit() {
     long heap = Runtime.getRuntime().maxMemory();
 
-    assertThat(encrypted.dataRows()).isEqualTo(5L * KEYS.size());
-    assertThat(encrypted.rowLimit() * 256 / 10).isBetween(heap / 6, heap / 3);
+    assertThat(store.dataRows()).isEqualTo(5L * KEYS.size());
+    assertThat(store.rowLimit() * 256 / 10).isBetween(heap / 6, heap / 3);
     assertThat(RowIndex.limitWhileCopying() * 256 / 10).isBetween(heap * 3 / 20, heap * 3 / 10);
-    assertThat(encrypted.spareHeapBytes())
-        .isEqualTo((encrypted.rowLimit() - encrypted.dataRows()) * 256 / 10);
+    assertThat(spareHeapBytes()).isEqualTo((store.rowLimit() - store.dataRows()) * 256 / 10);
+  }
+
+  @Test
+  void each_row_leaves_less_heap_to_the_cache() {
+    long before = spareHeapBytes();
+
+    store.commit(Map.of(storedKey("new"), Optional.of(ROW)));
+
+    assertThat(before - spareHeapBytes()).isBetween(127L, 129L);
+  }
+
+  private long spareHeapBytes() {
+    return store.cacheBytes() - LocalStore.BASE_CACHE_BYTES;
   }
 
   @Test
   void an_unordered_scan_reports_a_missing_row() {
-    WriterRegistryStore raw = engine.open(home.resolve("store"));
     Bytes storedKey =
-        TestStates.rows(raw).keySet().stream()
+        TestStates.rows(disk).keySet().stream()
             .filter(RowCipher::isEncrypted)
             .findFirst()
             .orElseThrow();
-    raw.commit(Map.of(storedKey, Optional.empty()));
+    disk.commit(Map.of(storedKey, Optional.empty()));
 
     assertThatThrownBy(() -> store.forEachRow((key, row) -> {}))
         .hasMessageStartingWith("STORE_CORRUPTED");
@@ -124,7 +117,7 @@ final class LayeredStoreTest {
 
   @Test
   void an_applications_snapshot_has_the_same_rows_in_another_order() {
-    var unused = TestStates.bootstrap(CommitSlice.CATALOG, store.rows(), TestStates.KEK);
+    var unused = TestStates.bootstrap(CommitSlice.CATALOG, store, TestStates.KEK);
     StoreApplier applier =
         new StoreApplier(
             CommitSlice.CATALOG,
@@ -135,11 +128,11 @@ final class LayeredStoreTest {
             version -> {},
             ApplyListener.NONE);
 
-    List<Bytes> inOrder = List.copyOf(TestStates.rows(encrypted).keySet());
+    List<Bytes> inOrder = List.copyOf(TestStates.rows(store).keySet());
     assertThat(keysInSnapshotOf(applier))
         .containsExactlyInAnyOrderElementsOf(inOrder)
         .isNotEqualTo(inOrder);
-    assertThat(encrypted.overheadRows()).isPositive();
+    assertThat(store.overheadRows()).isPositive();
   }
 
   private List<Bytes> keysInSnapshotOf(StoreApplier applier) {

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class RewritableStoreTest {
+final class RewriteTest {
   private static final Kek NEXT = new InMemoryKek(2);
   private static final Catalog CATALOG = TestStates.catalogHiding(Set.of("secret|"));
 
@@ -54,7 +54,7 @@ final class RewritableStoreTest {
   /** What the store should hold. */
   private final Map<Bytes, Bytes> rows = new TreeMap<>();
 
-  private RewritableStore store;
+  private LocalStore store;
 
   @BeforeEach
   void storeRows() throws IOException {
@@ -79,15 +79,6 @@ final class RewritableStoreTest {
         });
 
     assertThat(visited).isEqualTo(before);
-  }
-
-  @Test
-  void each_row_leaves_less_heap_to_the_cache() {
-    long before = store.spareHeapBytes();
-
-    put("secret|new", Optional.of("row"));
-
-    assertThat(before - store.spareHeapBytes()).isBetween(127L, 129L);
   }
 
   @Test
@@ -249,7 +240,7 @@ final class RewritableStoreTest {
   void a_crash_between_the_renames_loses_no_row() throws IOException {
     Files.move(directory(), home.resolve("store.pawl-new"));
     Files.createDirectory(home.resolve("store.pawl-old"));
-    assertThat(EncryptedEngine.directoriesOf(directory())).containsAll(MoreFiles.listFiles(home));
+    assertThat(DiskLocation.directoriesOf(directory())).containsAll(MoreFiles.listFiles(home));
 
     store = open(TestStates.KEK);
 
@@ -289,10 +280,11 @@ final class RewritableStoreTest {
     return home.resolve("store");
   }
 
-  private RewritableStore open(Kek kek) {
-    return new RewritableStore(
-        new EncryptedEngine(engine, CATALOG, TestStates.CLUSTER, kek, TestStates.ENTROPY),
-        this::directory,
-        losses::add);
+  private LocalStore open(Kek kek) {
+    return LocalStore.open(
+        new DiskLocation(engine, this::directory),
+        TestStates.encryption(CATALOG, kek),
+        new LocalStore.Settings(0, losses::add, () -> 0),
+        Runnable::run);
   }
 }

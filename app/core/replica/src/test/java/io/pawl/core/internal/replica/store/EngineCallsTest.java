@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a member's cache and encryption must pass on to the engine below them. */
-final class DecoratorsTest {
+/** What a store must pass on to its engine. */
+final class EngineCallsTest {
   private final List<String> calls = new ArrayList<>();
   private final InMemoryStore disk = new InMemoryStore();
   private final WriterRegistryStore engine =
@@ -30,8 +30,7 @@ final class DecoratorsTest {
             }
             return method.invoke(disk, arguments);
           });
-  private final WriterRegistryStore store =
-      new CachedStore(TestStates.open(engine, TestStates.KEK));
+  private final LocalStore store = TestStates.open(engine, TestStates.CATALOG, TestStates.CACHED);
 
   @Test
   void the_key_of_a_new_store_is_durable_before_any_row_depends_on_it() {
@@ -45,7 +44,7 @@ final class DecoratorsTest {
 
     store.commit(Map.of(key, Optional.of(key)));
     store.sync();
-    store.verifyFiles(bytes -> {});
+    store.scrub(bytes -> {});
     assertThat(TestStates.rows(store)).isEqualTo(Map.of(key, key));
     store.close();
 
