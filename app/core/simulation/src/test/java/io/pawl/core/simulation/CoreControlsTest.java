@@ -74,7 +74,9 @@ final class CoreControlsTest {
         argumentSet(
             "a transaction returns a stale result",
             Patch.of(
-                "TransactionAttempts", "caughtUp -> readRowsChanged.isDone()", "caughtUp -> false"),
+                "TransactionAttempts",
+                "passed -> run.readRowsChanged().isDone()",
+                "passed -> false"),
             "Stale or inconsistent"),
         argumentSet(
             "a stale read mixes two states",
@@ -85,8 +87,8 @@ final class CoreControlsTest {
                 .and(
                     Patch.of(
                         "TransactionAttempts",
-                        "runFunction(replica, attempt, Optional.empty())",
-                        "runFunction(replica, attempt, Optional.of(CompletableFuture.<Void>completedFuture(null)).filter(any -> mode == CallMode.READ_STALE))")),
+                        "state.isCurrent() ?",
+                        "state.isCurrent() && mode != CallMode.READ_STALE ?")),
             "Stale or inconsistent"),
         argumentSet(
             "a stale read goes back after a restart",

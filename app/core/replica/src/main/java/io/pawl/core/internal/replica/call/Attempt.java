@@ -28,6 +28,10 @@ final class Attempt implements Proposer {
     this.host = host;
   }
 
+  Replica replica() {
+    return replica;
+  }
+
   /** Passes a read barrier. Completes on a thread that must not block. */
   CompletableFuture<Void> catchUp() {
     waitFor("This member is still waiting for the leader.");

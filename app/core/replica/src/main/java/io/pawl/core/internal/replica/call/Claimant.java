@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -29,20 +28,12 @@ import org.jspecify.annotations.Nullable;
  * TRANSACTION_CONFLICT} if the call should back off first.
  */
 final class Claimant {
-  /** For fewer losses, a short backoff is cheaper than a claim, which takes a log entry. */
-  private static final int LOSSES_PER_CLAIM = 3;
-
-  private final AtomicInteger losses = new AtomicInteger();
-
   /** The open claim. Null after a commit or a release. */
   private final AtomicReference<@Nullable Proposed> proposed = new AtomicReference<>();
 
   private volatile Duration lastRun = Duration.ZERO;
 
   private record Proposed(long id, Replica replica) {}
-
-  /** The keys to claim. */
-  record Wanted(Footprint reads, Footprint writes) {}
 
   void recordRun(Duration duration) {
     lastRun = duration;
@@ -62,7 +53,7 @@ final class Claimant {
    * be narrowed, but are never widened. Otherwise, large transactions on different rows could keep
    * each other queueing.
    */
-  Optional<Wanted> keysIfHeldBack(Changes changes, Replica replica) {
+  Optional<WantedKeys> keysIfHeldBack(Changes changes, Replica replica) {
     ClaimQueue queue = replica.storage().transactions().claims();
     if (queue.isEmpty()) {
       return Optional.empty();
@@ -71,19 +62,14 @@ final class Claimant {
     Footprint writes = changes.keysWritten();
     return queue
         .conflictAhead(claimId(), reads, writes)
-        .map(ahead -> new Wanted(reads.narrowed(ahead.writes()), writes.narrowed(ahead.reads())));
-  }
-
-  /** Counts a run that has lost to another transaction's commit. */
-  CompletableFuture<Void> afterLoss(Changes lost, Replica replica, Attempt attempt) {
-    return losses.incrementAndGet() % LOSSES_PER_CLAIM == 0
-        ? awaitTurn(
-            new Wanted(lost.keysRead().widened(), lost.keysWritten().widened()), replica, attempt)
-        : failedFuture(conflict());
+        .map(
+            ahead ->
+                new WantedKeys(reads.narrowed(ahead.writes()), writes.narrowed(ahead.reads())));
   }
 
   /** Claims these keys, in place of any that the transaction has claimed before. */
-  CompletableFuture<Void> awaitTurn(Wanted keys, Replica replica, Attempt attempt) {
+  CompletableFuture<Void> awaitTurn(WantedKeys keys, Attempt attempt) {
+    Replica replica = attempt.replica();
     ClaimQueue queue = replica.storage().transactions().claims();
     Claim claim =
         new Claim(

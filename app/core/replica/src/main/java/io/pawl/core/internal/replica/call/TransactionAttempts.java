@@ -2,41 +2,35 @@
 package io.pawl.core.internal.replica.call;
 
 import static com.google.common.base.Preconditions.checkState;
-import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.transaction.Changes;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.core.internal.replica.transaction.TransactionCounts;
 import io.pawl.core.internal.replica.transaction.TransactionMemory;
-import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.CommitSlice;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.Result;
-import io.pawl.domain.registry.DekId;
-import io.pawl.domain.seal.Sealer;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The attempts at one transaction or read. The function runs again only once its last run is
- * certain never to commit. After a lost response, an election or a key rotation, that run is
- * proposed again under the same request id, so the caller gets the value of the run that has
- * committed.
+ * The attempts at one transaction or read. This is the interpreter of a {@link TransactionState}:
+ * it does the work of each {@link Phase} on the right thread, and reports the outcome as an {@link
+ * Event}. Thread-safe.
  *
- * <p>A transaction's first attempt usually skips the read barrier (ADR 0112). Its run is then
- * <em>unconfirmed</em>, because it may have read stale rows. A commit confirms it, since the commit
- * rule checks every read. Any other outcome needs a barrier before it may reach the caller.
+ * <p>The work of a phase ends by calling {@link #handle}, so every future here stands for the rest
+ * of the attempt.
  */
 final class TransactionAttempts<T> implements Call.Body<T> {
   private final CallMode mode;
@@ -46,31 +40,8 @@ final class TransactionAttempts<T> implements Call.Body<T> {
   private final TransactionCounts counts;
   private final Claimant claimant = new Claimant();
 
-  /** The run that is being committed. It holds its share of the memory. */
-  private final AtomicReference<@Nullable Pending<T>> pending = new AtomicReference<>();
-
-  private static final class Pending<T> {
-    final CompletableFuture<T> result;
-    final Changes changes;
-    final boolean isConfirmed;
-    private @Nullable Commit encrypted;
-    private @Nullable DekId storageKey;
-
-    Pending(CompletableFuture<T> result, Changes changes, boolean isConfirmed) {
-      this.result = result;
-      this.changes = changes;
-      this.isConfirmed = isConfirmed;
-    }
-
-    /** Encrypts again only after a rotation, so that retries add little to an overloaded node. */
-    synchronized Commit toCommit(Sealer sealer, Optional<Long> claim) {
-      if (encrypted == null || !sealer.key().equals(storageKey)) {
-        encrypted = changes.toCommit(sealer, claim);
-        storageKey = sealer.key();
-      }
-      return encrypted;
-    }
-  }
+  /** Changed only by {@link #transition}. */
+  private volatile TransactionState<T> state = TransactionState.initial();
 
   TransactionAttempts(
       CallMode mode,
@@ -99,13 +70,22 @@ final class TransactionAttempts<T> implements Call.Body<T> {
     checkState(
         !replica.catalog().slices().implementing(CommitSlice.class).isEmpty(),
         "This node's catalog has no transactions.");
-    if (mode == CallMode.READ_STALE && !replica.consensus().freshness().canServeStaleReads()) {
-      return catchUpOnce(attempt).thenCompose(caughtUp -> runAndCommit(replica, attempt));
-    }
-    return pending.get() == null ? runAndCommit(replica, attempt) : commit(replica, attempt);
+    boolean isCurrent = mode == CallMode.READ_STALE || attempt.hasCaughtUp();
+    return awaitStaleReads(attempt)
+        .thenCompose(ready -> handle(new Event.AttemptStarted<>(isCurrent), attempt))
+        .whenComplete(
+            (value, thrown) -> {
+              if (thrown != null) {
+                transition(new Event.AttemptFailed<>());
+              }
+            });
   }
 
-  private static CompletableFuture<Void> catchUpOnce(Attempt attempt) {
+  private CompletableFuture<Void> awaitStaleReads(Attempt attempt) {
+    if (mode != CallMode.READ_STALE
+        || attempt.replica().consensus().freshness().canServeStaleReads()) {
+      return completedFuture(null);
+    }
     return attempt
         .catchUp()
         .exceptionally(
@@ -115,154 +95,146 @@ final class TransactionAttempts<T> implements Call.Body<T> {
             });
   }
 
-  private CompletableFuture<T> runAndCommit(Replica replica, Attempt attempt) {
-    attempt.waitFor("The function is still running.");
-    return CompletableFuture.supplyAsync(() -> runAndConclude(replica, attempt), applicationThreads)
-        .thenCompose(outcome -> outcome)
-        .whenComplete((value, thrown) -> releaseUnlessPending());
+  /** Frees the run, its memory and its claim. Call this once the call has ended. */
+  void close() {
+    transition(new Event.CallEnded<>());
+    memory.close();
+    claimant.release();
+  }
+
+  @CanIgnoreReturnValue
+  private synchronized Phase<T> transition(Event<T> event) {
+    state = state.next(event);
+    if (!state.phase().keepsRun()) {
+      memory.release();
+    }
+    if (event instanceof Event.Lost || event instanceof Event.HeldBack) {
+      counts.countConflict();
+    }
+    return state.phase();
+  }
+
+  /** Enters the phase that follows an event, and starts its work. */
+  private CompletableFuture<T> handle(Event<T> event, Attempt attempt) {
+    Phase<T> phase = transition(event);
+    if (phase instanceof Phase.Running) {
+      return startRun(attempt);
+    } else if (phase instanceof Phase.Committing) {
+      // Leave the function's thread, because the application may interrupt it.
+      return attempt.inBackground(() -> propose(attempt));
+    } else if (phase instanceof Phase.Delivering<T> delivering) {
+      return deliver(delivering.result(), attempt);
+    } else if (phase instanceof Phase.Confirming<T> confirming) {
+      return confirm(confirming, attempt);
+    } else if (phase instanceof Phase.CatchingUp) {
+      return attempt.catchUp().thenCompose(passed -> handle(new Event.CaughtUp<>(), attempt));
+    } else if (phase instanceof Phase.Queueing<T> queueing) {
+      return claimant
+          .awaitTurn(queueing.keys(), attempt)
+          .thenCompose(begun -> handle(new Event.TurnBegan<>(), attempt));
+    } else if (phase instanceof Phase.Failing<T> failing) {
+      return failedFuture(failing.fault());
+    }
+    return failedFuture(callEnded());
   }
 
   /**
-   * Concludes on the function's thread too. If the function has thrown, a future calls the
-   * exception's {@code toString}, which is application code and may block.
+   * Handles the run's outcome on the function's thread too. If the function has thrown, a future
+   * calls the exception's {@code toString}, which is application code and may block.
    */
-  private CompletableFuture<T> runAndConclude(Replica replica, Attempt attempt) {
-    if (mode != CallMode.TRANSACT || attempt.hasCaughtUp()) {
-      Run.Finished<T> run = runFunction(replica, attempt, Optional.empty());
-      return run.toCommit().isEmpty() ? deliver(run, attempt) : tryCommit(run, replica, attempt);
-    }
+  private CompletableFuture<T> startRun(Attempt attempt) {
+    attempt.waitFor("The function is still running.");
     CompletableFuture<Void> readRowsChanged = new CompletableFuture<>();
-    Run.Finished<T> run;
-    try {
-      run = runFunction(replica, attempt, Optional.of(readRowsChanged));
-    } catch (Fault fault) {
-      throw attempt.wouldReportNoEffect(fault) ? retryWithBarrier() : fault;
-    }
-    return run.toCommit().isEmpty()
-        ? confirm(run, readRowsChanged, attempt)
-        : tryCommit(run, replica, attempt);
+    return CompletableFuture.supplyAsync(
+            () -> handle(runFunction(readRowsChanged, attempt), attempt), applicationThreads)
+        .thenCompose(rest -> rest)
+        .whenComplete((value, thrown) -> readRowsChanged.complete(null)); // Removes the trigger.
   }
 
-  private Run.Finished<T> runFunction(
-      Replica replica, Attempt attempt, Optional<CompletableFuture<Void>> readRowsChanged) {
+  private Event<T> runFunction(CompletableFuture<Void> readRowsChanged, Attempt attempt) {
+    Replica replica = attempt.replica();
+    Run.Context context =
+        new Run.Context(
+            mode.access,
+            replica.storage().transactions(),
+            replica.keys().cipher(),
+            memory,
+            attempt::hasCallEnded,
+            state.isCurrent() ? Optional.empty() : Optional.of(readRowsChanged));
     Scheduler clock = replica.ports().scheduler();
     long start = clock.nanos();
-    Run.Finished<T> run =
-        Run.of(
-            function,
-            new Run.Context(
-                mode.access,
-                replica.storage().transactions(),
-                replica.keys().cipher(),
-                memory,
-                attempt::hasCallEnded,
-                readRowsChanged));
+    Run.Finished<T> run;
+    try {
+      run = Run.of(function, context);
+    } catch (Fault fault) {
+      return refusedOrThrow(fault, attempt);
+    }
     claimant.recordRun(Duration.ofNanos(clock.nanos() - start));
-    return run;
+    return run.toCommit().isEmpty()
+        ? new Event.Returned<>(run.result(), readRowsChanged)
+        : afterWrites(run, replica);
   }
 
-  /** Delivers a run's outcome if its rows are still the same once the member has caught up. */
-  private CompletableFuture<T> confirm(
-      Run.Finished<T> run, CompletableFuture<Void> readRowsChanged, Attempt attempt) {
-    Executor threads = run.result().isCompletedExceptionally() ? applicationThreads : Runnable::run;
-    // Start the barrier inside a future, so that the trigger is removed whatever fails.
-    return CompletableFuture.runAsync(memory::startWait, Runnable::run)
-        .thenCompose(counted -> attempt.catchUp())
-        .thenApply(caughtUp -> readRowsChanged.isDone())
-        .whenComplete(
-            (hasChanged, thrown) -> readRowsChanged.complete(null)) // Removes the trigger.
-        .thenComposeAsync(
-            hasChanged -> hasChanged ? failedFuture(retryWithBarrier()) : deliver(run, attempt),
-            threads);
-  }
-
-  /** Makes the call start over, with a read barrier. */
-  private static Fault retryWithBarrier() {
-    return ClusterError.NODE_NOT_READY.fault("The function may have read stale rows.");
-  }
-
-  /** The function's own exception is final, even if it looks like one that Pawl retries. */
-  private CompletableFuture<T> deliver(Run.Finished<T> run, Attempt attempt) {
-    return run.result()
-        .whenComplete(
-            (value, thrown) ->
-                Optional.ofNullable(thrown).map(Threads::causeOf).ifPresent(attempt::failCall));
-  }
-
-  private CompletableFuture<T> tryCommit(Run.Finished<T> run, Replica replica, Attempt attempt) {
+  private Event<T> afterWrites(Run.Finished<T> run, Replica replica) {
     Changes changes = run.toCommit().orElseThrow();
-    Optional<Claimant.Wanted> heldBack = claimant.keysIfHeldBack(changes, replica);
+    Optional<WantedKeys> heldBack = claimant.keysIfHeldBack(changes, replica);
     if (heldBack.isPresent()) {
-      return runAgainAfter(claimant.awaitTurn(heldBack.get(), replica, attempt), replica, attempt);
+      return new Event.HeldBack<>(heldBack.get());
     }
     if (run.isDoomed()) {
-      return runAgainAfter(claimant.afterLoss(changes, replica, attempt), replica, attempt);
+      return new Event.Lost<>(changes);
     }
     // Count the writes toward the memory limit at once. Otherwise, any number of finished runs
     // could hold uncounted memory while they wait to be proposed.
     memory.startCommit(changes.commitBytes());
-    pending.set(new Pending<>(run.result(), changes, attempt.hasCaughtUp()));
-    return commit(replica, attempt);
+    return new Event.Wrote<>(new PendingRun<>(run.result(), changes));
   }
 
-  /** Discards a run. The next one starts at its turn, or after a backoff if that future fails. */
-  private CompletableFuture<T> runAgainAfter(
-      CompletableFuture<Void> turn, Replica replica, Attempt attempt) {
-    pending.set(null);
-    memory.release();
-    counts.countConflict();
-    return turn.thenCompose(begun -> runAndCommit(replica, attempt));
+  /** A fault that is transient, or that leaves the outcome in doubt, only fails the attempt. */
+  private Event<T> refusedOrThrow(Fault fault, Attempt attempt) {
+    if (!attempt.wouldReportNoEffect(fault)) {
+      throw fault;
+    }
+    return new Event.Refused<>(fault);
   }
 
-  /**
-   * Proposes the commit from one of Pawl's threads, because the application may interrupt the
-   * function's thread.
-   */
-  private CompletableFuture<T> commit(Replica replica, Attempt attempt) {
-    return attempt.inBackground(() -> propose(replica, attempt));
+  private CompletableFuture<T> confirm(Phase.Confirming<T> run, Attempt attempt) {
+    memory.startWait();
+    Executor threads = run.result().isCompletedExceptionally() ? applicationThreads : Runnable::run;
+    return attempt
+        .catchUp()
+        .thenApply(passed -> run.readRowsChanged().isDone())
+        .thenComposeAsync(
+            hasChanged ->
+                handle(hasChanged ? new Event.CaughtUp<>() : new Event.Confirmed<>(), attempt),
+            threads);
   }
 
-  /**
-   * Encrypts and proposes the pending run. The callbacks read it from {@code pending} instead of
-   * capturing it, so that its writes can be garbage collected as soon as the call ends.
-   */
-  private CompletableFuture<T> propose(Replica replica, Attempt attempt) {
+  private CompletableFuture<T> propose(Attempt attempt) {
     attempt.waitFor("This member is still waiting for the KEK, or to register its epoch.");
-    return replica
+    return attempt
+        .replica()
         .keys()
         .cipher()
         .sealer(attempt)
         .thenApply(sealer -> pendingRun().toCommit(sealer, claimant.claimId()))
         .thenCompose(attempt::submit)
-        .thenCompose(result -> afterResponse(result, replica, attempt));
+        .thenCompose(result -> afterResponse(result, attempt));
   }
 
   /** Runs on the log's thread, so that a successful commit needs no further change of threads. */
-  private CompletableFuture<T> afterResponse(Result result, Replica replica, Attempt attempt) {
+  private CompletableFuture<T> afterResponse(Result result, Attempt attempt) {
     if (isConflict(result)) {
-      return attempt.inBackground(
-          () ->
-              runAgainAfter(
-                  claimant.afterLoss(pendingRun().changes, replica, attempt), replica, attempt));
+      return attempt.inBackground(() -> handle(new Event.Lost<>(pendingRun().changes()), attempt));
     }
     try {
-      replica.consensus().freshness().recordAcknowledged(result.orThrow().revision());
+      attempt.replica().consensus().freshness().recordAcknowledged(result.orThrow().revision());
     } catch (Fault refusal) {
-      // On the current rows, the function might not write what a full store has refused.
-      if (!pendingRun().isConfirmed && attempt.wouldReportNoEffect(refusal)) {
-        pending.set(null);
-        memory.release();
-        throw retryWithBarrier();
-      }
-      throw refusal;
+      return handle(refusedOrThrow(refusal, attempt), attempt);
     }
     claimant.recordCommit();
     counts.countCommit();
-    return pendingRun().result;
-  }
-
-  private Pending<T> pendingRun() {
-    return requireNonNull(pending.get(), "The call has ended.");
+    return handle(new Event.Committed<>(), attempt);
   }
 
   private static boolean isConflict(Result result) {
@@ -270,16 +242,25 @@ final class TransactionAttempts<T> implements Call.Body<T> {
         && refused.sentinel() == CoreError.TRANSACTION_CONFLICT;
   }
 
-  /** Frees the run, its memory and its claim. Call this once the call has ended. */
-  void close() {
-    pending.set(null);
-    memory.close();
-    claimant.release();
+  /**
+   * Callbacks use this instead of capturing the run, so that its writes can be garbage collected as
+   * soon as the call ends.
+   */
+  private PendingRun<T> pendingRun() {
+    if (state.phase() instanceof Phase.Committing<T> committing) {
+      return committing.run();
+    }
+    throw callEnded();
   }
 
-  private void releaseUnlessPending() {
-    if (pending.get() == null) {
-      memory.release();
-    }
+  private static CancellationException callEnded() {
+    return new CancellationException("The call has ended.");
+  }
+
+  /** The function's own exception is final, even if it looks like one that Pawl retries. */
+  private CompletableFuture<T> deliver(CompletableFuture<T> result, Attempt attempt) {
+    return result.whenComplete(
+        (value, thrown) ->
+            Optional.ofNullable(thrown).map(Threads::causeOf).ifPresent(attempt::failCall));
   }
 }

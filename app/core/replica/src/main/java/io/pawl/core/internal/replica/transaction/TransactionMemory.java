@@ -106,8 +106,11 @@ public final class TransactionMemory {
     }
 
     public synchronized void release() {
-      runBytes.release(running);
-      pendingBytes.release(pending);
+      // Most runs hold nothing, and need not contend for the semaphores.
+      if (running > 0 || pending > 0) {
+        runBytes.release(running);
+        pendingBytes.release(pending);
+      }
       used = 0;
       running = 0;
       pending = 0;
