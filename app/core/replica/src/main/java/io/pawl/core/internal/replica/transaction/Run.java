@@ -24,7 +24,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -164,25 +163,34 @@ public final class Run {
   public synchronized Optional<Bytes> get(Bytes key) {
     requireActive();
     Optional<Bytes> written = recorded.writes().get(key);
-    return written == null ? lookUp(key).map(it -> decrypt(key, it)) : written;
+    return written == null ? lookUp(key).map(it -> decryptAsPage(key, it)) : written;
+  }
+
+  private Bytes decryptAsPage(Bytes key, Bytes envelope) {
+    try {
+      reservePage(ReadWriteSet.sizeOf(key, envelope));
+      return decrypt(key, envelope);
+    } finally {
+      releasePage();
+    }
   }
 
   /** Returns the first rows of a range with their plaintexts, in the order of the scan. */
   public synchronized NavigableMap<Bytes, Bytes> scan(
       Range<Bytes> range, Direction direction, int limit) {
     requireActive();
-    if (context.access() == Access.READ_WRITE) {
-      return scan(range, direction, limit, pageBytes -> {}); // The record counts every row.
-    }
     try {
-      return scan(range, direction, limit, this::reservePage);
+      return scanPage(range, direction, limit);
     } finally {
-      // A read can last for minutes, so it must not keep memory that transactions need.
-      context.memory().release();
+      releasePage();
     }
   }
 
+  /** Counts the rows that a read is loading. A transaction's record counts all of its rows. */
   private void reservePage(long bytes) {
+    if (context.access() == Access.READ_WRITE) {
+      return;
+    }
     if (bytes > TransactionLimits.MAX_READ_BYTES) {
       throw CoreError.TRANSACTION_TOO_LARGE.fault(
           "The rows of one scan exceed %s bytes. Scan the range in smaller pages.",
@@ -191,15 +199,21 @@ public final class Run {
     reserve(0, (int) bytes);
   }
 
-  private NavigableMap<Bytes, Bytes> scan(
-      Range<Bytes> range, Direction direction, int limit, LongConsumer onGrowth) {
+  /** A read can last for minutes, so it must not keep memory that transactions need. */
+  private void releasePage() {
+    if (context.access() == Access.READ_ONLY) {
+      context.memory().release();
+    }
+  }
+
+  private NavigableMap<Bytes, Bytes> scanPage(Range<Bytes> range, Direction direction, int limit) {
     NavigableMap<Bytes, Bytes> rows = new TreeMap<>(direction.order());
     long bytes = 0;
     Optional<Bytes> key = firstKey(range, direction);
     while (key.isPresent()) {
       Bytes plaintext = plaintextOfScanned(key.get());
       bytes += ReadWriteSet.sizeOf(key.get(), plaintext);
-      onGrowth.accept(bytes);
+      reservePage(bytes);
       rows.put(key.get(), plaintext);
       key =
           rows.size() < limit

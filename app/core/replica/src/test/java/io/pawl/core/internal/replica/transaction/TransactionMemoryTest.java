@@ -4,8 +4,8 @@ package io.pawl.core.internal.replica.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.store.Direction;
@@ -16,9 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class TransactionMemoryTest {
   private static final int MODEST_BYTES = 100_000;
+  private static final Bytes KEY = RawLedger.storedKey("key");
 
   @Test
   void modest_runs_that_a_spike_has_refused_all_fit_afterwards() {
@@ -37,8 +41,16 @@ final class TransactionMemoryTest {
     assertThatNoException().isThrownBy(() -> modest.forEach(TransactionMemory.Share::startRun));
   }
 
-  @Test
-  void a_read_holds_memory_only_while_it_scans() {
+  static Stream<Arguments> reads() {
+    Run.Function<Boolean> get = run -> run.get(KEY).isPresent();
+    Run.Function<Boolean> scan =
+        run -> run.scan(Footprint.rangeOf(KEY), Direction.ASCENDING, 1).containsKey(KEY);
+    return Stream.of(argumentSet("get", get), argumentSet("scan", scan));
+  }
+
+  @ParameterizedTest
+  @MethodSource("reads")
+  void a_read_holds_memory_only_while_it_loads_rows(Run.Function<Boolean> function) {
     ScriptedReplica member = ScriptedReplica.bootstrapped(CommitSlice.CATALOG);
     member.await(RawLedger.put(member.calls, "key", "x".repeat(MODEST_BYTES)));
     member.log.catchUp();
@@ -51,18 +63,15 @@ final class TransactionMemoryTest {
             memory.newShare(),
             () -> false,
             Optional.empty());
-    Range<Bytes> range = Footprint.rangeOf(RawLedger.storedKey("key"));
 
-    Run.Finished<Integer> read =
-        Run.of(run -> run.scan(range, Direction.ASCENDING, 1).size(), context);
+    Run.Finished<Boolean> read = Run.of(function, context);
 
-    assertThat(read.result()).isCompletedWithValue(1);
+    assertThat(read.result()).isCompletedWithValue(true);
     for (int i = 0; i < 2; i++) {
       memory
           .newShare()
           .growTo(TransactionLimits.MAX_COMMIT_BYTES, TransactionLimits.MAX_READ_BYTES);
     }
-    assertThatThrownBy(() -> Run.of(run -> run.scan(range, Direction.ASCENDING, 1), context))
-        .hasMessageStartingWith("OVERLOADED");
+    assertThatThrownBy(() -> Run.of(function, context)).hasMessageStartingWith("OVERLOADED");
   }
 }
