@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAccumulator;
 
 /**
  * One instance's part in running a job on one instance at a time.
@@ -29,8 +30,13 @@ final class JobLease {
   private final String job;
   private final InstantSource clock;
 
-  /** The token that this instance has last been given. Another may have replaced it since. */
-  private volatile OptionalLong token = OptionalLong.empty();
+  /** The highest token that this instance has been given. Another may have replaced it since. */
+  private final LongAccumulator token = new LongAccumulator(Math::max, /* identity= */ -1);
+
+  /** A step of the job, with the fencing token to send to other systems. */
+  interface Step {
+    void run(Transaction tx, long token) throws Exception;
+  }
 
   JobLease(Database database, String job, InstantSource clock) {
     this.database = database;
@@ -40,13 +46,12 @@ final class JobLease {
 
   /** Renews the lease, or acquires it if it has expired. Completes with the token, if any. */
   CompletableFuture<OptionalLong> acquireOrRenew() {
-    OptionalLong held = token;
     return database
         .transact(
             tx -> {
               long now = clock.millis();
               long current = tx.get(TOKENS, job).orElse(0L);
-              if (!held.equals(OptionalLong.of(current))) {
+              if (current != token.get()) {
                 if (tx.get(EXPIRIES, job).orElse(0L) > now) {
                   return OptionalLong.empty();
                 }
@@ -56,23 +61,27 @@ final class JobLease {
               tx.put(EXPIRIES, job, now + TTL.toMillis());
               return OptionalLong.of(current);
             })
-        .thenApply(granted -> token = granted);
+        .thenApply(
+            granted -> {
+              granted.ifPresent(token::accumulate); // Overlapping calls can complete in any order.
+              return granted;
+            });
   }
 
   /** Runs a step of the job, or completes with false if the lease has another holder. */
-  CompletableFuture<Boolean> runAsHolder(long held, Transaction.Action step) {
+  CompletableFuture<Boolean> runAsHolder(long held, Step step) {
     return database.transact(
         tx -> {
           boolean isHolder = tx.get(TOKENS, job).orElse(0L) == held;
           if (isHolder) {
-            step.run(tx);
+            step.run(tx, held);
           }
           return isHolder;
         });
   }
 
   /** Every instance calls this three times in each TTL, even if the last call has failed. */
-  CompletableFuture<Boolean> tick(Transaction.Action step) {
+  CompletableFuture<Boolean> tick(Step step) {
     return acquireOrRenew()
         .thenCompose(
             held -> held.isEmpty() ? completedFuture(false) : runAsHolder(held.getAsLong(), step));

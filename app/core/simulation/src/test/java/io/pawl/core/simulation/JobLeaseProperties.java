@@ -12,9 +12,12 @@ import io.pawl.core.Row;
 import io.pawl.core.Table;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -72,7 +75,7 @@ final class JobLeaseProperties {
     return steps == 0
         ? completedFuture(null)
         : lease
-            .runAsHolder(token, tx -> tx.put(STEPS, tx.count(STEPS, KeyRange.all()), token))
+            .runAsHolder(token, (tx, held) -> tx.put(STEPS, tx.count(STEPS, KeyRange.all()), held))
             .thenCompose(done -> cluster.after(Duration.ofMillis(500)))
             .thenCompose(elapsed -> work(cluster, lease, token, steps - 1));
   }
@@ -88,16 +91,35 @@ final class JobLeaseProperties {
               long token = cluster.await(first.acquireOrRenew()).orElseThrow();
               for (int i = 0; i < 6; i++) {
                 cluster.await(cluster.after(JobLease.TTL.dividedBy(3)));
-                assertThat(cluster.await(second.tick(tx -> {}))).isFalse();
-                assertThat(cluster.await(first.tick(tx -> {}))).isTrue();
+                assertThat(cluster.await(second.tick((tx, held) -> {}))).isFalse();
+                assertThat(cluster.await(first.tick((tx, held) -> {}))).isTrue();
               }
 
               cluster.await(cluster.after(JobLease.TTL));
 
-              assertThat(cluster.await(second.tick(tx -> {}))).isTrue();
-              assertThat(cluster.await(first.runAsHolder(token, tx -> fail("Not fenced."))))
+              assertThat(cluster.await(second.tick((tx, held) -> {}))).isTrue();
+              assertThat(cluster.await(first.runAsHolder(token, (tx, held) -> fail("Not fenced."))))
                   .isFalse();
-              assertThat(cluster.await(first.tick(tx -> {}))).isFalse();
+              assertThat(cluster.await(first.tick((tx, held) -> {}))).isFalse();
+            });
+  }
+
+  /** Ticks overlap after an outage, during which they have piled up. */
+  @Example
+  void overlapping_ticks_keep_the_lease_and_give_their_steps_its_token() {
+    Simulation.of(3)
+        .drive(
+            ONE_STEP,
+            (cluster, action) -> {
+              JobLease lease = lease(cluster, cluster.database(), 0);
+              Set<Long> tokens = new HashSet<>();
+              Supplier<CompletableFuture<Boolean>> tick =
+                  () -> lease.tick((tx, held) -> tokens.add(held));
+
+              Stream.generate(tick).limit(3).toList().forEach(cluster::await);
+
+              assertThat(cluster.await(tick.get())).isTrue();
+              assertThat(tokens).containsOnly(cluster.await(lease.acquireOrRenew()).orElseThrow());
             });
   }
 
