@@ -223,6 +223,12 @@ final class Call<T> {
 
   /** Runs an action that does not block, once the call has ended. */
   void onEnd(Runnable action) {
-    var unused = outcome.whenComplete((value, thrown) -> action.run());
+    // With whenComplete, each action would wrap a failure in an exception of its own.
+    var unused =
+        outcome.handle(
+            (value, thrown) -> {
+              action.run();
+              return action;
+            });
   }
 }
