@@ -76,7 +76,7 @@ public record Footprint(List<Range<Bytes>> ranges) {
     return OVERHEAD_BYTES + (long) range.lowerEndpoint().length() + range.upperEndpoint().length();
   }
 
-  boolean intersects(Footprint other) {
+  public boolean intersects(Footprint other) {
     return firstOverlapWith(other).isPresent();
   }
 

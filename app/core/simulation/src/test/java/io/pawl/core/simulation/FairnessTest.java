@@ -12,11 +12,13 @@ import io.pawl.core.Transaction;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Callers that compete for the same rows, on members that are chosen at random. */
@@ -29,7 +31,7 @@ final class FairnessTest {
   void every_caller_of_a_hot_row_gets_its_share() {
     simulate(
         cluster -> {
-          List<Long> commits = compete(cluster, FairnessTest::increment);
+          List<Long> commits = compete(cluster, LOAD, FairnessTest::increment);
 
           assertFair(commits);
           assertThat(
@@ -38,6 +40,27 @@ final class FairnessTest {
                       .blocking()
                       .<Optional<Long>, RuntimeException>read(view -> view.get(COUNTS, "hot")))
               .contains(commits.stream().mapToLong(it -> it).sum());
+        });
+  }
+
+  /** The crowded node has several callers for each of its claims, unlike the other nodes. */
+  @Test
+  @Tag("faults")
+  void callers_that_crowd_on_one_node_get_half_of_an_equal_share() {
+    simulate(
+        cluster -> {
+          Database crowded = cluster.database();
+          CompletableFuture<Void> end = cluster.after(LOAD);
+          List<CompletableFuture<Long>> callers =
+              Stream.concat(
+                      Collections.nCopies(48, crowded).stream(),
+                      Stream.generate(cluster::database).limit(CALLERS))
+                  .map(database -> repeat(database, FairnessTest::increment, end))
+                  .toList();
+
+          LongSummaryStatistics commits =
+              callers.stream().mapToLong(cluster::await).summaryStatistics();
+          assertThat((double) commits.getMin()).isGreaterThan(commits.getAverage() / 2);
         });
   }
 
@@ -55,11 +78,12 @@ final class FairnessTest {
           assertFair(
               compete(
                   cluster,
+                  LOAD,
                   tx -> tx.remove(queue, tx.scan(queue, KeyRange.all(), 1).rows().get(0).key())));
         });
   }
 
-  private static void increment(Transaction tx) {
+  static void increment(Transaction tx) {
     tx.put(COUNTS, "hot", tx.get(COUNTS, "hot").orElse(0L) + 1);
   }
 
@@ -71,8 +95,8 @@ final class FairnessTest {
   }
 
   /** Returns the number of commits of each caller. */
-  private static List<Long> compete(SimulatedCluster cluster, Transaction.Action action) {
-    CompletableFuture<Void> end = cluster.after(LOAD);
+  static List<Long> compete(SimulatedCluster cluster, Duration load, Transaction.Action action) {
+    CompletableFuture<Void> end = cluster.after(load);
     List<CompletableFuture<Long>> callers =
         Stream.generate(() -> repeat(cluster.database(), action, end)).limit(CALLERS).toList();
     return callers.stream().map(cluster::await).toList();
@@ -88,7 +112,7 @@ final class FairnessTest {
             .thenApply(later -> later + 1);
   }
 
-  private static void simulate(Consumer<SimulatedCluster> test) {
+  static void simulate(Consumer<SimulatedCluster> test) {
     Simulation.of(3)
         .drive(
             new Scenario<>(0, List.of(new Scenario.Step<>(List.of(), "the test"))),

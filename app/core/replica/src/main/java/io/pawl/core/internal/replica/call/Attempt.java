@@ -12,6 +12,7 @@ import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -97,12 +98,22 @@ final class Attempt implements Proposer {
     call.waitFor(description);
   }
 
+  /**
+   * When the call becomes too late to start a step that can take this long. A call with a short
+   * timeout gets the first half of it in any case.
+   */
+  long lateAtNanos(Duration step) {
+    Retries retries = call.retries();
+    long timeout = retries.policy().timeout().toNanos();
+    return retries.startNanos() + Math.max(timeout - step.toNanos(), timeout / 2);
+  }
+
   /** Restarts the call's timeout, because what it waits for has made progress. */
   void extendCall() {
     call.extend();
   }
 
-  /** Ends the call with an exception of the application, even if it looks like a transient one. */
+  /** Ends the call with this exception, even if it looks like a transient one. */
   void failCall(Throwable thrown) {
     call.failWithOwn(thrown);
   }

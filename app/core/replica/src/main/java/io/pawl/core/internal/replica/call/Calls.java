@@ -64,6 +64,7 @@ public final class Calls {
   private final Call.Host host;
   private final ApplicationExecutors threads;
   private final Watches watches;
+  private final WaitingLine line;
 
   private final TransactionMemory memory = new TransactionMemory();
   private final TransactionCounts counts = new TransactionCounts();
@@ -93,6 +94,7 @@ public final class Calls {
     this.host = new Call.Host(serving, scheduler, entropy, wording);
     this.threads = threads;
     this.watches = new Watches(new WatchReads(), scheduler, threads.watches());
+    this.line = new WaitingLine(scheduler);
   }
 
   /** Runs a function until one of its runs commits, or the timeout passes. */
@@ -199,7 +201,8 @@ public final class Calls {
             Duration.ZERO,
             CoreError.TRANSACTION_TIMED_OUT);
     TransactionAttempts<T> attempts =
-        new TransactionAttempts<>(mode, function, functionThreads, memory.newShare(), counts);
+        new TransactionAttempts<>(
+            mode, function, functionThreads, memory.newShare(), new Claimant(line), counts);
     Call<T> call = new Call<>(host, policy, attempts);
     call.onEnd(attempts::close);
     return call;

@@ -38,7 +38,7 @@ final class TransactionAttempts<T> implements Call.Body<T> {
   private final Executor applicationThreads;
   private final TransactionMemory.Share memory;
   private final TransactionCounts counts;
-  private final Claimant claimant = new Claimant();
+  private final Claimant claimant;
 
   /** Changed only by {@link #transition}. */
   private volatile TransactionState<T> state = TransactionState.initial();
@@ -48,11 +48,13 @@ final class TransactionAttempts<T> implements Call.Body<T> {
       Run.Function<T> function,
       Executor applicationThreads,
       TransactionMemory.Share memory,
+      Claimant claimant,
       TransactionCounts counts) {
     this.mode = mode;
     this.function = function;
     this.applicationThreads = applicationThreads;
     this.memory = memory;
+    this.claimant = claimant;
     this.counts = counts;
   }
 

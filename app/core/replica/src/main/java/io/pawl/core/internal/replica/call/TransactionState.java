@@ -103,7 +103,8 @@ record TransactionState<T>(Phase<T> phase, boolean isCurrent, int losses) {
     throw unexpected(event);
   }
 
-  private static Fault conflict() {
+  /** Makes the call back off, and run its function again. */
+  static Fault conflict() {
     return CoreError.TRANSACTION_CONFLICT.fault("Another transaction has used the same rows.");
   }
 

@@ -11,4 +11,9 @@ record WantedKeys(Footprint reads, Footprint writes) {
   static WantedKeys covering(Changes changes) {
     return new WantedKeys(changes.keysRead().widened(), changes.keysWritten().widened());
   }
+
+  /** Whether claims on these keys and on the other's would conflict. */
+  boolean conflictsWith(WantedKeys other) {
+    return writes.intersects(other.reads) || reads.intersects(other.writes);
+  }
 }

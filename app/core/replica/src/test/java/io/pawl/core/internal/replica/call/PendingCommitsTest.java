@@ -42,7 +42,12 @@ final class PendingCommitsTest {
             new Call.Host(() -> member.replica, member.time, TestStates.ENTROPY, Wording.NONE),
             policy,
             new TransactionAttempts<>(
-                CallMode.TRANSACT, PUT, functions::add, memory.newShare(), new TransactionCounts()))
+                CallMode.TRANSACT,
+                PUT,
+                functions::add,
+                memory.newShare(),
+                new Claimant(new WaitingLine(member.time)),
+                new TransactionCounts()))
         .start();
     member.time.runUntil(() -> !functions.isEmpty());
 

@@ -9,15 +9,19 @@ import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.store.Direction;
+import io.pawl.core.internal.replica.transaction.ClaimQueue;
 import io.pawl.core.internal.replica.transaction.Run;
+import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.commit.Write;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A follower with the {@link RawLedger}, whose rows a test changes through another member. */
 final class ScriptedRows {
@@ -53,6 +57,23 @@ final class ScriptedRows {
 
   static String get(Run run, String key) {
     return run.get(storedKey(key)).flatMap(Bytes::decodeUtf8).orElse("none");
+  }
+
+  static int count(Run run, String key) {
+    return run.get(storedKey(key)).map(Rows::string).map(Integer::parseInt).orElse(0);
+  }
+
+  /** Returns the new count. */
+  static int increment(Run run, String key) {
+    int count = count(run, key) + 1;
+    run.put(storedKey(key), Bytes.utf8(Integer.toString(count)), () -> {});
+    return count;
+  }
+
+  /** Another node's claim to update a row, with the longest possible turn. */
+  static Claim foreignClaim(long id, String key) {
+    Footprint row = Footprint.of(Stream.of(Footprint.rangeOf(storedKey(key))));
+    return new Claim(id, /* node= */ id, ClaimQueue.MAX_TURN.toMillis(), row, row);
   }
 
   static List<String> scan(Run run, Direction direction, int limit) {

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.call;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.transaction.ClaimQueue;
+import io.pawl.domain.commit.Claim;
+import io.pawl.domain.commit.Commit;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Result;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * A {@link Claim} that this node has proposed, and must end with a commit or a release. A claim
+ * changes no row, so no call's {@link Doubts} include it. Thread-safe.
+ */
+final class OpenClaim {
+  private final Replica replica;
+  private final Claim claim;
+  private final CompletableFuture<Result> response;
+  private final CompletableFuture<Void> turn;
+
+  private OpenClaim(
+      Replica replica,
+      Claim claim,
+      CompletableFuture<Result> response,
+      CompletableFuture<Void> turn) {
+    this.replica = replica;
+    this.claim = claim;
+    this.response = response;
+    this.turn = turn;
+  }
+
+  /** Proposes a new claim in the background. */
+  static OpenClaim propose(WantedKeys keys, Duration turn, Replica replica) {
+    Claim claim =
+        new Claim(
+            replica.ports().entropy().nextBytes(Long.BYTES).getLong(),
+            replica.storage().transactions().node().bits(),
+            turn.toMillis(),
+            keys.reads(),
+            keys.writes());
+    CompletableFuture<Result> response = proposeInBackground(claim, replica);
+    return new OpenClaim(
+        replica, claim, response, response.thenCompose(it -> awaitTurn(claim, it, replica)));
+  }
+
+  private static CompletableFuture<Result> proposeInBackground(Command command, Replica replica) {
+    try {
+      return replica
+          .ports()
+          .scheduler()
+          .blocking(() -> replica.consensus().proposeOwn(command))
+          .thenCompose(response -> response);
+    } catch (RejectedExecutionException stopped) {
+      return failedFuture(stopped);
+    }
+  }
+
+  private static CompletableFuture<Void> awaitTurn(Claim claim, Result response, Replica replica) {
+    if (!(response instanceof Result.Done)) {
+      return failedFuture(TransactionState.conflict());
+    }
+    ClaimQueue queue = replica.storage().transactions().claims();
+    CompletableFuture<Void> applied =
+        queue.contains(claim) ? completedFuture(null) : replica.consensus().catchUp();
+    return applied.thenCompose(done -> queue.turnOf(claim.id()));
+  }
+
+  long id() {
+    return claim.id();
+  }
+
+  boolean conflictsWith(WantedKeys keys) {
+    return claim.conflictsWith(keys.reads(), keys.writes());
+  }
+
+  /**
+   * Completes once the turn has begun, on a thread that must not block. Fails if the claim may not
+   * have reached the queue.
+   */
+  CompletableFuture<Void> turn() {
+    return turn;
+  }
+
+  /**
+   * Ends the claim without a write, so that others need not wait until its turn runs out. The
+   * release waits for the claim's response, because it could otherwise overtake the claim.
+   */
+  void release() {
+    var unused =
+        response.handle((result, thrown) -> proposeInBackground(Commit.releasing(id()), replica));
+  }
+}
