@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.call;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.ScriptedLog;
+import io.pawl.core.internal.replica.ScriptedPeers;
+import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.clock.TrustedClock;
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.keys.StoreEraser;
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.fault.Wording;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.Result;
+import io.pawl.ports.system.Scheduler;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Phaser;
+import java.util.function.Supplier;
+
+/**
+ * The production {@link Replica} on real threads, with a log that commits at once. Backoffs end at
+ * once too, but neither calls nor turns time out, so no timer can make up for a lost wake-up.
+ */
+final class ThreadedMember implements AutoCloseable {
+  private final TrackedThreads threads = new TrackedThreads();
+  private final Replica replica;
+
+  ThreadedMember() {
+    ScriptedPeers peers = new ScriptedPeers();
+    ScriptedLog log = new InstantLog();
+    Replica.Settings settings =
+        new Replica.Settings(
+            CommitSlice.CATALOG,
+            TestStates.CLUSTER,
+            peers.n1.member.name(),
+            /* isFirstMember= */ true,
+            new Replica.Ports(
+                TestStates.KEK, peers, TestStates.ENTROPY, threads, new TrustedClock(threads)),
+            /* reservedBytes= */ 0,
+            version -> {},
+            any -> peers.n1.status(),
+            StoreEraser.NONE,
+            () -> {},
+            failure -> {});
+    replica =
+        Replica.open(
+            settings, TestStates.newStore(CommitSlice.CATALOG), it -> log.deliverTo(it.applier()));
+    commit(replica.keys().generator().bootstrap(replica.state()));
+    replica.keys().cipher().sealer(Threads.DIRECT).join();
+  }
+
+  Calls newCalls() {
+    return new Calls(
+        () -> replica,
+        threads,
+        TestStates.ENTROPY,
+        new ApplicationExecutors(threads, threads, threads, ApplicationExecutors.Caller.BLOCKS),
+        Wording.NONE);
+  }
+
+  void commit(Command command) {
+    replica.consensus().proposeOwn(command).join().orThrow();
+  }
+
+  boolean hasClaims() {
+    return !replica.storage().transactions().claims().isEmpty();
+  }
+
+  /** Waits until no task is left. Whatever is unfinished by then will never finish. */
+  void awaitIdle() {
+    threads.tasks.arriveAndAwaitAdvance();
+  }
+
+  @Override
+  public void close() {
+    threads.pool.shutdownNow();
+    replica.close();
+  }
+
+  private static final class InstantLog extends ScriptedLog {
+    InstantLog() {
+      super(CommitSlice.CATALOG);
+    }
+
+    @Override
+    public synchronized CompletableFuture<Result> propose(Proposal proposal) {
+      Result result = commit(proposal);
+      catchUp();
+      return completedFuture(result);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> readBarrier() {
+      return completedFuture(true);
+    }
+  }
+
+  private static final class TrackedThreads implements Scheduler, Executor {
+    private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(1);
+
+    final ExecutorService pool = Executors.newFixedThreadPool(4);
+
+    /** Has one party for the test, and one for each task that has not returned. */
+    final Phaser tasks = new Phaser(1);
+
+    @Override
+    public void execute(Runnable task) {
+      tasks.register();
+      pool.execute(
+          () -> {
+            try {
+              task.run();
+            } finally {
+              tasks.arriveAndDeregister();
+            }
+          });
+    }
+
+    @Override
+    public long millis() {
+      return 0;
+    }
+
+    @Override
+    public long nanos() {
+      return 0;
+    }
+
+    @Override
+    public CompletableFuture<Void> after(Duration delay) {
+      return delay.compareTo(SHORTEST_TIMEOUT) < 0
+          ? CompletableFuture.runAsync(() -> {}, this)
+          : new CompletableFuture<>();
+    }
+
+    @Override
+    public <T> CompletableFuture<T> blocking(Supplier<T> task) {
+      return CompletableFuture.supplyAsync(task, this);
+    }
+  }
+}
