@@ -1,5 +1,6 @@
 """Measures whether the core's calls make progress beside others, on each storage engine."""
 
+import math
 import statistics
 from concurrent.futures import ThreadPoolExecutor
 
@@ -7,9 +8,11 @@ import embedded
 from clusters import ENGINES, MEMBERS
 from report import Table, per_second
 from script import progress
-from turns import alternate
+from turns import alternate, settle
 
 CALLERS_PER_MEMBER = 4
+OVERLOADS = (2, 10)
+CROWD = 3_000
 ACCOUNTS = 500_000
 TRANSFER_RATE = 200
 INCREMENT_RATE = 20
@@ -28,10 +31,35 @@ def on_every_member(cluster, *command):
         return [line for response in responses for line in response]
 
 
+def commits_of(cluster, *command):
+    return list(map(int, on_every_member(cluster, *command)))
+
+
 def hot_row(cluster, seconds):
-    commits = list(map(int, on_every_member(cluster, "compete", CALLERS_PER_MEMBER, seconds)))
+    commits = commits_of(cluster, "compete", CALLERS_PER_MEMBER, seconds)
     yield "One row, 12 callers: commits per second", sum(commits) / seconds
     yield "The slowest caller's percentage of an equal share", 100 * min(commits) / statistics.mean(commits)
+
+
+def overloaded_row(cluster, seconds):
+    """The capacity is the rate of the 12 callers. It grows while the JIT compiler is busy, so each
+    case is compared with the higher of the rates before and after it."""
+
+    def rate(*command):
+        return sum(commits_of(cluster, *command, seconds)) / seconds
+
+    def capacity():
+        settle([cluster])
+        return rate("compete", CALLERS_PER_MEMBER)
+
+    before = capacity()
+    for factor in OVERLOADS:
+        kept = rate("overload", math.ceil(factor * before / len(MEMBERS)))
+        after = capacity()
+        yield f"Offered {factor} times its capacity: percentage of its rate", 100 * kept / max(before, after)
+        before = after
+    kept = rate("crowd", CROWD // len(MEMBERS))
+    yield f"With {CROWD:,} callers: percentage of its rate", 100 * kept / max(before, capacity())
 
 
 def slow_update(cluster, seconds):
@@ -90,9 +118,13 @@ def compare(clusters, arguments):
         progress(f"Warming up {cluster.name} for {arguments.warm_up} s")
         on_every_member(cluster, "listen")
         on_every_member(cluster, "compete", CALLERS_PER_MEMBER, arguments.warm_up)
-    for workload in (hot_row, slow_update, watch_latency, idle_watches):
+    workloads = [hot_row, overloaded_row]
+    if not arguments.quick:
+        workloads += [slow_update, watch_latency, idle_watches]
+    for workload in workloads:
         for cluster in alternate(clusters, arguments.runs):
             record(cluster, workload(cluster, arguments.seconds))
-    for cluster in alternate(clusters, runs=1):
-        record(cluster, long_read(cluster))
+    if not arguments.quick:
+        for cluster in alternate(clusters, runs=1):
+            record(cluster, long_read(cluster))
     table.print()

@@ -14,6 +14,7 @@ import io.pawl.core.Database;
 import io.pawl.core.KeyRange;
 import io.pawl.core.Page;
 import io.pawl.core.Table;
+import io.pawl.core.Transaction;
 import io.pawl.core.View;
 import io.pawl.core.Watch;
 import java.time.Duration;
@@ -41,6 +42,8 @@ import java.util.stream.Stream;
  * <pre>
  * compete CALLERS SECONDS    increments one row, and prints each caller's commits
  * increments RATE SECONDS    the same at a steady rate, and prints the commits
+ * overload RATE SECONDS      the same beyond the row's capacity, with a short timeout
+ * crowd CALLERS SECONDS      like compete, for many callers, and prints their total commits
  * slow-update                takes 200 ms to increment that row, and prints the milliseconds in all
  * accounts COUNT             creates that many accounts
  * transfers RATE             starts to move money between them
@@ -76,6 +79,8 @@ final class Progress {
     return switch (command) {
       case "compete" -> compete(in.nextInt(), in.nextInt());
       case "increments" -> increments(in.nextInt(), in.nextInt());
+      case "overload" -> overload(in.nextInt(), in.nextInt());
+      case "crowd" -> crowd(in.nextInt(), in.nextInt());
       case "slow-update" -> slowUpdate();
       case "accounts" -> createAccounts(in.nextInt());
       case "transfers" -> startTransfers(in.nextInt());
@@ -108,7 +113,24 @@ final class Progress {
   }
 
   private CompletableFuture<Void> increment() {
-    return database.run(tx -> tx.put(COUNTS, "hot", tx.get(COUNTS, "hot").orElse(0L) + 1));
+    return database.run(Progress::addOne);
+  }
+
+  private static void addOne(Transaction tx) {
+    tx.put(COUNTS, "hot", tx.get(COUNTS, "hot").orElse(0L) + 1);
+  }
+
+  private List<Long> overload(int rate, int seconds) {
+    return List.of(newOverload(seconds).commitsAtRate(rate));
+  }
+
+  private List<Long> crowd(int callers, int seconds) throws InterruptedException {
+    return List.of(newOverload(seconds).commitsOfCallers(callers));
+  }
+
+  private Overload newOverload(int seconds) {
+    return new Overload(
+        timeout -> database.run(timeout, Progress::addOne), Duration.ofSeconds(seconds));
   }
 
   private List<Long> increments(int rate, int seconds) {
