@@ -31,6 +31,7 @@ import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.support.FileIdentity;
 import io.pawl.ports.support.Halts;
 import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.support.ThreadOwner;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -169,7 +170,7 @@ final class RatisLog implements RunningLog {
       RatisLog log = new RatisLog(settings, applier, cipher, resources);
       log.server.start();
       log.health.start();
-      Halts.listen(log.halted, halt);
+      Halts.listen(resources.add(new ThreadOwner()), log.halted, halt);
       return log;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       resources.closeAfter(e);

@@ -2,9 +2,9 @@
 package io.pawl.adapters.ratis.transport;
 
 import com.google.common.primitives.Ints;
-import io.pawl.ports.support.CachedThreads;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.grpc.internal.GrpcUtil;
@@ -36,12 +36,14 @@ public final class NetworkThreads implements AutoCloseable {
   /** Keeps gRPC from shutting down the pool for callbacks while a channel is being replaced. */
   private final Executor callbacks = SharedResourceHolder.get(GrpcUtil.SHARED_CHANNEL_EXECUTOR);
 
-  private final ExecutorService blockingCalls = new CachedThreads("pawl-member-call");
+  private final ThreadOwner owner = new ThreadOwner();
+  private final Executor blockingCalls = owner.pool(ThreadRole.MEMBER_CALL, ThreadOwner.UNLIMITED);
 
   /** One loop per two cores, and at most four, since a member has few connections. */
   private static EventLoopGroup newEventLoops() {
     int size = Ints.constrainToRange(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
-    ThreadFactory threads = new DefaultThreadFactory("pawl-member-io", /* daemon= */ true);
+    ThreadFactory threads =
+        new DefaultThreadFactory(ThreadRole.MEMBER_IO.prefix(), /* daemon= */ true);
     return Epoll.isAvailable()
         ? new EpollEventLoopGroup(size, threads)
         : new NioEventLoopGroup(size, threads);
@@ -77,7 +79,7 @@ public final class NetworkThreads implements AutoCloseable {
           .shutdownGracefully(/* quietPeriod= */ 0, SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
           .awaitUninterruptibly(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
-    blockingCalls.shutdown();
+    owner.close();
     SharedResourceHolder.release(GrpcUtil.SHARED_CHANNEL_EXECUTOR, callbacks);
   }
 }

@@ -6,6 +6,8 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
@@ -20,9 +22,9 @@ final class OwnThread {
   /** Waits for the task, and throws what it throws. The caller's interrupt flag is preserved. */
   static <T> T call(Supplier<T> task) {
     FutureTask<T> result = new FutureTask<>(() -> JavaWording.call(task));
-    Thread thread = new Thread(result, "pawl-builder");
-    thread.start();
-    Uninterruptibles.joinUninterruptibly(thread);
+    try (ThreadOwner threads = new ThreadOwner()) {
+      Uninterruptibles.joinUninterruptibly(threads.start(ThreadRole.OPERATION, result));
+    }
     try {
       return requireNonNull(Futures.getDone(result));
     } catch (ExecutionException e) {

@@ -60,7 +60,8 @@ final class ModuleRules {
           .whereLayer("node")
           .mayOnlyAccessLayers("domain", "ports", "support", "protocol", "replica")
           .whereLayer("api")
-          .mayOnlyAccessLayers("domain", "ports", "adapters", "protocol", "kek", "replica", "node")
+          .mayOnlyAccessLayers(
+              "domain", "ports", "support", "adapters", "protocol", "kek", "replica", "node")
           .whereLayer("simulation")
           .mayOnlyAccessLayers("domain", "ports", "support", "replica", "api", "testkit");
 

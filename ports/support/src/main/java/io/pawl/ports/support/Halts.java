@@ -17,8 +17,9 @@ public final class Halts {
    * runs on its own thread, so it may wait for the thread that has failed. The listener's thread
    * starts now, because the failure may be that no more threads can be started.
    */
-  public static void listen(CompletableFuture<Fault> reason, Consumer<Fault> listener) {
-    new Thread(() -> await(reason, listener), "pawl-halt").start();
+  public static void listen(
+      ThreadOwner threads, CompletableFuture<Fault> reason, Consumer<Fault> listener) {
+    threads.start(ThreadRole.HALT, () -> await(reason, listener));
   }
 
   private static void await(CompletableFuture<Fault> reason, Consumer<Fault> listener) {

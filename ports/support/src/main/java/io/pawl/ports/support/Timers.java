@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.support;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
@@ -9,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -23,24 +22,29 @@ public final class Timers {
   /** Applies while no node is open. It is short, so that a closed node leaves no thread behind. */
   private static final Duration UNUSED_KEEP_ALIVE = Duration.ofMillis(50);
 
-  private static final ThreadPoolExecutor POOL = new CachedThreads("pawl-worker");
+  private static final Pool POOL =
+      new Pool(threadsOf(ThreadRole.WORKER), Integer.MAX_VALUE, Integer.MAX_VALUE, Pool.KEEP_ALIVE);
 
   /** Takes the place of the common pool. Its tasks may block. */
   public static final Executor WORKERS = POOL;
 
   private static final ScheduledThreadPoolExecutor TIMER =
-      new ScheduledThreadPoolExecutor(
-          1, new ThreadFactoryBuilder().setNameFormat("pawl-timer").setDaemon(true).build());
+      new ScheduledThreadPoolExecutor(1, threadsOf(ThreadRole.TIMER));
 
   @GuardedBy("Timers.class")
   private static int users;
 
   static {
     TIMER.setRemoveOnCancelPolicy(true);
+    TIMER.setKeepAliveTime(UNUSED_KEEP_ALIVE.toNanos(), TimeUnit.NANOSECONDS);
     endIdleThreads();
   }
 
   private Timers() {}
+
+  private static ThreadFactory threadsOf(ThreadRole role) {
+    return role.newFactory(Thread.currentThread().getThreadGroup(), Timers.class.getClassLoader());
+  }
 
   /**
    * Keeps the threads until the result is closed, which must happen only once. Meanwhile, timers
@@ -48,7 +52,7 @@ public final class Timers {
    */
   public static synchronized AutoCloseable retain() {
     TIMER.allowCoreThreadTimeOut(false);
-    keepIdleThreadsFor(CachedThreads.KEEP_ALIVE);
+    POOL.keepIdleThreads(true);
     TIMER.prestartCoreThread();
     users++;
     return Timers::release;
@@ -61,13 +65,8 @@ public final class Timers {
   }
 
   private static void endIdleThreads() {
-    keepIdleThreadsFor(UNUSED_KEEP_ALIVE);
+    POOL.keepIdleThreads(false);
     TIMER.allowCoreThreadTimeOut(true);
-  }
-
-  private static void keepIdleThreadsFor(Duration idle) {
-    TIMER.setKeepAliveTime(idle.toNanos(), TimeUnit.NANOSECONDS);
-    POOL.setKeepAliveTime(idle.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** Runs a task that does not block after a delay. */

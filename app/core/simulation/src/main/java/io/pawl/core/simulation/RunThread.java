@@ -5,9 +5,12 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -25,9 +28,12 @@ final class RunThread {
   /** Waits for a run, and returns what it has thrown. */
   static Optional<Throwable> failureOf(Runnable run) {
     FutureTask<Boolean> task = new FutureTask<>(run, true);
-    Thread thread = new Thread(task, "pawl-simulation");
-    thread.setDaemon(true);
-    thread.start();
+    try (ThreadOwner threads = new ThreadOwner()) {
+      return await(task, threads.start(ThreadRole.SIMULATION, task));
+    }
+  }
+
+  private static Optional<Throwable> await(Future<?> task, Thread thread) {
     while (!isJoining(thread)) {
       try {
         Uninterruptibles.getUninterruptibly(task, POLL_MILLIS, TimeUnit.MILLISECONDS);

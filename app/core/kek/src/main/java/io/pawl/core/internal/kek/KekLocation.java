@@ -150,7 +150,9 @@ public sealed interface KekLocation {
 
     /** Like {@link #open()}, with another timeout for each request to the service. */
     public Kek open(Duration timeout) {
-      return new TransitKek(key, new KeyServiceClient(key, tokenFile, caFile, timeout));
+      KeyServiceClient client = new KeyServiceClient(key, tokenFile, caFile, timeout);
+      client.startRenewing();
+      return new TransitKek(key, client);
     }
 
     @Override

@@ -5,13 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.core.internal.protocol.CloseableHttpClient;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
-import io.pawl.ports.support.CachedThreads;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,9 +26,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
@@ -52,11 +51,11 @@ final class KeyServiceClient implements AutoCloseable {
   private final Path tokenFile;
   private final Duration timeout;
   private final CloseableHttpClient http;
-  private final ScheduledExecutorService renewer =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("pawl-kek-token").setDaemon(true).build());
+  private final ThreadOwner threads = new ThreadOwner();
 
-  // Confined to the renewer's thread.
+  private volatile boolean isClosed;
+
+  // Only renewals use these, and they never overlap.
   private String renewedToken = "";
   private boolean wasRenewable;
   private long renewalDue;
@@ -72,8 +71,15 @@ final class KeyServiceClient implements AutoCloseable {
     this.tokenFile = tokenFile;
     HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
     caFile.map(Credentials::trusting).ifPresent(builder::sslContext);
-    this.http = new CloseableHttpClient(builder, new CachedThreads("pawl-kek-client"));
-    var unused = renewer.scheduleWithFixedDelay(this::renewIfDue, 0, 1, SECONDS);
+    this.http =
+        new CloseableHttpClient(
+            builder, threads.pool(ThreadRole.KEK_CLIENT, ThreadOwner.UNLIMITED));
+  }
+
+  /** Starts to renew the token in the background, until this client is closed. */
+  void startRenewing() {
+    Executor renewer = threads.pool(ThreadRole.KEK_TOKEN, 1);
+    var unused = threads.repeat(renewer, Duration.ZERO, Duration.ofSeconds(1), this::renewIfDue);
   }
 
   /** Returns the response, whatever its status. Redirects are not followed. */
@@ -161,7 +167,7 @@ final class KeyServiceClient implements AutoCloseable {
       }
       lastFailure = "";
     } catch (Fault e) {
-      if (!e.detail().equals(lastFailure) && !renewer.isShutdown()) {
+      if (!e.detail().equals(lastFailure) && !isClosed) {
         LOG.log(System.Logger.Level.WARNING, "Cannot renew the KEK's token. " + e.detail());
       }
       lastFailure = e.detail();
@@ -182,7 +188,8 @@ final class KeyServiceClient implements AutoCloseable {
 
   @Override
   public void close() {
-    renewer.shutdownNow();
+    isClosed = true;
     http.close();
+    threads.close();
   }
 }

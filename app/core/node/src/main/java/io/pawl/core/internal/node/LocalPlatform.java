@@ -33,15 +33,19 @@ final class LocalPlatform implements Platform {
   private final NodeResources node;
   private final DataDirectory directory;
   private final FirstMembers firstMembers;
-  private final Function<MemberIdentity, RunningMember> launcher;
+  private volatile Optional<Function<MemberIdentity, RunningMember>> launcher = Optional.empty();
 
   private volatile Optional<RunningMember> runningMember = Optional.empty();
 
-  LocalPlatform(NodeResources node, Function<MemberIdentity, RunningMember> launcher) {
+  LocalPlatform(NodeResources node) {
     this.node = node;
     this.directory = node.directory();
     this.firstMembers = new FirstMembers(node.storage());
-    this.launcher = launcher;
+  }
+
+  /** Must precede the first effect. A member needs the frontend, which needs the lifecycle. */
+  void launchWith(Function<MemberIdentity, RunningMember> start) {
+    launcher = Optional.of(start);
   }
 
   /** The member that has started and has not been stopped. Any thread may call this. */
@@ -101,7 +105,7 @@ final class LocalPlatform implements Platform {
     if (directory.logOf(member).isErased()) {
       throw LogError.LOG_DAMAGED.fault("%s is missing or empty.", directory.filesOf(member).log());
     }
-    runningMember = Optional.of(launcher.apply(member));
+    runningMember = Optional.of(launcher.orElseThrow().apply(member));
   }
 
   @Override

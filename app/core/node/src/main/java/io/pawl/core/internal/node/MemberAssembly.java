@@ -92,7 +92,10 @@ final class MemberAssembly {
     repeat(new Housekeeping(node, replica, monitor).list(storage.erasure(), backups), resources);
     resources
         .add(new Scrubber(storage.store(), log, frontend::onScrub, failure::complete))
-        .start(node.settings().limits().scrubInterval());
+        .start(
+            node.threads().owner(),
+            node.threads().scrub(),
+            node.settings().limits().scrubInterval());
     return new RunningMember(self, replica, admission, monitor, backups, failure, resources);
   }
 

@@ -32,7 +32,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kek keeps the keys that it has unwrapped across attempts to join or to start
  * @param memberCredentials this node's certificate and CAs; null without TLS
- * @param shutdownNotice present once the node is shutting down, and so must neither be ready nor
- *     lead
  */
 record NodeResources(
     Build build,
@@ -50,12 +47,16 @@ record NodeResources(
     CachingKek kek,
     @Nullable MemberCredentials memberCredentials,
     PeerClient peers,
-    SystemScheduler scheduler,
+    NodeThreads threads,
     TrustedClock clock,
     Entropy entropy,
     Optional<ScheduledBackups> backups,
     NodeWarnings warnings,
-    Supplier<Optional<String>> shutdownNotice) {
+    ShutdownNotice shutdownNotice) {
+
+  SystemScheduler scheduler() {
+    return threads.background();
+  }
 
   Catalog catalog() {
     return build.catalog();
@@ -66,7 +67,7 @@ record NodeResources(
   }
 
   Replica.Ports ports() {
-    return new Replica.Ports(kek, peers, entropy, scheduler, clock);
+    return new Replica.Ports(kek, peers, entropy, scheduler(), clock);
   }
 
   NodeStorage storage() {
@@ -126,7 +127,7 @@ record NodeResources(
         certificate(),
         Optional.of(
             new MemberStatus.Clock(
-                Instant.ofEpochMilli(scheduler.millis()), clockProblem.isEmpty())),
+                Instant.ofEpochMilli(scheduler().millis()), clockProblem.isEmpty())),
         settings.diskSpace(),
         rows,
         writesRefused,
@@ -138,7 +139,7 @@ record NodeResources(
   /** Measures the disk, and may read the TLS files. */
   NodeCondition condition(Optional<String> foreignPeer) {
     return new NodeCondition(
-        Instant.ofEpochMilli(scheduler.millis()),
+        Instant.ofEpochMilli(scheduler().millis()),
         certificate(),
         backups.map(ScheduledBackups::status),
         settings.diskSpace(),

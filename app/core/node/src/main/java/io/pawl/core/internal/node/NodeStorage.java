@@ -17,6 +17,8 @@ import io.pawl.ports.system.Entropy;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 
 /** The resources needed to work on a node's files without starting it. */
 record NodeStorage(
@@ -37,12 +39,8 @@ record NodeStorage(
         new DiskLocation(
             new DiagnosingEngine(settings.engine()), directory.filesOf(member)::storeDirectory);
     StoreEncryption encryption = new StoreEncryption(catalog, member.clusterId(), kek, entropy);
-    ExecutorService indexer =
-        Executors.newSingleThreadExecutor(task -> new Thread(task, "pawl-row-pipe"));
-    try {
-      return LocalStore.open(location, encryption, use, indexer);
-    } finally {
-      indexer.shutdown();
+    try (ThreadOwner threads = new ThreadOwner()) {
+      return LocalStore.open(location, encryption, use, threads.pool(ThreadRole.ROW_PIPE, 1));
     }
   }
 

@@ -4,7 +4,6 @@ package io.pawl.core.internal.node;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Throwables;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.node.directory.DataDirectory;
@@ -21,24 +20,23 @@ import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.core.internal.node.monitor.NodeObserver;
 import io.pawl.core.internal.node.monitor.Vitals;
 import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
 import io.pawl.ports.support.Halts;
+import io.pawl.ports.support.ThreadRole;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the node's {@link Lifecycle} on one thread. Queries only read the latest state, so probes
@@ -54,21 +52,17 @@ final class Supervisor implements Standby, AutoCloseable {
   /** A copy of {@link #halted} that closing cancels, which ends the listener's thread. */
   private final CompletableFuture<Fault> haltNotice = halted.copy();
 
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(
-          new ThreadFactoryBuilder().setNameFormat("pawl-lifecycle").build());
+  private final Executor thread;
 
   private final AtomicInteger creationAttempts = new AtomicInteger();
   private volatile boolean isClosed;
-
-  /** Null until {@link #open}, because creating a frontend takes this object. */
-  private volatile @Nullable Frontend frontend;
 
   Supervisor(NodeResources node) {
     NodeSettings settings = node.settings();
     this.node = node;
 
-    this.platform = new LocalPlatform(node, this::launch);
+    this.thread = node.threads().owner().pool(ThreadRole.LIFECYCLE, 1);
+    this.platform = new LocalPlatform(node);
     this.interpreter =
         new Interpreter(
             Lifecycle.of(
@@ -86,15 +80,15 @@ final class Supervisor implements Standby, AutoCloseable {
    *
    * @throws Fault if the node cannot continue
    */
-  void open(Frontend served) {
-    frontend = served;
+  void start(Frontend frontend) {
+    platform.launchWith(self -> launch(self, frontend));
     DataDirectory directory = node.directory();
     directory.identity().ifPresent(self -> request(new Event.Opened(self, directory.isCopy())));
   }
 
   /** Calls back at most once, on a thread that may close this object, if the node must exit. */
   void onHalt(Consumer<Fault> halt) {
-    Halts.listen(haltNotice, halt);
+    Halts.listen(node.threads().owner(), haltNotice, halt);
   }
 
   /** Halts the node, because one of its threads has failed in a way that nothing handles. */
@@ -243,6 +237,11 @@ final class Supervisor implements Standby, AutoCloseable {
         : Optional.empty();
   }
 
+  /** Returns the replica of the member that is {@link #serving}, or throws why there is none. */
+  Replica servingReplica() {
+    return serving().orElseThrow(this::refusal).replica();
+  }
+
   @Override
   public Optional<StoredMember> storedMember() {
     return lifecycle().state().suspended().map(member -> new SuspendedMember(node, member));
@@ -272,18 +271,24 @@ final class Supervisor implements Standby, AutoCloseable {
 
   /** Runs a task between two events, and waits for it. */
   void run(Runnable task) {
-    await(submit(Executors.callable(task, true)));
+    await(
+        submit(
+            () -> {
+              task.run();
+              return true;
+            }));
   }
 
-  private <T> Future<T> submit(Callable<T> task) {
+  private <T> Future<T> submit(Supplier<T> task) {
     try {
-      return thread.submit(
+      return CompletableFuture.supplyAsync(
           () -> {
             if (isClosed) {
               throw shuttingDown();
             }
-            return task.call();
-          });
+            return task.get();
+          },
+          thread);
     } catch (RejectedExecutionException closed) {
       return CompletableFuture.failedFuture(shuttingDown());
     }
@@ -320,9 +325,8 @@ final class Supervisor implements Standby, AutoCloseable {
     return lifecycle();
   }
 
-  private RunningMember launch(MemberIdentity self) {
-    RunningMember started =
-        new MemberAssembly(self, node, requireNonNull(frontend), this::lifecycle).start();
+  private RunningMember launch(MemberIdentity self, Frontend frontend) {
+    RunningMember started = new MemberAssembly(self, node, frontend, this::lifecycle).start();
     var unused = started.failure().thenApply(fault -> submit(() -> onFailure(started, fault)));
     return started;
   }
@@ -338,12 +342,7 @@ final class Supervisor implements Standby, AutoCloseable {
   public void close() {
     isClosed = true;
     haltNotice.cancel(false);
-    try {
-      await(thread.submit(platform::stop, true));
-    } finally {
-      // An executor that is shut down while another caller starts its thread never runs its queue.
-      thread.shutdown();
-    }
+    await(CompletableFuture.runAsync(platform::stop, thread).thenApply(stopped -> true));
   }
 
   private record SuspendedMember(NodeResources node, Suspension member) implements StoredMember {

@@ -13,9 +13,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.RejectedExecutionException;
 
 /**
  * An {@link HttpClient} that ends its threads when it is closed. In Java 17, a client keeps them
@@ -23,13 +22,15 @@ import java.util.concurrent.RejectedExecutionException;
  */
 public final class CloseableHttpClient implements AutoCloseable {
   private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
-  private final ExecutorService threads;
+  private final Executor threads;
   private final HttpClient client;
+  private volatile boolean isClosed;
 
   /**
-   * @param threads an unbounded pool, which this client shuts down when it is closed
+   * @param threads an unbounded pool. It must accept tasks even after this client is closed,
+   *     because the JDK submits some while it shuts the client down
    */
-  public CloseableHttpClient(HttpClient.Builder builder, ExecutorService threads) {
+  public CloseableHttpClient(HttpClient.Builder builder, Executor threads) {
     this.threads = threads;
     client = builder.executor(threads).build();
   }
@@ -45,17 +46,17 @@ public final class CloseableHttpClient implements AutoCloseable {
       HttpRequest request, HttpResponse.BodyHandler<T> body) {
     CompletableFuture<HttpResponse<T>> response = new CompletableFuture<>();
     pending.add(response);
-    try {
-      FutureTask<HttpResponse<T>> exchange = new FutureTask<>(() -> client.send(request, body));
-      var unused =
-          response.whenComplete(
-              (value, failure) -> {
-                pending.remove(response);
-                exchange.cancel(/* mayInterruptIfRunning= */ true);
-              });
-      threads.execute(() -> complete(exchange, response));
-    } catch (RejectedExecutionException closed) {
+    FutureTask<HttpResponse<T>> exchange = new FutureTask<>(() -> client.send(request, body));
+    var unused =
+        response.whenComplete(
+            (value, failure) -> {
+              pending.remove(response);
+              exchange.cancel(/* mayInterruptIfRunning= */ true);
+            });
+    if (isClosed) {
       response.completeExceptionally(closedException());
+    } else {
+      threads.execute(() -> complete(exchange, response));
     }
     return response;
   }
@@ -82,7 +83,7 @@ public final class CloseableHttpClient implements AutoCloseable {
   /** Fails the pending requests, and closes all connections. Does not block. */
   @Override
   public void close() {
-    threads.shutdown();
+    isClosed = true;
     pending.forEach(response -> response.completeExceptionally(closedException()));
     stopSelector();
   }

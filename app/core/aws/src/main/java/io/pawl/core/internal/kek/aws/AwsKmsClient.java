@@ -7,11 +7,12 @@ import com.google.common.base.Splitter;
 import com.google.common.base.Throwables;
 import com.google.common.io.ByteStreams;
 import com.google.common.primitives.Ints;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,9 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -72,14 +72,8 @@ final class AwsKmsClient implements AutoCloseable {
   private final DefaultCredentialsProvider credentials =
       DefaultCredentialsProvider.builder().reuseLastProviderEnabled(false).build();
 
-  private final ThreadPoolExecutor executor =
-      new ThreadPoolExecutor(
-          THREADS,
-          THREADS,
-          0,
-          NANOSECONDS,
-          new LinkedBlockingQueue<>(),
-          new ThreadFactoryBuilder().setNameFormat("pawl-kek-kms-%d").setDaemon(true).build());
+  private final ThreadOwner threads = new ThreadOwner();
+  private final Executor executor = threads.pool(ThreadRole.KEK_REQUEST, THREADS);
 
   AwsKmsClient(String arn, Optional<URI> endpoint, Duration timeout) {
     this.arn = arn;
@@ -144,7 +138,8 @@ final class AwsKmsClient implements AutoCloseable {
 
   /** Uses another thread, because the SDK's own timeout cannot abort a credential lookup. */
   private <T> T call(Callable<T> request) {
-    Future<T> response = executor.submit(request);
+    FutureTask<T> response = new FutureTask<>(request);
+    executor.execute(response);
     try {
       return response.get(timeout.toNanos(), NANOSECONDS);
     } catch (TimeoutException e) {
@@ -159,7 +154,6 @@ final class AwsKmsClient implements AutoCloseable {
     } finally {
       // Do not interrupt a slow credential lookup, so that the next call finds its result cached.
       response.cancel(false);
-      executor.purge();
     }
   }
 
@@ -191,8 +185,8 @@ final class AwsKmsClient implements AutoCloseable {
 
   @Override
   public void close() {
-    executor.shutdownNow();
-    try (credentials) {
+    try (threads;
+        credentials) {
       kms.close();
     }
   }

@@ -3,7 +3,6 @@ package io.pawl.core.internal.node.backup;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.Comparators;
-import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
@@ -20,34 +19,31 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a node's backups. All file operations run on a daemon thread that only {@link #close}
- * waits for, and only briefly, so a hung backup disk stops neither requests nor a shutdown.
- * Thread-safe.
+ * Writes a node's backups. All file operations run on a thread of their own, so a hung backup disk
+ * stops neither requests nor a shutdown. Thread-safe.
  */
-public final class ScheduledBackups implements AutoCloseable {
+public final class ScheduledBackups {
   /** How often to call {@link #tick}. */
   public static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
 
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
   private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
   private static final Duration MAX_DURATION = Duration.ofHours(1);
-  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   private final BackupSchedule schedule;
   private final NodeName node;
   private final Supplier<Path> staging;
   private final Supplier<Path> ledger;
   private final Scheduler clock;
+  private final Executor thread;
 
   private volatile boolean isAbandoned;
-
-  /** The thread of the latest attempt. */
-  private volatile Optional<Thread> worker = Optional.empty();
 
   @GuardedBy("this")
   private boolean isRunning;
@@ -97,12 +93,14 @@ public final class ScheduledBackups implements AutoCloseable {
       NodeName node,
       Supplier<Path> staging,
       Supplier<Path> ledger,
-      Scheduler clock) {
+      Scheduler clock,
+      Executor thread) {
     this.schedule = schedule;
     this.node = node;
     this.staging = staging;
     this.ledger = ledger;
     this.clock = clock;
+    this.thread = thread;
     this.deadlineNanos = clock.nanos();
   }
 
@@ -129,15 +127,7 @@ public final class ScheduledBackups implements AutoCloseable {
     }
     isRunning = true;
     needsRecheck = false;
-    Thread thread = new Thread(() -> attempt(source), "pawl-backup");
-    thread.setDaemon(true);
-    try {
-      thread.start();
-      worker = Optional.of(thread);
-    } catch (OutOfMemoryError noThread) {
-      fail("failed, and will be retried. " + noThread);
-      finish(MAX_RETRY_DELAY);
-    }
+    thread.execute(() -> attempt(source));
   }
 
   /**
@@ -146,16 +136,6 @@ public final class ScheduledBackups implements AutoCloseable {
    */
   public synchronized void abandon() {
     isAbandoned = true;
-  }
-
-  /** Waits for the abandoned backup to end. Call this once the member has stopped. */
-  @Override
-  public void close() {
-    abandon();
-    worker.ifPresent(thread -> Uninterruptibles.joinUninterruptibly(thread, CLOSE_TIMEOUT));
-    if (worker.filter(Thread::isAlive).isPresent()) {
-      LOG.warn("An abandoned backup is still using {}.", schedule.directory());
-    }
   }
 
   private void attempt(Source source) {

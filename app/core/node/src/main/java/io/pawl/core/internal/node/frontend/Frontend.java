@@ -14,6 +14,7 @@ import io.pawl.domain.fault.Wording;
 import io.pawl.domain.wire.Sentinels;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemScheduler;
+import io.pawl.ports.support.ThreadOwner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -63,18 +64,18 @@ public interface Frontend extends AutoCloseable {
    * @param spool a file on the data disk for a backup, which a restart deletes. Ask for it before
    *     each use, because this throws once the data directory has been replaced
    * @param foreignPeers how many of the known nodes run in another cluster
-   * @param calls available once the frontend is told to listen
    */
   record Context(
       NodeSettings settings,
       Replica.Ports ports,
+      ThreadOwner threads,
       SystemScheduler scheduler,
       @Nullable MemberCredentials credentials,
       Initializer initializer,
       Standby standby,
       Supplier<Path> spool,
       IntSupplier foreignPeers,
-      Supplier<Calls> calls,
+      Calls calls,
       Wording wording) {
     private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
 

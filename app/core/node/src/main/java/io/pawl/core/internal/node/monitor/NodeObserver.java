@@ -2,12 +2,11 @@
 package io.pawl.core.internal.node.monitor;
 
 import io.pawl.domain.fault.Wording;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Tells the operator what has changed, by comparing successive observations of this node. A state
  * that lasts less than the interval between two observations may go unnoticed.
  */
-public final class NodeObserver implements AutoCloseable {
+public final class NodeObserver {
   private static final Logger LOG = LoggerFactory.getLogger(NodeObserver.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
@@ -36,11 +35,7 @@ public final class NodeObserver implements AutoCloseable {
   private final Consumer<Error> onError;
   private final Wording wording;
 
-  /** A dedicated thread, because an observation can wait for a quorum or for the disk. */
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "pawl-observer"));
-
-  // Confined to the observer thread.
+  // Observations never overlap.
   private long observations;
   private Optional<String> loggedProblems = Optional.empty();
   private Optional<ClusterObservation> lastCluster = Optional.empty();
@@ -54,9 +49,13 @@ public final class NodeObserver implements AutoCloseable {
     this.wording = wording;
   }
 
-  public void start() {
-    var unused =
-        thread.scheduleWithFixedDelay(this::observe, 0, INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
+  /**
+   * Observes until the result is closed. That takes a thread of its own, because an observation can
+   * wait for a quorum or for the disk.
+   */
+  public AutoCloseable start(ThreadOwner threads) {
+    return threads.repeat(
+        threads.pool(ThreadRole.OBSERVER, 1), Duration.ZERO, INTERVAL, this::observe);
   }
 
   private void observe() {
@@ -94,10 +93,5 @@ public final class NodeObserver implements AutoCloseable {
     } else {
       LOG.warn("This node is not ready. {}", problems);
     }
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.peers;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.node.frontend.BackupSpool;
 import io.pawl.core.internal.node.frontend.ClusterHeaders;
 import io.pawl.core.internal.node.frontend.Frontend;
@@ -18,12 +17,11 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Recommendations;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Wording;
-import io.pawl.ports.support.CachedThreads;
 import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import io.pawl.ports.support.WarningLimit;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -36,9 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ApplicationFrontend implements Frontend {
   private static final Logger LOG = LoggerFactory.getLogger(ApplicationFrontend.class);
-  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
-  private final ExecutorService workers = new CachedThreads("pawl-peer");
   private final Context node;
   private final boolean servesOperators;
   private volatile Optional<Attached> attached = Optional.empty();
@@ -65,7 +61,7 @@ public final class ApplicationFrontend implements Frontend {
             new PeerListener(
                 Optional.ofNullable(node.credentials()).map(MemberCredentials::membersAndOperators),
                 new Routes(),
-                workers))
+                node.threads().pool(ThreadRole.PEER, ThreadOwner.UNLIMITED)))
         .listen(node.settings().http());
   }
 
@@ -86,7 +82,7 @@ public final class ApplicationFrontend implements Frontend {
     private final WarningLimit warnings = new WarningLimit();
     private final OperatorRequests operators =
         new OperatorRequests(
-            node.calls().get(),
+            node.calls(),
             node.initializer(),
             () -> serving().orElseThrow(node.standby()::refusal).backups());
 
@@ -164,15 +160,6 @@ public final class ApplicationFrontend implements Frontend {
     public void addHeaders(BiConsumer<String, Object> response) {
       response.accept(OperatorApi.APPLICATION_HEADER, true);
       serving().ifPresent(member -> member.headers().addTo(response));
-    }
-  }
-
-  /** Runs after the member has stopped, which fails the requests that were waiting for it. */
-  @Override
-  public void close() {
-    workers.shutdown();
-    if (!Uninterruptibles.awaitTerminationUninterruptibly(workers, CLOSE_TIMEOUT)) {
-      LOG.warn("A request is still running after this node has stopped.");
     }
   }
 }

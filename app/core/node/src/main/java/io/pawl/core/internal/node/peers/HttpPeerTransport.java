@@ -9,7 +9,8 @@ import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Handshakes;
 import io.pawl.domain.wire.Sentinels;
-import io.pawl.ports.support.CachedThreads;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import io.pawl.ports.support.Timers;
 import io.pawl.ports.support.WarningLimit;
 import java.net.URI;
@@ -36,6 +37,7 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
   private final String scheme;
+  private final ThreadOwner threads = new ThreadOwner();
   private final CloseableHttpClient http;
   private final Sentinels sentinels;
   private final WarningLimit warnings = new WarningLimit();
@@ -53,7 +55,8 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
             .connectTimeout(CONNECT_TIMEOUT);
     this.http =
         new CloseableHttpClient(
-            tls == null ? client : client.sslContext(tls), new CachedThreads("pawl-peer-client"));
+            tls == null ? client : client.sslContext(tls),
+            threads.pool(ThreadRole.PEER_CLIENT, ThreadOwner.UNLIMITED));
   }
 
   @Override
@@ -122,5 +125,6 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
   @Override
   public void close() {
     http.close();
+    threads.close();
   }
 }

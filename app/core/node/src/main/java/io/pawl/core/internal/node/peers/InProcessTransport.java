@@ -1,42 +1,43 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.peers;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.node.routes.LocalNode;
 import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.support.CachedThreads;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import io.pawl.ports.support.Timers;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The transport of a standalone node. A member that asks all members also asks itself, so this
  * delivers such requests without a socket. Every other address is unreachable.
  */
-public final class InProcessTransport implements Transport, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(InProcessTransport.class);
-  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+public final class InProcessTransport implements Transport {
+  private final Executor workers;
+  private volatile Optional<Supplier<LocalNode>> self = Optional.empty();
 
-  private final Supplier<LocalNode> self;
-  private final ExecutorService workers = new CachedThreads("pawl-peer");
+  public InProcessTransport(ThreadOwner threads) {
+    this.workers = threads.pool(ThreadRole.PEER, ThreadOwner.UNLIMITED);
+  }
 
-  public InProcessTransport(Supplier<LocalNode> self) {
-    this.self = self;
+  /** Starts to deliver requests. Until then, this node is unreachable too. */
+  public void listen(Supplier<LocalNode> node) {
+    self = Optional.of(node);
   }
 
   @Override
   public <T extends Record> CompletableFuture<T> send(
       String address, PeerRequest request, Duration timeout, Class<T> type) {
-    if (!address.equals(Address.NONE.advertised().toString())) {
+    if (self.isEmpty() || !address.equals(Address.NONE.advertised().toString())) {
       return CompletableFuture.failedFuture(
           new ConnectException("A standalone node cannot reach %s.".formatted(address)));
     }
@@ -52,7 +53,7 @@ public final class InProcessTransport implements Transport, AutoCloseable {
   /** Refuses with a fault that has no cause, as if it had crossed a network. */
   private Record respond(PeerRequest request) {
     try {
-      return Responder.respond(self.get(), request.route(), request, call -> {});
+      return Responder.respond(self.orElseThrow().get(), request.route(), request, call -> {});
     } catch (RuntimeException e) {
       Fault refusal = Failures.faultOf(e);
       throw new Fault(refusal.sentinel(), refusal.detail());
@@ -62,17 +63,5 @@ public final class InProcessTransport implements Transport, AutoCloseable {
   @Override
   public String url(String address) {
     return address;
-  }
-
-  /**
-   * Call this after the member has stopped. Stopping it fails the requests that were waiting for
-   * it.
-   */
-  @Override
-  public void close() {
-    workers.shutdown();
-    if (!Uninterruptibles.awaitTerminationUninterruptibly(workers, CLOSE_TIMEOUT)) {
-      LOG.warn("A request is still running after this node has stopped.");
-    }
   }
 }

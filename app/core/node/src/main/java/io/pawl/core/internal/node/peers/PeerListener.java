@@ -20,6 +20,8 @@ import io.pawl.domain.fault.Wording;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.FairSet;
+import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.support.ThreadRole;
 import io.pawl.ports.support.WarningLimit;
 import java.net.InetAddress;
 import java.util.List;
@@ -76,10 +78,7 @@ final class PeerListener implements AutoCloseable {
   private final Handler handler;
   private final Executor workers;
   private final WarningLimit warnings = new WarningLimit();
-  private final EventLoopGroup loop =
-      new NioEventLoopGroup(1, new DefaultThreadFactory("pawl-peer-listener"));
-  private final Thread loopThread =
-      loop.submit(Thread::currentThread).syncUninterruptibly().getNow();
+  private final ResourceStack resources = new ResourceStack();
 
   /** The connections that have yet to authenticate, which anyone can open. */
   private final FairSet<InetAddress, Channel> anonymous = new FairSet<>(MAX_ANONYMOUS);
@@ -176,7 +175,21 @@ final class PeerListener implements AutoCloseable {
     this.workers = workers;
   }
 
+  /** Starts the event loop, which Netty creates and {@link #close} ends. */
+  private EventLoopGroup startLoop() {
+    EventLoopGroup loop =
+        new NioEventLoopGroup(1, new DefaultThreadFactory(ThreadRole.PEER_LISTENER.prefix()));
+    Thread thread = loop.submit(Thread::currentThread).syncUninterruptibly().getNow();
+    resources.add(
+        () -> {
+          var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+          Uninterruptibles.joinUninterruptibly(thread);
+        });
+    return loop;
+  }
+
   void listen(Address address) {
+    EventLoopGroup loop = startLoop();
     Optional<SSLContext> context = tls.map(Credentials::context);
     ChannelInitializer<SocketChannel> pipeline =
         new ChannelInitializer<>() {
@@ -316,7 +329,6 @@ final class PeerListener implements AutoCloseable {
 
   @Override
   public void close() {
-    var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-    Uninterruptibles.joinUninterruptibly(loopThread);
+    resources.close();
   }
 }

@@ -1,20 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.repair;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.RateLimiter;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.core.internal.node.lifecycle.Damage;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.LogMaintenance;
 import io.pawl.ports.support.Halts;
+import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.support.ThreadOwner;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,10 +43,8 @@ public final class Scrubber implements AutoCloseable {
   private final Consumer<Fault> onMemberFailure;
   private final RateLimiter limiter = RateLimiter.create(BYTES_PER_SECOND);
 
-  /** A dedicated thread, because a scrub can take minutes. */
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("pawl-scrub").setDaemon(true).build());
+  private final ResourceStack repetition = new ResourceStack();
+  private volatile boolean isClosed;
 
   /**
    * @param onMemberFailure starts the repair, or halts the node after an {@link Error}, without
@@ -65,11 +61,13 @@ public final class Scrubber implements AutoCloseable {
     this.onMemberFailure = onMemberFailure;
   }
 
-  /** Schedules scrubs. The first waits a full interval, because startup has verified everything. */
-  public void start(Duration interval) {
-    var unused =
-        thread.scheduleWithFixedDelay(
-            this::scrub, interval.toNanos(), interval.toNanos(), NANOSECONDS);
+  /**
+   * Schedules scrubs. The first waits a full interval, because startup has verified everything.
+   *
+   * @param thread must serve nothing else, because a scrub can take minutes
+   */
+  public void start(ThreadOwner threads, Executor thread, Duration interval) {
+    repetition.add(threads.repeat(thread, interval, interval, this::scrub));
   }
 
   private void scrub() {
@@ -89,7 +87,7 @@ public final class Scrubber implements AutoCloseable {
   /** Throttles the scrub, in short steps so that it does not delay a shutdown. */
   private void pace(int bytes) {
     for (long left = (long) bytes + OVERHEAD_BYTES; left > 0; left -= STEP_BYTES) {
-      if (thread.isShutdown()) {
+      if (isClosed) {
         throw new CancellationException();
       }
       var unused = limiter.acquire((int) Math.min(left, STEP_BYTES));
@@ -97,7 +95,7 @@ public final class Scrubber implements AutoCloseable {
   }
 
   private void onFailure(RuntimeException failure) {
-    if (thread.isShutdown()) {
+    if (isClosed) {
       return; // The member is stopping, and its files may be in any state.
     }
     if (failure instanceof Fault fault && Damage.isDamage(fault)) {
@@ -112,6 +110,7 @@ public final class Scrubber implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdown();
+    isClosed = true;
+    repetition.close();
   }
 }

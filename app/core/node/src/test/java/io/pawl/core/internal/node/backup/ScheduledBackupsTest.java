@@ -10,6 +10,8 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.registry.NodeName;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import io.pawl.ports.system.Scheduler;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -28,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +45,7 @@ final class ScheduledBackupsTest {
   @TempDir Path data;
   @TempDir Path directory;
 
+  private final ThreadOwner threads = new ThreadOwner();
   private final TestClock clock = new TestClock();
   private final Source source = new Source();
   private ScheduledBackups backups;
@@ -54,7 +58,13 @@ final class ScheduledBackupsTest {
             NODE,
             () -> data.resolve("staging"),
             () -> data.resolve("ledger"),
-            clock);
+            clock,
+            task -> threads.start(ThreadRole.BACKUP, task));
+  }
+
+  @AfterEach
+  void endThreads() {
+    threads.close();
   }
 
   @Test
@@ -92,7 +102,7 @@ final class ScheduledBackupsTest {
 
     backups.abandon();
     source.verification.complete(true);
-    backups.close();
+    threads.close();
 
     assertThat(source.attempts).noneMatch(Thread::isAlive);
     assertThat(contents()).isEmpty();

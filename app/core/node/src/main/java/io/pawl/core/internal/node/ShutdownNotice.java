@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node;
+
+import java.util.Optional;
+
+/** Tells a node's parts that it is shutting down, and so must neither be ready nor lead. */
+final class ShutdownNotice {
+  private volatile boolean isPosted;
+
+  void post() {
+    isPosted = true;
+  }
+
+  Optional<String> get() {
+    return isPosted ? Optional.of("This member is shutting down.") : Optional.empty();
+  }
+}

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.ports.support;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.collect.Maps;
+import com.google.common.primitives.Ints;
+import com.google.common.util.concurrent.Uninterruptibles;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.ports.support.ThreadRole.Shutdown;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts threads, and ends them. No other class of the core does either. A node has one owner, and
+ * so does each part that can be closed on its own, such as a member's log. Thread-safe.
+ *
+ * <p>Everything that has an owner shuts down in the same order: it stops its work, closes the
+ * owner, and only then releases what the threads were using, such as the lock on its directory.
+ */
+public final class ThreadOwner implements AutoCloseable {
+  /** The limit of a pool whose submitters limit their own tasks. */
+  public static final int UNLIMITED = Integer.MAX_VALUE;
+
+  private static final System.Logger LOG = System.getLogger(ThreadOwner.class.getName());
+  private static final Duration FINISH_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(10);
+
+  private final ThreadGroup group = Thread.currentThread().getThreadGroup();
+  private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+  private final Map<Pool, ThreadRole> pools = new ConcurrentHashMap<>();
+
+  /** The threads that closing waits for. */
+  private final Map<Thread, ThreadRole> awaited = new ConcurrentHashMap<>();
+
+  private final Set<CompletableFuture<Void>> timers = ConcurrentHashMap.newKeySet();
+  private volatile boolean isClosed;
+
+  /** Returns a new pool that runs up to {@code limit} tasks at once, and queues the others. */
+  public Executor pool(ThreadRole role, int limit) {
+    return newPool(role, limit, limit);
+  }
+
+  /**
+   * Returns a new pool for tasks that are usually short, but may block. It normally runs one task
+   * for each CPU, because waking another thread costs about as much as a short task. A task that
+   * has to wait gets a thread of its own, so that blocked tasks cannot starve the others.
+   */
+  public Executor elasticPool(ThreadRole role, int limit) {
+    int cpus = Runtime.getRuntime().availableProcessors();
+    return newPool(role, Ints.min(cpus, Pool.GROWTH, limit), limit);
+  }
+
+  private synchronized Pool newPool(ThreadRole role, int parallelism, int limit) {
+    checkState(!isClosed, "The owner is closed.");
+    Pool pool = new Pool(factoryOf(role), parallelism, limit, Pool.KEEP_ALIVE);
+    pools.put(pool, role);
+    return pool;
+  }
+
+  /**
+   * Runs a task on a new thread.
+   *
+   * @throws OutOfMemoryError if the process cannot start one
+   */
+  @CanIgnoreReturnValue
+  public Thread start(ThreadRole role, Runnable task) {
+    Thread thread = factoryOf(role).newThread(task);
+    thread.start();
+    return thread;
+  }
+
+  private ThreadFactory factoryOf(ThreadRole role) {
+    ThreadFactory factory = role.newFactory(group, loader);
+    if (role.shutdown() == Shutdown.DETACH) {
+      return factory;
+    }
+    return task -> {
+      Thread thread = factory.newThread(task);
+      awaited.keySet().removeIf(it -> it.getState() == Thread.State.TERMINATED);
+      awaited.put(thread, role);
+      return thread;
+    };
+  }
+
+  /**
+   * Completes after a delay, on a thread that must not be blocked. It does so even while every pool
+   * is blocked. Closing this owner cancels the future.
+   */
+  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
+  public CompletableFuture<Void> after(Duration delay) {
+    CompletableFuture<Void> timer = new CompletableFuture<>();
+    timers.add(timer);
+    var unused = timer.whenComplete((elapsed, canceled) -> timers.remove(timer));
+    if (isClosed) {
+      timer.cancel(false);
+    }
+    return Timers.completeOnTimeout(timer, null, delay.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  /**
+   * Runs a task on a pool after a first delay, and again whenever {@code delay} has passed since
+   * its end. It repeats until the result or this owner is closed. An exception is logged, and does
+   * not prevent the next run.
+   */
+  public AutoCloseable repeat(Executor pool, Duration firstDelay, Duration delay, Runnable task) {
+    Repetition repetition = new Repetition(pool, delay, task);
+    repetition.scheduleAfter(firstDelay);
+    return repetition;
+  }
+
+  private final class Repetition implements AutoCloseable {
+    private final Executor pool;
+    private final Duration delay;
+    private final Runnable task;
+    private volatile CompletableFuture<Void> timer = new CompletableFuture<>();
+    private volatile boolean hasEnded;
+
+    Repetition(Executor pool, Duration delay, Runnable task) {
+      this.pool = pool;
+      this.delay = delay;
+      this.task = task;
+    }
+
+    void scheduleAfter(Duration wait) {
+      CompletableFuture<Void> next = after(wait);
+      timer = next;
+      if (hasEnded) {
+        next.cancel(false);
+      }
+      var unused = next.thenRun(() -> pool.execute(this::run));
+    }
+
+    private void run() {
+      if (hasEnded || isClosed) {
+        return;
+      }
+      try {
+        task.run();
+      } catch (RuntimeException e) {
+        // The last run may find its resources closed.
+        if (!hasEnded && !isClosed) {
+          LOG.log(System.Logger.Level.ERROR, "A background task failed, and will run again.", e);
+        }
+      }
+      scheduleAfter(delay);
+    }
+
+    /** Does not wait for a run that is in progress. */
+    @Override
+    public void close() {
+      hasEnded = true;
+      timer.cancel(false);
+    }
+  }
+
+  /**
+   * Cancels the timers, and ends each thread as its {@link ThreadRole} prescribes. A thread that is
+   * stuck, as on a frozen disk, is logged and left behind.
+   */
+  @Override
+  public void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
+    List.copyOf(timers).forEach(timer -> timer.cancel(false));
+    pools.forEach(ThreadOwner::close);
+    await(role -> role.shutdown() == Shutdown.FINISH, FINISH_TIMEOUT);
+    running(any -> true).forEach(Thread::interrupt);
+    await(any -> true, INTERRUPT_TIMEOUT);
+    for (Thread stuck : running(any -> true)) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "The thread {0} is still running after the shutdown. Check the disks and the KEK.",
+          stuck.getName());
+    }
+  }
+
+  private static void close(Pool pool, ThreadRole role) {
+    if (role.shutdown() != Shutdown.DETACH) {
+      pool.refuseTasks();
+    }
+    if (role.shutdown() == Shutdown.INTERRUPT) {
+      pool.interruptLaterTasks();
+    }
+    pool.keepIdleThreads(false);
+  }
+
+  private void await(Predicate<ThreadRole> roles, Duration timeout) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    for (Thread thread : running(roles)) {
+      Uninterruptibles.joinUninterruptibly(
+          thread, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
+  }
+
+  /** Omits the current thread, which may be closing its own owner. */
+  private List<Thread> running(Predicate<ThreadRole> roles) {
+    return Maps.filterValues(awaited, roles::test).keySet().stream()
+        .filter(thread -> thread.isAlive() && !thread.equals(Thread.currentThread()))
+        .toList();
+  }
+}
