@@ -2,6 +2,7 @@
 package io.pawl.core;
 
 import io.pawl.core.internal.node.RunningNode;
+import io.pawl.core.internal.node.monitor.ReadinessProblem;
 import io.pawl.core.internal.node.monitor.RowUsage;
 import io.pawl.core.internal.node.monitor.Vitals;
 import io.pawl.core.internal.node.monitor.WarningReport;
@@ -101,7 +102,11 @@ public final class Node implements AutoCloseable {
     Optional<Fault> haltCause = node.haltCause();
     Vitals vitals = node.vitals();
     List<Warning> warnings = node.warningReport().warnings().stream().map(Warning::of).toList();
-    return new Health(vitals.problems(), warnings, vitals.writesRefused(), haltCause);
+    return new Health(
+        ReadinessProblem.messagesOf(vitals.problems()),
+        warnings,
+        vitals.writesRefused(),
+        haltCause);
   }
 
   /** This node's metrics. It never blocks or throws, and is cheap enough to call for each gauge. */

@@ -148,7 +148,12 @@ public final class InMemoryMember {
     LocalNode localNode = new LocalNode(new AlwaysServing(), initializer);
     Server.Platform platform =
         new Server.Platform(
-            new Readiness(replica, Optional::empty, Optional::empty, OperatorWording.INSTANCE),
+            new Readiness(
+                replica,
+                Optional::empty,
+                Optional::empty,
+                Optional::empty,
+                OperatorWording.INSTANCE),
             new BackupSpool(
                 () -> {
                   throw noDirectory();

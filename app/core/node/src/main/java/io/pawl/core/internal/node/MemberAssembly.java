@@ -7,6 +7,8 @@ import io.pawl.core.internal.node.lifecycle.Lifecycle;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.monitor.MemberMonitor;
 import io.pawl.core.internal.node.monitor.Readiness;
+import io.pawl.core.internal.node.monitor.ReadinessProblem;
+import io.pawl.core.internal.node.monitor.ReadinessProblem.Kind;
 import io.pawl.core.internal.node.peers.PeerFailure;
 import io.pawl.core.internal.node.repair.Scrubber;
 import io.pawl.core.internal.replica.BackgroundTasks;
@@ -81,7 +83,8 @@ final class MemberAssembly {
         new Readiness(
             replica,
             node::certificateProblem,
-            () -> frontend.problem().or(reporter::unconfirmed),
+            () -> reporter.problem(replica.status()),
+            () -> frontend.problem().map(Kind.FRONTEND::because).or(reporter::unconfirmed),
             node.wording());
     MemberMonitor monitor = new MemberMonitor(readiness, tasks::latestSurvey, this::whyUnreachable);
     MemberBackups backups = new MemberBackups(node, identity.clusterId(), replica);
@@ -124,7 +127,11 @@ final class MemberAssembly {
             context.bootstraps(),
             node.directory().logOf(identity),
             node.settings().limits().snapshotEvery(),
-            () -> node.shutdownNotice().get().or(context.notReadyReason()),
+            () ->
+                node.shutdownNotice()
+                    .get()
+                    .map(ReadinessProblem::message)
+                    .or(context.notReadyReason()),
             node.memberCredentials() == null ? null : node.memberCredentials().members().context(),
             proposal -> admission.admit(proposal, context.stored()),
             node.clock()::instant);

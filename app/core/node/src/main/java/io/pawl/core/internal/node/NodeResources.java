@@ -7,13 +7,14 @@ import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.core.internal.node.monitor.NodeCondition;
 import io.pawl.core.internal.node.monitor.NodeWarnings;
+import io.pawl.core.internal.node.monitor.ReadinessProblem;
+import io.pawl.core.internal.node.monitor.ReadinessProblem.Kind;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.domain.fault.Advice;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.machine.Catalog;
@@ -75,9 +76,10 @@ record NodeResources(
   }
 
   /** Why this node's certificate cannot be used at the moment. Always empty without TLS. */
-  Optional<String> certificateProblem() {
+  Optional<ReadinessProblem> certificateProblem() {
     return Optional.ofNullable(memberCredentials)
-        .flatMap(credentials -> credentials.members().problemAt(clock.instant()));
+        .flatMap(credentials -> credentials.members().problemAt(clock.instant()))
+        .map(Kind.CERTIFICATE::because);
   }
 
   /** Returns the client addresses of some members, followed by the configured peers. */
@@ -98,7 +100,11 @@ record NodeResources(
         /* rows= */ Optional.empty(),
         /* writesRefused= */ Optional.empty(),
         directory.version().get(),
-        Optional.of(member.explain(wording())));
+        Optional.of(
+            shutdownNotice
+                .get()
+                .map(ReadinessProblem::message)
+                .orElseGet(() -> member.explain(wording()))));
   }
 
   /** Returns the status that this node reports for a member, running or suspended. */
@@ -111,7 +117,6 @@ record NodeResources(
       Optional<String> writesRefused,
       ClusterVersion clusterVersion,
       Optional<String> notReadyReason) {
-    Optional<String> clockProblem = clock.problem().map(Fault::detail);
 
     return new MemberStatus(
         settings.self(member.id()),
@@ -123,11 +128,11 @@ record NodeResources(
         new MemberStatus.Versions(build.release(), ClusterVersion.SUPPORTED, clusterVersion),
         kek.kind(),
         kekIds(),
-        shutdownNotice.get().or(() -> notReadyReason).or(() -> clockProblem),
+        notReadyReason,
         certificate(),
         Optional.of(
             new MemberStatus.Clock(
-                Instant.ofEpochMilli(scheduler().millis()), clockProblem.isEmpty())),
+                Instant.ofEpochMilli(scheduler().millis()), clock.problem().isEmpty())),
         settings.diskSpace(),
         rows,
         writesRefused,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node;
 
+import io.pawl.core.internal.node.monitor.ReadinessProblem;
+import io.pawl.core.internal.node.monitor.ReadinessProblem.Kind;
 import java.util.Optional;
 
 /** Tells a node's parts that it is shutting down, and so must neither be ready nor lead. */
@@ -11,7 +13,9 @@ final class ShutdownNotice {
     isPosted = true;
   }
 
-  Optional<String> get() {
-    return isPosted ? Optional.of("This member is shutting down.") : Optional.empty();
+  Optional<ReadinessProblem> get() {
+    return isPosted
+        ? Optional.of(Kind.SHUTTING_DOWN.because("This member is shutting down."))
+        : Optional.empty();
   }
 }

@@ -6,6 +6,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.node.lifecycle.Suspension;
+import io.pawl.core.internal.node.monitor.ReadinessProblem;
 import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
@@ -109,7 +110,7 @@ record Startup(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
     while (true) {
       supervisor.requireRunning();
       step.run();
-      List<String> problems = supervisor.checkReadiness();
+      List<String> problems = ReadinessProblem.messagesOf(supervisor.checkReadiness());
       if (problems.isEmpty()) {
         return;
       }

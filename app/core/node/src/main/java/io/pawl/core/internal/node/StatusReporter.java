@@ -7,7 +7,10 @@ import io.pawl.core.internal.node.capacity.CapacityCheck;
 import io.pawl.core.internal.node.lifecycle.Lifecycle;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.NodeState;
+import io.pawl.core.internal.node.monitor.ReadinessProblem;
+import io.pawl.core.internal.node.monitor.ReadinessProblem.Kind;
 import io.pawl.core.internal.replica.ReplicaStatus;
+import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus;
 import java.util.Optional;
@@ -30,17 +33,18 @@ record StatusReporter(
         Optional.of(storage.rows()),
         capacity.writesRefused(),
         replica.clusterVersion(),
-        problem(replica));
+        problem(replica).map(ReadinessProblem::message));
   }
 
-  private Optional<String> problem(ReplicaStatus replica) {
-    return replica
-        .keyProblem()
-        .map(node.wording()::messageOf)
-        .or(replica::logProblem)
-        .or(storage.store()::problem)
-        .or(() -> removal(replica))
-        .or(() -> joining(replica));
+  /** Returns the most important reason why this member cannot serve. */
+  Optional<ReadinessProblem> problem(ReplicaStatus replica) {
+    return node.shutdownNotice()
+        .get()
+        .or(() -> replica.keyProblem().map(node.wording()::messageOf).map(Kind.KEYS::because))
+        .or(() -> replica.logProblem().map(Kind.LOG::because))
+        .or(() -> storage.store().problem().map(Kind.STORE::because))
+        .or(() -> removal(replica).or(() -> joining(replica)).map(Kind.MEMBERSHIP::because))
+        .or(() -> node.clock().problem().map(Fault::detail).map(Kind.CLOCK::because));
   }
 
   private Optional<String> removal(ReplicaStatus replica) {
@@ -61,9 +65,9 @@ record StatusReporter(
    * Returns why the cluster has yet to confirm this member. A joining node is not ready until it
    * knows that it was added. If it were removed before then, it would simply join again.
    */
-  Optional<String> unconfirmed() {
+  Optional<ReadinessProblem> unconfirmed() {
     return lifecycle.get().state() instanceof NodeState.Active active && active.self().isJoining()
-        ? Optional.of("The cluster has not confirmed this member yet.")
+        ? Optional.of(Kind.MEMBERSHIP.because("The cluster has not confirmed this member yet."))
         : Optional.empty();
   }
 }

@@ -18,6 +18,8 @@ import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.core.internal.node.monitor.NodeObserver;
+import io.pawl.core.internal.node.monitor.ReadinessProblem;
+import io.pawl.core.internal.node.monitor.ReadinessProblem.Kind;
 import io.pawl.core.internal.node.monitor.Vitals;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.replica.Replica;
@@ -191,11 +193,12 @@ final class Supervisor implements Standby, AutoCloseable {
         .orElseGet(
             () ->
                 new NodeObserver.Observation(
-                    List.of(node.wording().messageOf(refusal())), Optional.empty()));
+                    List.of(Kind.NOT_SERVING.because(node.wording().messageOf(refusal()))),
+                    Optional.empty()));
   }
 
   /** Observes the node now, and returns the problems in its {@link #vitals}. */
-  List<String> checkReadiness() {
+  List<ReadinessProblem> checkReadiness() {
     Optional<RunningMember> observed = serving();
     try {
       observed.ifPresent(member -> member.monitor().observe());
@@ -221,11 +224,15 @@ final class Supervisor implements Standby, AutoCloseable {
    * Describes why no member is serving. Omits the refusal's remedy, which is meant for the sender
    * of a request.
    */
-  private String whyNotServing() {
+  private ReadinessProblem whyNotServing() {
     Fault refusal = refusal();
+    String reason =
+        refusal.detail().isEmpty() ? refusal.sentinel().description() : refusal.detail();
     return haltCause()
-        .map(cause -> "This node has halted. " + node.wording().messageOf(cause))
-        .orElse(refusal.detail().isEmpty() ? refusal.sentinel().description() : refusal.detail());
+        .map(
+            cause ->
+                Kind.HALTED.because("This node has halted. " + node.wording().messageOf(cause)))
+        .orElse(Kind.NOT_SERVING.because(reason));
   }
 
   /**

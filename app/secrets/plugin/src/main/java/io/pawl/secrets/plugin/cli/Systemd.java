@@ -18,6 +18,7 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.pawl.core.internal.node.Obstacle;
 import io.pawl.core.internal.node.RunningNode;
+import io.pawl.core.internal.node.monitor.ReadinessProblem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ record Systemd(String socket, Duration grace) {
       if (obstacle != Obstacle.NO_QUORUM) {
         withoutQuorum.reset().start();
       }
-      List<String> problems = node.vitals().problems();
+      List<String> problems = ReadinessProblem.messagesOf(node.vitals().problems());
       boolean hasStarted =
           switch (obstacle) {
             case NONE -> problems.isEmpty();

@@ -4,6 +4,7 @@ package io.pawl.core.internal.node.monitor;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.internal.node.monitor.ReadinessProblem.Kind;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyTable;
@@ -55,14 +56,16 @@ public final class MemberMonitor {
     this.survey = survey;
     this.whyUnreachable = whyUnreachable;
     this.latest =
-        new AtomicReference<>(new Sample(nanos(), Vitals.notServing("This member is starting.")));
+        new AtomicReference<>(
+            new Sample(
+                nanos(), Vitals.notServing(Kind.STARTING.because("This member is starting."))));
   }
 
   /** Observes the member. Blocks for as long as a read barrier does. */
   @CanIgnoreReturnValue
   public NodeObserver.Observation observe() {
     long start = nanos();
-    List<String> problems = readiness.confirmed().join();
+    List<ReadinessProblem> problems = readiness.confirmed().join();
     MemberStatus status = replica.consensus().cluster().self().get();
     ClusterObservation cluster =
         new ClusterObservation(
@@ -86,8 +89,11 @@ public final class MemberMonitor {
    * Appends the unreachable and suspended members to a list of problems. Their absence does not by
    * itself make this member unready, but may explain its other problems.
    */
-  private List<String> withAbsentMembers(List<String> problems, ClusterObservation cluster) {
-    return Stream.concat(problems.stream(), cluster.absentees().map(this::describeAbsence))
+  private List<ReadinessProblem> withAbsentMembers(
+      List<ReadinessProblem> problems, ClusterObservation cluster) {
+    return Stream.concat(
+            problems.stream(),
+            cluster.absentees().map(this::describeAbsence).map(Kind.HINT::because))
         .toList();
   }
 
@@ -117,7 +123,7 @@ public final class MemberMonitor {
     Duration age = Duration.ofNanos(nanos() - sample.startNanos());
     if (sample.vitals().problems().isEmpty() && age.compareTo(READY_FOR) > 0) {
       String stuck = "This member has not completed a health check for %s seconds. Check the disk.";
-      return sample.vitals().withProblem(stuck.formatted(age.toSeconds()));
+      return sample.vitals().withProblem(Kind.STUCK.because(stuck.formatted(age.toSeconds())));
     }
     return sample.vitals();
   }

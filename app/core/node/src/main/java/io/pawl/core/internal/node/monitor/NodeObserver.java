@@ -29,7 +29,8 @@ public final class NodeObserver {
    * @param problems why the node fails its readiness probe
    * @param cluster empty while no member is serving
    */
-  public record Observation(List<String> problems, Optional<ClusterObservation> cluster) {}
+  public record Observation(
+      List<ReadinessProblem> problems, Optional<ClusterObservation> cluster) {}
 
   private final Supplier<Observation> node;
   private final Consumer<Error> onError;
@@ -37,7 +38,7 @@ public final class NodeObserver {
 
   // Observations never overlap.
   private long observations;
-  private Optional<String> loggedProblems = Optional.empty();
+  private Optional<List<ReadinessProblem>> loggedProblems = Optional.empty();
   private Optional<ClusterObservation> lastCluster = Optional.empty();
 
   /**
@@ -77,13 +78,13 @@ public final class NodeObserver {
       }
       lastCluster = now.cluster();
     }
-    logReadiness(String.join(" ", now.problems()));
+    logReadiness(now.problems());
   }
 
-  private void logReadiness(String problems) {
+  private void logReadiness(List<ReadinessProblem> problems) {
     boolean isStarting = ++observations <= STARTUP_OBSERVATIONS && loggedProblems.isEmpty();
-    // Ignore numbers when comparing reasons, so that progress counts are not logged as changes.
-    Optional<String> reason = Optional.of(problems.replaceAll("\\b\\d+", "0"));
+    Optional<List<ReadinessProblem>> reason =
+        Optional.of(problems.stream().map(ReadinessProblem::withoutProgress).toList());
     if (reason.equals(loggedProblems) || (isStarting && !problems.isEmpty())) {
       return;
     }
@@ -91,7 +92,8 @@ public final class NodeObserver {
     if (problems.isEmpty()) {
       LOG.info("This node is ready.");
     } else {
-      LOG.warn("This node is not ready. {}", problems);
+      LOG.warn(
+          "This node is not ready. {}", String.join(" ", ReadinessProblem.messagesOf(problems)));
     }
   }
 }

@@ -3,7 +3,9 @@ package io.pawl.core.internal.node.monitor;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.pawl.core.internal.node.monitor.ReadinessProblem.Kind;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.ReplicaStatus;
 import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.KeyTable;
@@ -20,23 +22,27 @@ import java.util.function.Supplier;
 
 /**
  * Tells why a running member cannot serve requests. Unauthenticated clients can see the reasons.
+ *
+ * @param memberProblem the problem that the member also reports to the others
  */
 public record Readiness(
     Replica replica,
-    Supplier<Optional<String>> certificateProblem,
-    Supplier<Optional<String>> otherProblem,
+    Supplier<Optional<ReadinessProblem>> certificateProblem,
+    Supplier<Optional<ReadinessProblem>> memberProblem,
+    Supplier<Optional<ReadinessProblem>> otherProblem,
     Wording wording) {
   /** How many committed entries a member may have left to apply, and still be ready. */
   private static final long MAX_LAG = 1000;
 
-  private static final String NO_QUORUM = "This member cannot catch up with a quorum.";
+  private static final ReadinessProblem NO_QUORUM =
+      Kind.NO_QUORUM.because("This member cannot catch up with a quorum.");
 
   /**
    * Like {@link #known}. If no problem is known, a read barrier confirms that the member can reach
    * a quorum and keeps up with it.
    */
-  public CompletableFuture<List<String>> confirmed() {
-    List<String> problems = known();
+  public CompletableFuture<List<ReadinessProblem>> confirmed() {
+    List<ReadinessProblem> problems = known();
     return problems.isEmpty()
         ? replica
             .consensus()
@@ -47,32 +53,44 @@ public record Readiness(
   }
 
   /** The problems that the member knows of without contacting another. */
-  List<String> known() {
+  List<ReadinessProblem> known() {
     // Use the stored state, because probes must respond while a snapshot is being installed.
     State state = replica.storage().storedState();
-    MemberStatus status = replica.consensus().cluster().self().get();
-    ReplicatedLog.Status log = status.log();
-    List<String> problems = new ArrayList<>();
+    ReplicaStatus status = replica.status();
+    Optional<ReadinessProblem> ofMember = memberProblem.get();
+    List<ReadinessProblem> problems = new ArrayList<>();
     certificateProblem.get().ifPresent(problems::add);
-    status.notReadyReason().ifPresent(problems::add);
-    Extension.of(state.slices()).outage(state).ifPresent(outage -> problems.add(outage.detail()));
+    ofMember.ifPresent(problems::add);
+    Extension.of(state.slices())
+        .outage(state)
+        .ifPresent(outage -> problems.add(Kind.FRONTEND.because(outage.detail())));
     otherProblem.get().ifPresent(problems::add);
     if (status.leader().isEmpty()) {
-      problems.add(wording.append("No leader is known.", Advice.LIST_MEMBERS));
+      problems.add(
+          Kind.NO_LEADER.because(wording.append("No leader is known.", Advice.LIST_MEMBERS)));
     }
-    if (status.notReadyReason().isEmpty()) {
+    if (ofMember.isEmpty()) {
       // Report these only if no other problem, such as loading a snapshot, may explain them.
-      missingKey(state).ifPresent(problems::add);
+      missingKey(state).map(Kind.KEYS::because).ifPresent(problems::add);
     }
-    if (log.applied() + MAX_LAG < log.committed()) {
-      problems.add("Applied %s of %s log entries.".formatted(log.applied(), log.committed()));
-    }
+    lag(status.log()).ifPresent(problems::add);
     if (!problems.isEmpty()) {
-      // A certificate warning does not by itself make a member unready, but may explain its other
-      // problems.
-      status.certificate().flatMap(MemberStatus.Certificate::warning).ifPresent(problems::add);
+      certificateWarning().map(Kind.HINT::because).ifPresent(problems::add);
     }
     return problems;
+  }
+
+  private static Optional<ReadinessProblem> lag(ReplicatedLog.Status log) {
+    return log.applied() + MAX_LAG < log.committed()
+        ? Optional.of(
+            Kind.LAGGING.because(
+                "Applied %s of %s log entries.".formatted(log.applied(), log.committed())))
+        : Optional.empty();
+  }
+
+  private Optional<String> certificateWarning() {
+    MemberStatus status = replica.consensus().cluster().self().get();
+    return status.certificate().flatMap(MemberStatus.Certificate::warning);
   }
 
   private Optional<String> missingKey(State state) {

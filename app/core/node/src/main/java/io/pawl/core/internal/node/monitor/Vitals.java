@@ -11,17 +11,17 @@ import java.util.Optional;
  * @param usage empty unless it has a usable copy of the rows
  */
 public record Vitals(
-    List<String> problems,
+    List<ReadinessProblem> problems,
     Optional<String> writesRefused,
     boolean isLeader,
     Optional<RowUsage> usage) {
   /** The vitals of a node on which no member serves. */
-  public static Vitals notServing(String reason) {
+  public static Vitals notServing(ReadinessProblem reason) {
     return new Vitals(List.of(reason), Optional.empty(), /* isLeader= */ false, Optional.empty());
   }
 
   /** Replaces the problems with one that supersedes them. */
-  public Vitals withProblem(String problem) {
+  public Vitals withProblem(ReadinessProblem problem) {
     return new Vitals(List.of(problem), writesRefused, isLeader, usage);
   }
 }

@@ -53,8 +53,10 @@ final class ReadinessTest {
   }
 
   private String problems() {
-    return String.join(
-        " ", new Readiness(member.replica, Optional::empty, Optional::empty, Wording.NONE).known());
+    Readiness readiness =
+        new Readiness(
+            member.replica, Optional::empty, Optional::empty, Optional::empty, Wording.NONE);
+    return String.join(" ", ReadinessProblem.messagesOf(readiness.known()));
   }
 
   private void register(NodeName writer, int epoch) {

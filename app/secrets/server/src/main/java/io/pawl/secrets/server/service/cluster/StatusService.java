@@ -4,6 +4,7 @@ package io.pawl.secrets.server.service.cluster;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.node.monitor.Readiness;
+import io.pawl.core.internal.node.monitor.ReadinessProblem;
 import io.pawl.core.internal.node.monitor.WarningKind;
 import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.ports.log.Member;
@@ -47,7 +48,8 @@ public record StatusService(
 
   /** Why this member cannot serve requests, or nothing if it can. */
   public Operation<List<String>> readiness() {
-    return probe(context -> context.resume(problems.confirmed()));
+    return probe(
+        context -> context.resume(problems.confirmed()).thenApply(ReadinessProblem::messagesOf));
   }
 
   /** All metrics, in Prometheus' text format. */
