@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.adapters.ratis.patches.RatisPatches;
 import io.pawl.adapters.ratis.relay.LocalLeader;
 import io.pawl.adapters.ratis.timing.SlownessDetector;
@@ -9,12 +8,12 @@ import io.pawl.adapters.ratis.timing.SlownessDetector.Activity;
 import io.pawl.adapters.ratis.timing.SlownessDetector.Sample;
 import io.pawl.adapters.ratis.timing.SlownessDetector.Verdict;
 import io.pawl.adapters.ratis.timing.Timeouts;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
@@ -37,12 +36,11 @@ final class HealthMonitor implements AutoCloseable {
   private final RatisPatches patches;
   private final LocalLeader local;
   private final Runnable relay;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("pawl-log-health").setDaemon(true).build());
+  private final ThreadOwner threads = new ThreadOwner();
+  private final Executor thread = threads.pool(ThreadRole.LOG_HEALTH, 1);
   private volatile Verdict verdict = Verdict.ON_TIME;
 
-  // Confined to the timer's thread.
+  // Only the checks use these, and they never overlap.
   private final SlownessDetector detector = new SlownessDetector();
   private Duration lastCpuTime = Duration.ZERO;
 
@@ -74,7 +72,7 @@ final class HealthMonitor implements AutoCloseable {
           try {
             check.run();
           } catch (RuntimeException e) {
-            // The timer would swallow the exception, and never run the check again.
+            // A division that has closed can throw anything.
             if (division.getInfo().isAlive()) {
               LOG.error("A health check of the log failed.", e);
             }
@@ -82,8 +80,7 @@ final class HealthMonitor implements AutoCloseable {
             stateMachine.notifyLogFailed(e, /* failedEntry= */ null);
           }
         };
-    timer.scheduleWithFixedDelay(
-        guarded, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+    var unused = threads.repeat(thread, interval, interval, guarded);
   }
 
   /** Returns why this member can neither serve nor lead, if its disk is slow. */
@@ -161,6 +158,6 @@ final class HealthMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    threads.close();
   }
 }

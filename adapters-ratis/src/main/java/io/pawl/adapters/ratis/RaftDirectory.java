@@ -23,6 +23,8 @@ import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.LogFiles;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -162,11 +164,12 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    */
   AuthenticatedHistory prepare(Snapshotter snapshotter, Applier applier, LogCipher cipher) {
     Optional<CompletableFuture<AppliedEntry>> unread = Optional.empty();
+    ThreadOwner threads = new ThreadOwner();
     try {
       new SnapshotInbox(directory).clear();
       syncAll(directory.resolve(StoredLog.SEGMENT_DIRECTORY));
       syncAll(new SnapshotDirectory(directory).path());
-      unread = startVerifyingSnapshotUnlessAhead(applier);
+      unread = startVerifyingSnapshotUnlessAhead(applier, threads);
       readSnapshotIfAhead(applier);
       long held = held(applier);
       LogAuthenticator authenticator = new LogAuthenticator(log(), cipher);
@@ -193,6 +196,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
       // Wait for the snapshot check to finish. It uses the store and the keys, which the caller
       // closes after a failure.
       unread.ifPresent(check -> check.handle((snapshot, failure) -> true).join());
+      threads.close();
     }
   }
 
@@ -232,7 +236,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
    * or if it is ahead of the store and so is about to be installed.
    */
   private Optional<CompletableFuture<AppliedEntry>> startVerifyingSnapshotUnlessAhead(
-      Applier applier) throws IOException {
+      Applier applier, ThreadOwner threads) throws IOException {
     if (snapshotIndex == NONE || snapshotIndex > applier.lastApplied().position().index()) {
       return Optional.empty();
     }
@@ -240,7 +244,7 @@ record RaftDirectory(Path directory, long firstIndex, long snapshotIndex) {
     return Optional.of(
         CompletableFuture.supplyAsync(
             () -> verify(snapshot, applier::verifySnapshot),
-            task -> new Thread(task, "pawl-snapshot-check").start()));
+            task -> threads.start(ThreadRole.SNAPSHOT_CHECK, task)));
   }
 
   private static AppliedEntry verify(Path snapshot, Function<Path, AppliedEntry> verifySnapshot) {

@@ -2,18 +2,17 @@
 package io.pawl.adapters.ratis.disk;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.function.CheckedRunnable;
@@ -32,9 +31,8 @@ public final class SyncMarkWriter implements Closeable {
   private final SyncMark stored;
   private final Consumer<IOException> onFailure;
 
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("pawl-sync-mark").setDaemon(true).build());
+  private final ThreadOwner threads = new ThreadOwner();
+  private final Executor thread = threads.pool(ThreadRole.SYNC_MARK, 1);
 
   /** Unlike a channel, this is not closed by an interrupt. Null until the log starts. */
   private volatile @Nullable RandomAccessFile file;
@@ -119,7 +117,7 @@ public final class SyncMarkWriter implements Closeable {
   /** All writes until the sync starts share it. An idle log needs no sync, and so no timer. */
   private synchronized void scheduleSync() {
     if (nextSync == null) {
-      nextSync = timer.schedule(() -> attempt(this::sync), SYNC_DELAY.toMillis(), MILLISECONDS);
+      nextSync = threads.after(SYNC_DELAY).thenRunAsync(() -> attempt(this::sync), thread);
     }
   }
 
@@ -152,8 +150,8 @@ public final class SyncMarkWriter implements Closeable {
   @Override
   public void close() throws IOException {
     cancelNextSync();
-    timer.shutdown();
-    try (RandomAccessFile opened = file) {
+    try (threads;
+        RandomAccessFile opened = file) {
       if (opened != null) {
         opened.getFD().sync();
       }

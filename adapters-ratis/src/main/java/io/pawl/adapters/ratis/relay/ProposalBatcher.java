@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
@@ -34,8 +33,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  */
 final class ProposalBatcher {
   /** One periodic sweep enforces all timeouts, which is cheaper than a timer per proposal. */
-  private static final Executor NEXT_SWEEP =
-      SharedTimer.DELAYS.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
+  private static final Executor NEXT_SWEEP = SharedTimer.after(Duration.ofMillis(250));
 
   /** The weight limit of a batch. A heavier proposal is sent on its own. */
   private static final int MAX_BATCH_WEIGHT = 1 << 20;

@@ -4,21 +4,20 @@ package io.pawl.adapters.ratis.snapshot;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.primitives.Longs;
-import com.google.common.util.concurrent.MoreExecutors;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -36,7 +35,6 @@ import org.slf4j.LoggerFactory;
 public final class Snapshotter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Snapshotter.class);
   private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
-  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
   static final Duration PURGE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration PURGE_INTERVAL = Duration.ofMillis(10);
@@ -54,13 +52,9 @@ public final class Snapshotter implements AutoCloseable {
   private final Path tempFile;
   private final long maxEntries;
 
-  /**
-   * A scheduled executor runs every task that it has accepted. A plain one never runs its queue if
-   * it is shut down while another caller starts its thread.
-   */
-  private final ExecutorService executor =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("pawl-snapshot").setDaemon(true).build());
+  private final ThreadOwner threads = new ThreadOwner();
+  private final Executor executor = threads.pool(ThreadRole.SNAPSHOT, 1);
+  private volatile boolean isClosed;
 
   /** Held while a snapshot is written or read. */
   private final Object snapshotLock = new Object();
@@ -252,7 +246,7 @@ public final class Snapshotter implements AutoCloseable {
   private void awaitPurge(long index, Runnable requestPoll) {
     long deadline = System.nanoTime() + PURGE_TIMEOUT.toNanos();
     while (reportedIndex() < index || !isPurgedUpTo(index)) {
-      if (executor.isShutdown() || System.nanoTime() - deadline > 0) {
+      if (isClosed || System.nanoTime() - deadline > 0) {
         throw LogError.LOG_NOT_PURGED.fault("The snapshot ends at entry %s.", index);
       }
       requestPoll.run();
@@ -340,6 +334,7 @@ public final class Snapshotter implements AutoCloseable {
   /** Waits a limited time for a snapshot in progress to finish. */
   @Override
   public void close() {
-    var unused = MoreExecutors.shutdownAndAwaitTermination(executor, SHUTDOWN_TIMEOUT);
+    isClosed = true;
+    threads.close();
   }
 }

@@ -1,73 +1,74 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.timing;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.List;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
+import io.pawl.ports.support.Timers;
+import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import org.apache.ratis.util.TimeoutExecutor;
 import org.jspecify.annotations.Nullable;
 
-/** A timer that all logs in the JVM share. It uses the monotonic clock. Thread-safe. */
+/**
+ * The delayed tasks of all logs in the JVM. Many of them cannot be canceled, so they are run early
+ * once the last log has closed. It uses the monotonic clock. Thread-safe.
+ */
 public final class SharedTimer {
-  /** For periodic checks and short delays. Its tasks must not block. */
-  public static final SharedTimer DELAYS = new SharedTimer("pawl-log-timer", 1);
+  /** Ratis has as many timers, because its timeouts may wait for the server's lock. */
+  private static final int TIMEOUT_THREADS = TimeoutExecutor.MAXIMUM_POOL_SIZE;
 
-  private final String name;
-  private final int threads;
+  @GuardedBy("SharedTimer.class")
+  private static @Nullable Pending pending;
 
-  @GuardedBy("this")
-  private @Nullable ScheduledThreadPoolExecutor pool;
-
-  public SharedTimer(String name, int threads) {
-    this.name = name;
-    this.threads = threads;
-  }
-
-  /** Starts the threads now, so that no task fails while the process is short of threads. */
-  public synchronized void start() {
-    pool().prestartAllCoreThreads();
-  }
-
-  public synchronized void schedule(Runnable task, long delay, TimeUnit unit) {
-    var unused = pool().schedule(task, delay, unit);
-  }
-
-  @GuardedBy("this")
-  private ScheduledThreadPoolExecutor pool() {
-    if (pool == null) {
-      pool =
-          new ScheduledThreadPoolExecutor(
-              threads, new ThreadFactoryBuilder().setNameFormat(name).setDaemon(true).build());
+  private record Pending(ThreadOwner threads, Executor timeouts) {
+    void schedule(Runnable task, Duration delay, Executor executor) {
+      var unused =
+          threads
+              .after(delay)
+              .whenComplete(
+                  (elapsed, drained) -> {
+                    if (drained == null) {
+                      executor.execute(task);
+                    } else {
+                      task.run();
+                    }
+                  });
     }
-    return pool;
   }
 
-  /** Returns an executor that hands each task to another one after a delay. */
-  public Executor delayedExecutor(long delay, TimeUnit unit, Executor executor) {
-    return task -> schedule(() -> executor.execute(task), delay, unit);
+  private SharedTimer() {}
+
+  /** Returns an executor that runs each task after a delay. The tasks may block. */
+  public static Executor after(Duration delay) {
+    return task -> pending().schedule(task, delay, Timers.WORKERS);
   }
 
-  /**
-   * Runs the pending tasks now, so that nothing waits for them in vain, and ends the threads. The
-   * next task starts new ones.
-   */
-  public void drain() {
-    ScheduledThreadPoolExecutor drained = detach();
+  /** Runs one of Ratis' own timeouts. It has one for every request, so they share a few threads. */
+  public static void scheduleTimeout(Runnable task, Duration delay) {
+    Pending current = pending();
+    current.schedule(task, delay, current.timeouts());
+  }
+
+  private static synchronized Pending pending() {
+    if (pending == null) {
+      ThreadOwner threads = new ThreadOwner();
+      pending = new Pending(threads, threads.pool(ThreadRole.LOG_TIMEOUT, TIMEOUT_THREADS));
+    }
+    return pending;
+  }
+
+  /** Runs the pending tasks now, so that nothing waits for them in vain, and ends the threads. */
+  public static void drain() {
+    Pending drained = detach();
     if (drained != null) {
-      for (Runnable task : List.copyOf(drained.getQueue())) {
-        if (drained.remove(task)) {
-          task.run();
-        }
-      }
-      drained.shutdown();
+      drained.threads().close();
     }
   }
 
-  private synchronized @Nullable ScheduledThreadPoolExecutor detach() {
-    ScheduledThreadPoolExecutor current = pool;
-    pool = null;
+  private static synchronized @Nullable Pending detach() {
+    Pending current = pending;
+    pending = null;
     return current;
   }
 }

@@ -4,10 +4,15 @@ package io.pawl.checks.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
+import io.pawl.checks.architecture.violations.ThreadViolations;
 import io.pawl.core.internal.node.lifecycle.LifecycleViolations;
 import io.pawl.core.internal.protocol.ProposalViolations;
 import io.pawl.domain.machine.DeterminismViolations;
 import io.pawl.ports.PortViolations;
+import io.pawl.ports.support.ThreadRole;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +22,7 @@ final class ArchitectureTest extends ArchitectureContract {
     super(
         "{domain,ports/src,ports/support,adapters-*,app/core}",
         ImmutableList.<Class<?>>builder()
-            .add(HexagonRules.class, DeterminismRules.class, ModuleRules.class)
+            .add(HexagonRules.class, DeterminismRules.class, ModuleRules.class, ThreadRules.class)
             .addAll(GENERAL_RULES)
             .build());
   }
@@ -50,6 +55,20 @@ final class ArchitectureTest extends ArchitectureContract {
         .contains("sleeps(", "sleepsInATimeUnit(", "joins(");
     assertThat(violationsOf(DeterminismRules.use_cases_get_time_and_randomness_from_ports))
         .contains("drawsJitter(", "drawsJitterFromAnotherGenerator(", "readsTheClock(");
+  }
+
+  @Test
+  void every_way_around_the_owner_of_threads_is_detected() {
+    assertThat(violationsOf(ThreadRules.only_the_thread_owner_creates_threads))
+        .contains(methodsOf(ThreadViolations.class));
+  }
+
+  @Test
+  void the_guide_lists_every_kind_of_thread() throws IOException {
+    String guide = Files.readString(Path.of("../../docs/design/architecture.md"));
+
+    assertThat(ThreadRole.values())
+        .allSatisfy(role -> assertThat(guide).contains("| `%s` |".formatted(role.prefix())));
   }
 
   @Test

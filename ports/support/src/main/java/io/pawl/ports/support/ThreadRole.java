@@ -37,11 +37,12 @@ public enum ThreadRole {
   HALT("pawl-halt", DETACH),
 
   // A member's log.
+  LOG_TIMEOUT("pawl-log-timeout", DETACH),
   LOG_HEALTH("pawl-log-health", INTERRUPT),
   SYNC_MARK("pawl-sync-mark", FINISH),
   SNAPSHOT("pawl-snapshot", FINISH),
   SNAPSHOT_CHECK("pawl-snapshot-check", FINISH),
-  SNAPSHOT_TRANSFER("pawl-snapshot-transfer", DETACH),
+  SNAPSHOT_TRANSFER("pawl-snapshot-transfer", INTERRUPT),
   MEMBER_CALL("pawl-member-call", DETACH),
   MEMBER_IO("pawl-member-io", DETACH),
 

@@ -3,14 +3,13 @@ package io.pawl.adapters.ratis.patches.replication;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.adapters.ratis.timing.SharedTimer;
-import io.pawl.ports.support.Timers;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -47,8 +46,7 @@ import org.apache.ratis.util.function.CheckedSupplier;
  */
 public final class EarlyAckPatch {
   private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
-  private static final Executor AFTER_POLL_INTERVAL =
-      SharedTimer.DELAYS.delayedExecutor(1, TimeUnit.MILLISECONDS, Timers.WORKERS);
+  private static final Executor AFTER_POLL_INTERVAL = SharedTimer.after(Duration.ofMillis(1));
 
   private final Supplier<RaftLog> log;
 

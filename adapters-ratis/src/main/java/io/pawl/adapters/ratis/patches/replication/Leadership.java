@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis.patches.replication;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.adapters.ratis.timing.SharedTimer;
 import io.pawl.ports.support.Timers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -39,12 +40,10 @@ final class Leadership {
   private static final long FAN_OUT_DELAY_MILLIS = 5;
 
   private static final Executor AFTER_FAN_OUT_DELAY =
-      SharedTimer.DELAYS.delayedExecutor(
-          FAN_OUT_DELAY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
+      SharedTimer.after(Duration.ofMillis(FAN_OUT_DELAY_MILLIS));
 
   /** Keeps an appender that fails at once from spinning. */
-  private static final Executor AFTER_RESTART_DELAY =
-      SharedTimer.DELAYS.delayedExecutor(50, TimeUnit.MILLISECONDS, Timers.WORKERS);
+  private static final Executor AFTER_RESTART_DELAY = SharedTimer.after(Duration.ofMillis(50));
 
   private final RaftServer.Division division;
   private final LeaderState state;

@@ -48,8 +48,7 @@ final class PatchedAppender extends GrpcLogAppender {
   private static final long MAX_BATCH_DELAY_MILLIS = 5;
 
   private static final long TIMEOUTS_BEFORE_RECONNECT = 5;
-  private static final Executor AFTER_A_SECOND =
-      SharedTimer.DELAYS.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
+  private static final Executor AFTER_A_SECOND = SharedTimer.after(Duration.ofSeconds(1));
 
   private final int replyTimeoutMillis;
   private final Consumer<LogAppender> onStop;

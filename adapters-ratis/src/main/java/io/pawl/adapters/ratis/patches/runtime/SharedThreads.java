@@ -3,11 +3,13 @@ package io.pawl.adapters.ratis.patches.runtime;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.adapters.ratis.timing.SharedTimer;
+import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.support.Timers;
 import java.lang.management.ManagementFactory;
 import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 
-/** Keeps the threads of the {@link SharedTimer}s until the last log in the JVM closes. */
+/** Keeps the {@link SharedTimer} running until the last log in the JVM closes. */
 public final class SharedThreads {
   @GuardedBy("SharedThreads.class")
   private static int openLogs;
@@ -16,19 +18,20 @@ public final class SharedThreads {
 
   /** Keeps the threads until the result is closed, which must happen only once. */
   public static synchronized AutoCloseable retain() {
-    SharedTimer.DELAYS.start();
-    WallClockPatch.TIMEOUTS.start();
+    ResourceStack retained = new ResourceStack();
+    retained.add(Timers.retain());
+    retained.add(SharedThreads::release);
     openLogs++;
-    return SharedThreads::release;
+    return retained;
   }
 
   private static synchronized void release() throws MalformedObjectNameException {
     if (--openLogs == 0 && !isAnyServerRunning()) {
-      SharedTimer.DELAYS.drain();
-      WallClockPatch.TIMEOUTS.drain();
+
+      SharedTimer.drain();
       // Drain again: when Ratis logs an expired timeout, it schedules another task to summarize
       // similar log lines.
-      WallClockPatch.TIMEOUTS.drain();
+      SharedTimer.drain();
     }
   }
 

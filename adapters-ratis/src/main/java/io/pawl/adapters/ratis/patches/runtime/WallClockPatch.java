@@ -3,10 +3,10 @@ package io.pawl.adapters.ratis.patches.runtime;
 
 import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import io.pawl.adapters.ratis.timing.SharedTimer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Timer;
 import java.util.TimerTask;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.MemoizedSupplier;
 import org.apache.ratis.util.TimeoutExecutor;
 
@@ -17,10 +17,6 @@ import org.apache.ratis.util.TimeoutExecutor;
  */
 public final class WallClockPatch extends Timer {
   private static final WallClockPatch INSTANCE = new WallClockPatch();
-
-  /** Has as many threads as Ratis has timers, because a task may wait for the server's lock. */
-  static final SharedTimer TIMEOUTS =
-      new SharedTimer("pawl-log-timeout", TimeoutExecutor.MAXIMUM_POOL_SIZE);
 
   private WallClockPatch() {
     super(/* isDaemon= */ true);
@@ -36,6 +32,6 @@ public final class WallClockPatch extends Timer {
   /** The only method that Ratis calls. It never cancels a task. */
   @Override
   public void schedule(TimerTask task, long delayMillis) {
-    TIMEOUTS.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
+    SharedTimer.scheduleTimeout(task, Duration.ofMillis(delayMillis));
   }
 }

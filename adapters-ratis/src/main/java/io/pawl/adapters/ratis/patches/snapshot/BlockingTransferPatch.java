@@ -4,6 +4,8 @@ package io.pawl.adapters.ratis.patches.snapshot;
 import io.pawl.adapters.ratis.patches.log.CorruptSourcePatch;
 import io.pawl.adapters.ratis.patches.transport.DeadConnectionPatch;
 import io.pawl.adapters.ratis.sealed.Authenticator;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
@@ -52,6 +54,7 @@ public final class BlockingTransferPatch implements AutoCloseable {
    */
   private Timestamp notBefore = Timestamp.currentTime();
 
+  private final ThreadOwner threads = new ThreadOwner();
   private @Nullable Transfer transfer;
 
   /** Doubles whenever it expires, so that a link of any speed eventually delivers a chunk. */
@@ -92,7 +95,7 @@ public final class BlockingTransferPatch implements AutoCloseable {
     }
     if (follower.getLastRpcResponseTime().compareTo(notBefore) > 0) {
       transfer = new Transfer(snapshot);
-      transfer.start();
+      threads.start(ThreadRole.SNAPSHOT_TRANSFER, transfer);
     }
     return true;
   }
@@ -106,12 +109,10 @@ public final class BlockingTransferPatch implements AutoCloseable {
     }
   }
 
-  /** Cancels the transfer in progress, without waiting for it to end. */
+  /** Cancels the transfer in progress. */
   @Override
   public void close() {
-    if (transfer != null) {
-      transfer.interrupt();
-    }
+    threads.close();
   }
 
   private InstallSnapshotRequestProto request(SnapshotChunkProto chunk) throws IOException {
@@ -138,15 +139,14 @@ public final class BlockingTransferPatch implements AutoCloseable {
   }
 
   /** One attempt to send a snapshot. It wakes the appender when it ends. */
-  private final class Transfer extends Thread {
+  private final class Transfer implements Runnable {
     private final SnapshotInfo snapshot;
     private volatile boolean isInstalled;
     private volatile boolean hasEnded;
 
     Transfer(SnapshotInfo snapshot) {
-      super("pawl-snapshot-to-" + follower.getId());
+
       this.snapshot = snapshot;
-      setDaemon(true);
     }
 
     @Override

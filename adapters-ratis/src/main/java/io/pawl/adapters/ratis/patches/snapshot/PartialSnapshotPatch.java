@@ -4,10 +4,9 @@ package io.pawl.adapters.ratis.patches.snapshot;
 import io.pawl.adapters.ratis.patches.updater.LostReloadPatch;
 import io.pawl.adapters.ratis.snapshot.SnapshotInbox;
 import io.pawl.adapters.ratis.timing.SharedTimer;
-import io.pawl.ports.support.Timers;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
@@ -28,8 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PartialSnapshotPatch {
   private static final Logger LOG = LoggerFactory.getLogger(PartialSnapshotPatch.class);
-  private static final Executor AFTER_A_SECOND =
-      SharedTimer.DELAYS.delayedExecutor(1, TimeUnit.SECONDS, Timers.WORKERS);
+  private static final Executor AFTER_A_SECOND = SharedTimer.after(Duration.ofSeconds(1));
 
   /**
    * Syncing every few chunks keeps the final sync short. The final sync holds Ratis' lock, and a
