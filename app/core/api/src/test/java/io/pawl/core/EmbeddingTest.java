@@ -77,6 +77,13 @@ final class EmbeddingTest {
   }
 
   @Test
+  @Tag("faults") // It waits for threads to time out.
+  void a_standalone_node_has_few_threads_before_and_after_a_burst()
+      throws IOException, InterruptedException {
+    assertThat(run(Scenario.BURST, PROMPTLY)).endsWith(HostApplication.SUCCESS);
+  }
+
+  @Test
   void the_guide_sets_the_same_levels_for_logback_and_spring_boot() throws IOException {
     assertThat(
             snippet("xml", "<logger")

@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -53,6 +54,10 @@ final class HostApplication {
       "property org.apache.ratis.thirdparty.io.netty.allocator.useCacheForAllThreads=false";
 
   /** Enough to fill the pools for functions and callbacks. */
+  private static final int SEQUENTIAL_CALLS = 1000;
+
+  private static final int BURST_CALLS = 200;
+  private static final int MAX_STANDALONE_THREADS = 45;
   private static final int WARM_UP_WRITES = 100;
 
   private static final int PACED_WRITES = 20;
@@ -63,6 +68,7 @@ final class HostApplication {
   enum Scenario {
     FAILED_STARTS,
     LIGHT_LOAD,
+    BURST,
     CLUSTER
   }
 
@@ -101,6 +107,7 @@ final class HostApplication {
     switch (scenario) {
       case FAILED_STARTS -> host.failToStartUnderAnAllowlist();
       case LIGHT_LOAD -> host.countThreadsUnderLightLoad();
+      case BURST -> host.countThreadsAroundABurst();
       case CLUSTER -> host.runCluster();
     }
 
@@ -169,6 +176,27 @@ final class HostApplication {
       long started = jvm.getTotalStartedThreadCount() - startedBefore;
       int kept = Sets.difference(JvmState.threads(), before).size();
       assertThat(started - kept).as("short-lived threads").isLessThan(PACED_WRITES / 4);
+    }
+  }
+
+  /** The limit includes the JVM's own threads. */
+  private void countThreadsAroundABurst() {
+    NodeBuilder builder = Node.builder().data(home.resolve("standalone")).store("mvstore").kek(kek);
+    try (Node node = builder.database(builder.create()).start()) {
+      var unused = node.database().watch(view -> true, any -> {});
+      for (int i = 0; i < SEQUENTIAL_CALLS; i++) {
+        join(Ledger.put(node.database(), "key", "value"));
+      }
+      assertThat(JvmState.threads()).hasSizeLessThanOrEqualTo(MAX_STANDALONE_THREADS);
+
+      Phaser allRunning = new Phaser(BURST_CALLS);
+      Stream.generate(() -> node.database().read(view -> allRunning.arriveAndAwaitAdvance()))
+          .limit(BURST_CALLS)
+          .toList()
+          .forEach(Deadline::join);
+      assertThat(JvmState.threads()).hasSizeGreaterThan(BURST_CALLS);
+
+      Deadline.await(() -> JvmState.threads().size() <= MAX_STANDALONE_THREADS);
     }
   }
 
