@@ -136,7 +136,7 @@ public final class Node implements AutoCloseable {
    * @throws IllegalArgumentException if the file exists, or its directory does not
    */
   public void backUp(Path file) {
-    JavaWording.run(() -> node.backUp(file));
+    OwnThread.run(() -> node.backUp(file));
   }
 
   /** Like {@link #close}, but first keeps serving while unready, so that load balancers notice. */

@@ -55,6 +55,7 @@ public final class NodeBuilder {
   private @Nullable BackupSchedule backups;
   private Supplier<Engine> engine = NodeBuilder::onlyEngine;
   private LogEngine log = new RatisEngine();
+  private InstantSource wallClock = InstantSource.system();
   private Limits limits = DEFAULT_LIMITS;
   private String release = "unversioned";
   private boolean servesOperators = true;
@@ -258,6 +259,12 @@ public final class NodeBuilder {
   }
 
   @VisibleForTesting
+  NodeBuilder wallClock(InstantSource clock) {
+    this.wallClock = clock;
+    return this;
+  }
+
+  @VisibleForTesting
   NodeBuilder log(LogEngine engine) {
     this.log = engine;
     return this;
@@ -370,7 +377,7 @@ public final class NodeBuilder {
         required(kek, "kek")::open,
         frontend(servesOperators),
         JavaWording.INSTANCE,
-        InstantSource.system());
+        wallClock);
   }
 
   private static Frontend.Factory frontend(boolean servesOperators) {

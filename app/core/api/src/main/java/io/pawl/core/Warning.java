@@ -43,7 +43,12 @@ public record Warning(Kind kind, String message) {
     /**
      * The cluster has fewer members than this node and its {@linkplain NodeBuilder#peers peers}.
      */
-    TOO_FEW_MEMBERS
+    TOO_FEW_MEMBERS,
+
+    /**
+     * This node's clock has jumped, or disagrees with the others'. It rotates no keys meanwhile.
+     */
+    CLOCK_UNTRUSTED
   }
 
   static Warning of(MemberStatus.Warning warning) {
@@ -65,6 +70,7 @@ public record Warning(Kind kind, String message) {
       case ROW_LIMIT_NEAR -> Kind.ROW_LIMIT_NEAR;
       case DISK_SPACE_LOW -> Kind.DISK_SPACE_LOW;
       case TOO_FEW_MEMBERS -> Kind.TOO_FEW_MEMBERS;
+      case CLOCK_UNTRUSTED -> Kind.CLOCK_UNTRUSTED;
     };
   }
 }

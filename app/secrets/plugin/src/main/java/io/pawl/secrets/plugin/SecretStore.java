@@ -85,6 +85,12 @@ public record SecretStore(KekLocation kek, Security security, @Nullable AuditDes
         return security.insecure();
       }
 
+      /** Tokens and secrets expire. */
+      @Override
+      public boolean needsTrustedClock() {
+        return true;
+      }
+
       @Override
       public Sentinels sentinels() {
         return Problems.SENTINELS;

@@ -15,6 +15,7 @@ import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.domain.fault.Advice;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.machine.Catalog;
@@ -151,7 +152,14 @@ record NodeResources(
         kekIds(),
         newDatabase(),
         foreignPeer,
+        clockWarning(),
         configuredNodes());
+  }
+
+  /** A clock that has merely not been compared yet is normal, and so is no reason to warn. */
+  private Optional<String> clockWarning() {
+    boolean isUnready = build.frontend().needsTrustedClock();
+    return clock.problem().filter(any -> clock.isSuspect() && !isUnready).map(Fault::detail);
   }
 
   /** Counts a node once, even if it responds at several addresses, such as an alias of its own. */

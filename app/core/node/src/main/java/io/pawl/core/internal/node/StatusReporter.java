@@ -44,7 +44,15 @@ record StatusReporter(
         .or(() -> replica.logProblem().map(Kind.LOG::because))
         .or(() -> storage.store().problem().map(Kind.STORE::because))
         .or(() -> removal(replica).or(() -> joining(replica)).map(Kind.MEMBERSHIP::because))
-        .or(() -> node.clock().problem().map(Fault::detail).map(Kind.CLOCK::because));
+        .or(() -> clockProblem());
+  }
+
+  private Optional<ReadinessProblem> clockProblem() {
+    return node.clock()
+        .problem()
+        .filter(any -> node.build().frontend().needsTrustedClock())
+        .map(Fault::detail)
+        .map(Kind.CLOCK::because);
   }
 
   private Optional<String> removal(ReplicaStatus replica) {

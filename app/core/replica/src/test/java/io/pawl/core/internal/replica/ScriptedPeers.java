@@ -41,6 +41,7 @@ public final class ScriptedPeers implements Peers {
     public Optional<String> writesRefused = Optional.empty();
     public long revision;
     public Optional<Instant> time = Optional.empty();
+    public boolean trustsClock = true;
     public Optional<Long> digest = Optional.empty();
     public Predicate<DekId> needsKey = key -> false;
     public Runnable onErasureCheck = () -> {};
@@ -64,7 +65,7 @@ public final class ScriptedPeers implements Peers {
           keks.stream().map(Kek::id).toList(),
           notReadyReason,
           Optional.empty(),
-          time.map(it -> new MemberStatus.Clock(it, true)),
+          time.map(it -> new MemberStatus.Clock(it, trustsClock)),
           disk,
           Optional.of(rows),
           writesRefused,

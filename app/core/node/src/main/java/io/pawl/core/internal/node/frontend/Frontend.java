@@ -51,6 +51,11 @@ public interface Frontend extends AutoCloseable {
       return false;
     }
 
+    /** Whether the frontend acts on the time, so that an untrusted clock makes the node unready. */
+    default boolean needsTrustedClock() {
+      return false;
+    }
+
     /** Every error with which this frontend, on another node, can respond to a member. */
     default Sentinels sentinels() {
       return Problem.NODE_SENTINELS;

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param kekIds starts with the new KEK during a replacement
  * @param newDatabase the database's ID, if the node was started with another
  * @param foreignPeer what to do about a peer that runs in another cluster, if there is one
+ * @param suspectClock what is wrong with the clock, unless that already makes the node unready
  * @param configuredNodes the number of configured peers, including this node
  */
 public record NodeCondition(
@@ -26,4 +27,5 @@ public record NodeCondition(
     List<String> kekIds,
     Optional<DatabaseId> newDatabase,
     Optional<String> foreignPeer,
+    Optional<String> suspectClock,
     int configuredNodes) {}

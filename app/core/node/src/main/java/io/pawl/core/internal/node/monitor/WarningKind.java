@@ -19,7 +19,8 @@ public enum WarningKind {
   KEY_RING_FILLING_UP,
   ROW_LIMIT_NEAR,
   DISK_SPACE_LOW,
-  TOO_FEW_MEMBERS;
+  TOO_FEW_MEMBERS,
+  CLOCK_UNTRUSTED;
 
   public static WarningKind of(MemberStatus.Warning warning) {
     return valueOf(Ascii.toUpperCase(warning.kind()));

@@ -5,6 +5,7 @@ import static io.pawl.core.internal.node.monitor.WarningKind.BACKUP_FAILING;
 import static io.pawl.core.internal.node.monitor.WarningKind.BACKUP_OVERDUE;
 import static io.pawl.core.internal.node.monitor.WarningKind.CERTIFICATE_EXPIRING;
 import static io.pawl.core.internal.node.monitor.WarningKind.CERTIFICATE_INVALID;
+import static io.pawl.core.internal.node.monitor.WarningKind.CLOCK_UNTRUSTED;
 import static io.pawl.core.internal.node.monitor.WarningKind.DATABASE_ID_OUTDATED;
 import static io.pawl.core.internal.node.monitor.WarningKind.DISK_SPACE_LOW;
 import static io.pawl.core.internal.node.monitor.WarningKind.FOREIGN_PEER;
@@ -57,6 +58,7 @@ record WarningRules(Instant startedAt, Wording wording) {
             node.certificate().stream().flatMap(it -> ofCertificate(it, node.now())),
             ofDisk(node.disk()).stream(),
             node.foreignPeer().stream().map(WarningRules::ofForeignPeer),
+            node.suspectClock().stream().map(WarningRules::ofClock),
             node.newDatabase().stream().map(WarningRules::ofNewDatabase),
             // A node that is joining replays old entries, which say nothing about the present.
             cluster.filter(it -> !it.members().isEmpty()).stream()
@@ -105,6 +107,12 @@ record WarningRules(Instant startedAt, Wording wording) {
 
   private static Warning ofForeignPeer(String advice) {
     return FOREIGN_PEER.warning("A peer belongs to another cluster. %s", advice);
+  }
+
+  private static Warning ofClock(String problem) {
+    return CLOCK_UNTRUSTED.warning(
+        "%s Until it trusts its clock again, it neither rotates keys nor re-encrypts rows. Synchronize the clock.",
+        problem);
   }
 
   private static Warning ofNewDatabase(DatabaseId id) {

@@ -88,7 +88,15 @@ final class NodeWarningsTest {
       Instant now, Optional<Certificate> certificate, Optional<Backups> backups, DiskSpace disk) {
     warnings.update(
         new NodeCondition(
-            now, certificate, backups, disk, List.of("kek"), Optional.empty(), Optional.empty(), 1),
+            now,
+            certificate,
+            backups,
+            disk,
+            List.of("kek"),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            1),
         Optional.empty());
     return warnings.latest().warnings().stream().map(MemberStatus.Warning::message).toList();
   }

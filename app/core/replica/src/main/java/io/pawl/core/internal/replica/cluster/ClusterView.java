@@ -114,11 +114,15 @@ public record ClusterView(
   private static Set<String> readyFollowers(List<Report> reports) {
     return reports.stream()
         .flatMap(report -> report.status().stream())
-        .filter(
-            status ->
-                status.log().role() == MemberRole.FOLLOWER && status.notReadyReason().isEmpty())
+        .filter(status -> status.log().role() == MemberRole.FOLLOWER && isFitToLead(status))
         .map(status -> status.member().id())
         .collect(Collectors.toSet());
+  }
+
+  /** A leader that does not trust its clock runs no jobs, and would transfer leadership again. */
+  static boolean isFitToLead(MemberStatus status) {
+    return status.notReadyReason().isEmpty()
+        && status.clock().map(MemberStatus.Clock::trusted).orElse(true);
   }
 
   /** Makes every member drop its old log entries and snapshots. Returns their names. */

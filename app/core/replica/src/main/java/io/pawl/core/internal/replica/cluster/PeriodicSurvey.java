@@ -80,7 +80,7 @@ public final class PeriodicSurvey implements Runnable {
   private static boolean isHealthy(Report report) {
     return report
         .status()
-        .filter(it -> it.notReadyReason().isEmpty() && it.writesRefused().isEmpty())
+        .filter(it -> ClusterView.isFitToLead(it) && it.writesRefused().isEmpty())
         .isPresent();
   }
 

@@ -60,6 +60,17 @@ final class ClockMonitorTest {
     assertThat(member.log.requests).containsExactly("transfer to [n2-1, n3-1]");
   }
 
+  @Test
+  void leadership_does_not_go_to_a_ready_member_that_distrusts_its_own_clock() {
+    peers.n1.role = MemberRole.LEADER;
+    setOtherClocks(DAY);
+    peers.n2.trustsClock = false;
+
+    monitor.observe(survey());
+
+    assertThat(member.log.requests).containsExactly("transfer to [n3-1]");
+  }
+
   /** The others may have responded after the pause, and would seem to be ahead. */
   @Test
   void a_survey_during_which_this_member_was_paused_is_ignored() {

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static io.pawl.ports.testkit.Deadline.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pawl.ports.testkit.Deadline;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** What the application's own process does to a standalone node. */
+@Execution(ExecutionMode.CONCURRENT)
+final class HostDisturbanceTest {
+  private final Path home;
+  private final NodeBuilder builder;
+
+  HostDisturbanceTest(@TempDir Path home) {
+    this.home = home;
+    this.builder =
+        Node.builder()
+            .data(home.resolve("data"))
+            .store("mvstore")
+            .kek(KekSource.generate(home.resolve("kek")));
+    builder.database(builder.create());
+  }
+
+  @Test
+  void a_step_of_the_wall_clock_is_a_warning_that_stops_only_rotations() {
+    AtomicLong stepSeconds = new AtomicLong();
+    builder.wallClock(() -> Instant.now().plusSeconds(stepSeconds.get()));
+    try (Node node = builder.start()) {
+      join(
+          node.database()
+              .keys()
+              .rotate(DataKey.Purpose.STORAGE)); // Waits until the clock is trusted.
+
+      stepSeconds.set(6);
+      Deadline.await(() -> warnsOfItsClock(node) || !node.health().isReady());
+
+      node.awaitReady(Duration.ZERO);
+      join(Ledger.put(node.database(), "key", "value"));
+      assertThatThrownBy(() -> join(node.database().keys().rotate(DataKey.Purpose.STORAGE)))
+          .hasMessageContaining("CLOCK_UNTRUSTED");
+    }
+  }
+
+  private static boolean warnsOfItsClock(Node node) {
+    return node.health().warnings().stream()
+        .anyMatch(it -> it.kind() == Warning.Kind.CLOCK_UNTRUSTED);
+  }
+
+  @Test
+  void a_backup_ignores_interrupts_and_keeps_the_flag() {
+    Path backup = home.resolve("backup");
+    try (Node node = builder.start()) {
+      Thread.currentThread().interrupt();
+      try {
+        node.backUp(backup);
+      } finally {
+        assertThat(Thread.interrupted()).isTrue();
+      }
+    }
+
+    assertThat(backup).isNotEmptyFile();
+  }
+}
