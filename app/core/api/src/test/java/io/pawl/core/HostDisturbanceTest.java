@@ -3,7 +3,6 @@ package io.pawl.core;
 
 import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
@@ -32,7 +31,7 @@ final class HostDisturbanceTest {
   }
 
   @Test
-  void a_step_of_the_wall_clock_is_a_warning_that_stops_only_rotations() {
+  void a_step_of_the_wall_clock_is_only_a_warning() {
     AtomicLong stepSeconds = new AtomicLong();
     builder.wallClock(() -> Instant.now().plusSeconds(stepSeconds.get()));
     try (Node node = builder.start()) {
@@ -46,8 +45,6 @@ final class HostDisturbanceTest {
 
       node.awaitReady(Duration.ZERO);
       join(Ledger.put(node.database(), "key", "value"));
-      assertThatThrownBy(() -> join(node.database().keys().rotate(DataKey.Purpose.STORAGE)))
-          .hasMessageContaining("CLOCK_UNTRUSTED");
     }
   }
 

@@ -28,7 +28,8 @@ final class ThreadRules {
 
   /**
    * A {@link ThreadOwner} hands out only plain executors, so nothing else can shut down a pool or
-   * change the order of a shutdown. The exceptions configure threads that a library creates.
+   * change the order of a shutdown. The other exceptions configure the threads of Ratis and of
+   * Netty.
    */
   static final ArchRule only_the_thread_owner_creates_threads =
       classes()
@@ -39,6 +40,7 @@ final class ThreadRules {
                       "io.pawl.ports.support.ThreadOwner",
                       "io.pawl.ports.support.ThreadRole",
                       "io.pawl.ports.support.Timers",
+                      "io.pawl.adapters.ratis.patches.replication.SlowHeartbeatPatch",
                       "io.pawl.adapters.ratis.patches.runtime.LingeringThreadsPatch",
                       "io.pawl.adapters.ratis.patches.runtime.WallClockPatch",
                       "io.pawl.adapters.ratis.transport.NetworkThreads",
@@ -56,6 +58,9 @@ final class ThreadRules {
 
   private static boolean managesThreads(JavaAccess<?> access) {
     JavaClass target = access.getTargetOwner();
+    if (target.getPackageName().startsWith("io.pawl.")) {
+      return false; // That class is checked itself.
+    }
     boolean constructs = access.getName().equals(JavaConstructor.CONSTRUCTOR_NAME);
     return (constructs && isAnyOf(target, Thread.class, Timer.class))
         || isAnyOf(

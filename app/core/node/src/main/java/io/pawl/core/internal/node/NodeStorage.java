@@ -13,12 +13,10 @@ import io.pawl.core.internal.replica.store.StoreEncryption;
 import io.pawl.core.internal.replica.store.StoreLocation;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.ports.kek.Kek;
-import io.pawl.ports.system.Entropy;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.function.LongSupplier;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
+import io.pawl.ports.system.Entropy;
+import java.util.function.LongSupplier;
 
 /** The resources needed to work on a node's files without starting it. */
 record NodeStorage(

@@ -44,7 +44,7 @@ record StatusReporter(
         .or(() -> replica.logProblem().map(Kind.LOG::because))
         .or(() -> storage.store().problem().map(Kind.STORE::because))
         .or(() -> removal(replica).or(() -> joining(replica)).map(Kind.MEMBERSHIP::because))
-        .or(() -> clockProblem());
+        .or(this::clockProblem);
   }
 
   private Optional<ReadinessProblem> clockProblem() {
