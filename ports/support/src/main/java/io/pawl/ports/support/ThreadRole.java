@@ -49,7 +49,7 @@ public enum ThreadRole {
   // A remote KEK.
   KEK_CLIENT("pawl-kek-client", DETACH),
   KEK_REQUEST("pawl-kek-request", INTERRUPT),
-  KEK_TOKEN("pawl-kek-token", INTERRUPT),
+  KEK_RENEWAL("pawl-kek-renewal", INTERRUPT),
 
   // One operation, whose caller waits for it.
   OPERATION("pawl-operation", FINISH),

@@ -78,7 +78,7 @@ final class KeyServiceClient implements AutoCloseable {
 
   /** Starts to renew the token in the background, until this client is closed. */
   void startRenewing() {
-    Executor renewer = threads.pool(ThreadRole.KEK_TOKEN, 1);
+    Executor renewer = threads.pool(ThreadRole.KEK_RENEWAL, 1);
     var unused = threads.repeat(renewer, Duration.ZERO, Duration.ofSeconds(1), this::renewIfDue);
   }
 
