@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from clusters import HOST, MEMBERS, MEMBERS_CA, Cluster, Etcd, url
 from report import Request, Table, per_second, percentile_ms
-from script import Failure, progress, run
+from script import progress, run
 from turns import alternate, settle, take_turns
 
 CHECKOUT = Path(__file__).resolve().parents[2]
@@ -34,6 +34,7 @@ class Instances(Cluster):
         super().__init__()
         self.class_path = class_path
         self.rows = 0
+        self.leader_changes = 0
 
     def command(self, argument, **settings):
         command = [JAVA, *JAVA_OPTIONS, f"-Djava.io.tmpdir={self.directory}", "-cp", self.class_path]
@@ -150,12 +151,16 @@ class Case(NamedTuple):
         return f"{self.operation}, {self.role}", f"{self.rows:,}", self.callers
 
     def measure(self, cluster, seconds):
+        """A run in which the leader changes counts like any other, because the callers of a real
+        application would wait for that election too."""
+        leader = cluster.member_with_role("leader")
         member = cluster.member_with_role(self.role)
         command = "run", self.callers, COMMANDS[self.operation], self.rows, seconds
         # A call's template is the number of its caller.
         calls = [Request(*map(int, line.split())) for line in cluster.ask(member, *command)]
-        if cluster.member_with_role(self.role) != member:
-            raise Failure(f"{cluster.name} elected another leader during {self}.")
+        if cluster.member_with_role("leader") != leader:
+            progress(f"{cluster.name} elected another leader during {self}")
+            cluster.leader_changes += 1
         return calls
 
 
@@ -201,6 +206,10 @@ def compare(clusters, arguments):
     memory.print()
     if not arguments.quick:
         compare_many_rows(clusters, arguments)
+    changes = Table("Runs in which the leader changed, including the warm-up", [], ".0f", ratios=False)
+    for cluster in clusters:
+        changes.add(cluster.name, cluster.leader_changes)
+    changes.print()
 
 
 def compare_many_rows(clusters, arguments):
