@@ -35,7 +35,12 @@ final class SecretKeys {
   private final Set<Cursor> cursors = ConcurrentHashMap.newKeySet();
   private final Function<Bytes, Optional<Bytes>> currentRows;
   private final Supplier<SavedRows> newSavedRows;
-  private long cursorsOpened;
+
+  /**
+   * Boxed, so that all keys that are added between two cursors share one object. The duration of a
+   * full garbage collection depends on the number of objects (ADR 0121).
+   */
+  private Long cursorsOpened = 0L;
 
   SecretKeys(Function<Bytes, Optional<Bytes>> currentRows, Supplier<SavedRows> newSavedRows) {
     this.currentRows = currentRows;
