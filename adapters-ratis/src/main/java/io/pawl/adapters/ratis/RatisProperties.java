@@ -43,7 +43,7 @@ final class RatisProperties {
     // have to close when no thread can be started.
     RaftServerConfigKeys.ThreadPool.setProxyCached(properties, false);
     RaftServerConfigKeys.ThreadPool.setProxySize(properties, 1);
-    configureTimeouts(properties);
+    configureTimeouts(properties, /* isStandalone= */ settings.bind().isEmpty());
     configureLog(properties);
     configureSnapshots(properties, settings.snapshotEvery());
     return properties;
@@ -54,17 +54,19 @@ final class RatisProperties {
     GrpcConfigKeys.Server.setPort(properties, address.getPort());
   }
 
-  private static void configureTimeouts(RaftProperties properties) {
+  private static void configureTimeouts(RaftProperties properties, boolean isStandalone) {
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, ELECTION_TIMEOUT);
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, ELECTION_TIMEOUT.multiply(2));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(100));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, ELECTION_TIMEOUT);
     // By default, Ratis silently closes a server that was paused for a minute, leaving a process
-    // that still looks healthy. A paused leader steps down in any case.
+    // that still looks healthy.
     RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
     // By default, a leader that lost its quorum cannot be reelected for ten seconds, even if it has
-    // the only up-to-date log. A leader that is paused for longer than this also steps down.
-    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(1000));
+    // the only up-to-date log. A leader that is paused for longer than this also steps down. A
+    // standalone node need not, because it cannot have been replaced.
+    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+        properties, isStandalone ? NEVER : millis(1000));
     // By default, a leader soon contacts an unreachable follower only every five seconds, which
     // would delay one that has restarted.
     RaftServerConfigKeys.Log.Appender.setRetryPolicy(

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,9 @@ final class NodeConfig implements Serializable {
   String raft = Nodes.addresses(1).get(0);
   String http = Nodes.addresses(1).get(0);
   ImmutableList<String> peers = ImmutableList.of(http);
+
+  /** Whether the node opens no port, and ignores its addresses and peers. */
+  boolean isStandalone;
 
   /** Null until the database has been created. */
   @Nullable String database;
@@ -81,9 +85,9 @@ final class NodeConfig implements Serializable {
         Path.of(data),
         Optional.ofNullable(database).map(DatabaseId::parse),
         Engines.named(engine),
-        Address.of(HostAndPort.fromString(raft)),
-        Address.of(HostAndPort.fromString(http)),
-        peers.stream().map(HostAndPort::fromString).toList(),
+        addressOf(raft),
+        addressOf(http),
+        isStandalone ? List.of() : peers.stream().map(HostAndPort::fromString).toList(),
         /* tls= */ null,
         new Limits(
             snapshotEvery,
@@ -94,5 +98,9 @@ final class NodeConfig implements Serializable {
             Limits.DEFAULT.maxCacheBytes(),
             QuickRecovery.WAIT),
         /* backups= */ null);
+  }
+
+  private Address addressOf(String address) {
+    return isStandalone ? Address.NONE : Address.of(HostAndPort.fromString(address));
   }
 }

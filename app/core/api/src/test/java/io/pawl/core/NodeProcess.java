@@ -95,6 +95,13 @@ final class NodeProcess {
     Deadline.join(process.destroyForcibly().onExit());
   }
 
+  /** Sends a signal, such as {@code STOP} or {@code CONT}. */
+  void signal(String name) throws IOException {
+    Process kill =
+        new ProcessBuilder("sh", "-c", "kill -%s %s".formatted(name, process.pid())).start();
+    assertThat(Deadline.join(kill.onExit()).exitValue()).isZero();
+  }
+
   public static void main(String[] args) throws IOException {
     ObservedNode node;
     try {

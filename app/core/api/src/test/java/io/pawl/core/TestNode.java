@@ -124,6 +124,11 @@ final class TestNode {
     process = null;
   }
 
+  /** Sends a signal to the child process. */
+  void signal(String name) throws IOException {
+    requireNonNull(process, "Only a child process can get a signal.").signal(name);
+  }
+
   /** Returns the node, which must be running in this JVM. */
   ObservedNode embedded() {
     return requireNonNull(embedded);
