@@ -28,9 +28,7 @@ public final class CoreBugs {
   /** A function reads the current version of each row, instead of the one in its state. */
   public static final Patch MIXED_STATES =
       Patch.of(
-          "RowHistory",
-          "replacedVersionOf(key).map(Map.Entry::getValue).orElse(current)",
-          "current");
+          "RowHistory", "versions.find(key, state).map(Version::row).orElse(current)", "current");
 
   /** No watch learns of a change. */
   public static final Patch MISSED_CHANGES =

@@ -1,25 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.transaction;
 
+import com.google.common.annotations.VisibleForTesting;
 import com.google.common.collect.Range;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.core.internal.replica.transaction.VersionTree.Version;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.StackReserve;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +28,8 @@ import java.util.stream.Stream;
  * one. Neither side waits for the other.
  *
  * <p>All readers share the old versions, which stay until no open reader needs them. Beyond {@link
- * #MAX_BYTES}, the oldest are dropped, and the readers that needed them fail.
+ * #MAX_BYTES}, the oldest are dropped, and the readers that needed them fail. A reader does not
+ * step over the versions that only older readers need.
  */
 public final class RowHistory {
   /** The most bytes of old versions, for all readers together. */
@@ -46,17 +44,8 @@ public final class RowHistory {
   private final LocalStore store;
   private final Semaphore loads = new Semaphore(MAX_CONCURRENT_LOADS);
 
-  /**
-   * The old versions of each row, by the number of the state that replaced them. A version is empty
-   * if the row did not exist. Only the applier changes these maps.
-   */
-  private final NavigableMap<Bytes, NavigableMap<Long, Optional<Bytes>>> versions =
-      new ConcurrentSkipListMap<>();
-
-  /** Describes the {@link #versions}, oldest first. Confined to the applier. */
-  private final Deque<Saved> saved = new ArrayDeque<>();
-
-  private long savedBytes;
+  /** Only the applier changes it. */
+  private final VersionTree versions;
 
   /** In the order of their opening, so the first one has the oldest state. */
   @GuardedBy("this")
@@ -71,10 +60,14 @@ public final class RowHistory {
   /** The states before this one belong to a store that has since been replaced. */
   private volatile long oldestValid;
 
-  private record Saved(Bytes key, long replacedBy, int bytes) {}
-
   RowHistory(LocalStore store) {
+    this(store, Comparator.naturalOrder());
+  }
+
+  @VisibleForTesting
+  RowHistory(LocalStore store, Comparator<Bytes> order) {
     this.store = store;
+    this.versions = new VersionTree(order);
   }
 
   /** Saves the rows that the applier is about to change. */
@@ -82,24 +75,20 @@ public final class RowHistory {
     long next = latest + 1;
     for (Bytes key : keys) {
       Optional<Bytes> row = store.get(key);
-      versions.computeIfAbsent(key, any -> new ConcurrentSkipListMap<>()).putIfAbsent(next, row);
       int bytes = OVERHEAD_BYTES + key.length() + row.map(Bytes::length).orElse(0);
-      saved.add(new Saved(key, next, bytes));
-      savedBytes += bytes;
+      versions.add(new Version(key, next, row, bytes));
       // The rows may have grown since the transaction has counted them.
-      dropWhile(oldest -> savedBytes > MAX_BYTES);
+      while (versions.bytes() > MAX_BYTES) {
+        dropReplacedBy(versions.oldest());
+      }
     }
   }
 
   /** Gives new readers the state that the applier has just committed, and drops old versions. */
   void advance() {
     long oldestNeeded = publish();
-    dropWhile(oldest -> oldest.replacedBy() <= oldestNeeded);
-  }
-
-  private void dropWhile(Predicate<Saved> condition) {
-    while (!saved.isEmpty() && condition.test(saved.element())) {
-      drop(saved.remove());
+    if (versions.oldest() <= oldestNeeded) {
+      dropReplacedBy(oldestNeeded);
     }
   }
 
@@ -109,16 +98,10 @@ public final class RowHistory {
     return open.isEmpty() ? latest : open.iterator().next().state;
   }
 
-  private void drop(Saved version) {
+  private void dropReplacedBy(long state) {
     // Announce the loss first. A reader checks for it last, so it cannot miss a version unawares.
-    oldestKept = version.replacedBy();
-    versions.computeIfPresent(
-        version.key(),
-        (key, ofRow) -> {
-          ofRow.remove(version.replacedBy());
-          return ofRow.isEmpty() ? null : ofRow;
-        });
-    savedBytes -= version.bytes();
+    oldestKept = state;
+    versions.removeReplacedBy(state);
   }
 
   /** Fails all reads, because the store is about to be replaced or closed. */
@@ -157,7 +140,7 @@ public final class RowHistory {
 
     Optional<Bytes> get(Bytes key) {
       Optional<Bytes> current = store.getIfCached(key).or(() -> load(key));
-      Optional<Bytes> row = replacedVersionOf(key).map(Map.Entry::getValue).orElse(current);
+      Optional<Bytes> row = versions.find(key, state).map(Version::row).orElse(current);
       requireIntact();
       return row;
     }
@@ -177,7 +160,7 @@ public final class RowHistory {
       Range<Bytes> rest = range;
       while (true) {
         Optional<Bytes> current = store.firstKey(rest, direction);
-        Optional<Bytes> changed = direction.firstOf(versions.navigableKeySet(), rest);
+        Optional<Bytes> changed = versions.firstChanged(rest, direction, state, Long.MAX_VALUE);
         Optional<Bytes> key =
             Stream.concat(current.stream(), changed.stream()).min(direction.order());
         if (key.isEmpty() || existed(key.get(), /* existsNow= */ key.equals(current))) {
@@ -189,22 +172,15 @@ public final class RowHistory {
     }
 
     private boolean existed(Bytes key, boolean existsNow) {
-      return replacedVersionOf(key).map(it -> it.getValue().isPresent()).orElse(existsNow);
-    }
-
-    /** This state's version of a row, if a later state has replaced it. */
-    private Optional<Map.Entry<Long, Optional<Bytes>>> replacedVersionOf(Bytes key) {
-      return Optional.ofNullable(versions.get(key)).map(ofRow -> ofRow.higherEntry(state));
+      return versions.find(key, state).map(it -> it.row().isPresent()).orElse(existsNow);
     }
 
     /** Whether a row in these ranges is known to differ between this state and the latest one. */
     boolean seesChangeIn(Stream<Range<Bytes>> ranges) {
-      return latest > state
-          && ranges
-              .flatMap(
-                  it -> versions.subMap(it.lowerEndpoint(), it.upperEndpoint()).values().stream())
-              .map(ofRow -> ofRow.higherKey(state))
-              .anyMatch(replacedBy -> replacedBy != null && replacedBy <= latest);
+      long now = latest;
+      return now > state
+          && ranges.anyMatch(
+              range -> versions.firstChanged(range, Direction.ASCENDING, state, now).isPresent());
     }
 
     /** Whether these ranges certainly have the same rows in this state as in the latest one. */

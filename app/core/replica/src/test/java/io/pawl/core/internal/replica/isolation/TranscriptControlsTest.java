@@ -78,12 +78,12 @@ final class TranscriptControlsTest {
             Patch.of(
                 "RowHistory",
                 "for (Bytes key : keys) {",
-                "for (Bytes key : keys.stream().filter(it -> versions.isEmpty()).limit(1).toList()) {"),
+                "for (Bytes key : keys.stream().filter(it -> versions.bytes() == 0).limit(1).toList()) {"),
             "read-skew.txt"),
         argumentSet(
             "a scan finds rows that are newer than its state",
             CoreBugs.MIXED_STATES.and(
-                Patch.of("RowHistory", "it -> it.getValue().isPresent()", "it -> existsNow")),
+                Patch.of("RowHistory", "it -> it.row().isPresent()", "it -> existsNow")),
             "phantom-read.txt"),
         argumentSet(
             "a transaction skips its read barrier",

@@ -4,6 +4,7 @@ package io.pawl.core.internal.replica.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.store.Direction;
@@ -20,6 +21,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
@@ -105,6 +107,41 @@ final class RowHistoryProperties {
         .ofMaxSize(30);
   }
 
+  /** A step is a comparison of two keys among the old versions. */
+  @Example
+  void an_open_reader_does_not_make_others_step_over_the_rows_that_a_queue_has_lost() {
+    int taken = 2000;
+    AtomicInteger steps = new AtomicInteger();
+    RowHistory counting =
+        new RowHistory(
+            store,
+            (one, other) -> {
+              steps.incrementAndGet();
+              return one.compareTo(other);
+            });
+    store.commit(rowsBetween(0, taken + 2, Optional.of(Bytes.EMPTY)));
+    RowHistory.Reader report = counting.open();
+    apply(counting, rowsBetween(0, taken, Optional.empty()));
+    RowHistory.Reader consumer = counting.open();
+    // Other writers change both ends of the queue, and the middle of what it has lost.
+    apply(counting, rowsBetween(taken, taken + 1, Optional.empty()));
+    apply(counting, rowsBetween(taken + 2, taken + 3, Optional.of(Bytes.EMPTY)));
+    apply(counting, rowsBetween(taken / 2, taken / 2 + 1, Optional.of(Bytes.EMPTY)));
+    Range<Bytes> queue = Range.closedOpen(key(0), key(2 * taken));
+    steps.set(0);
+
+    assertThat(consumer.firstKey(queue, Direction.ASCENDING)).contains(key(taken));
+    assertThat(consumer.isCurrentIn(Stream.of(Range.closedOpen(key(0), key(taken / 2))))).isTrue();
+
+    assertThat(steps).hasValueLessThan(200);
+    assertThat(report.firstKey(queue, Direction.ASCENDING)).contains(key(0));
+  }
+
+  private static Map<Bytes, Optional<Bytes>> rowsBetween(int from, int to, Optional<Bytes> row) {
+    return Maps.toMap(
+        IntStream.range(from, to).mapToObj(RowHistoryProperties::key).toList(), key -> row);
+  }
+
   @Example
   void only_the_readers_that_need_more_than_the_limit_expire() {
     int rowBytes = (1 << 20) - RowHistory.OVERHEAD_BYTES - key(0).length();
@@ -152,9 +189,13 @@ final class RowHistoryProperties {
   }
 
   private void put(Bytes row) {
-    history.save(Set.of(key(0)));
-    store.commit(Map.of(key(0), Optional.of(row)));
-    history.advance();
+    apply(history, Map.of(key(0), Optional.of(row)));
+  }
+
+  private void apply(RowHistory target, Map<Bytes, Optional<Bytes>> changes) {
+    target.save(changes.keySet());
+    store.commit(changes);
+    target.advance();
   }
 
   private static Bytes key(int number) {
