@@ -23,7 +23,7 @@ final class ClosingRaceTest {
   @TempDir Path home;
 
   @Test
-  void a_node_that_is_looking_for_its_cluster_closes() {
+  void a_node_that_is_looking_for_its_cluster_is_closed_once_any_close_returns() {
     try (Nodes nodes = new Nodes(home, 2)) {
       NodeBuilder joiner = nodes.builder(1);
 
@@ -31,7 +31,12 @@ final class ClosingRaceTest {
           10,
           () -> {
             Node node = joiner.start();
-            Race.run(node::close, node::close);
+            Race.run(
+                node::close,
+                () -> {
+                  node.close();
+                  joiner.start().close();
+                });
           });
     }
   }

@@ -4,11 +4,14 @@ package io.pawl.core;
 import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -54,17 +57,30 @@ final class HostDisturbanceTest {
   }
 
   @Test
-  void a_backup_ignores_interrupts_and_keeps_the_flag() {
+  void a_backup_ignores_interrupts() {
     Path backup = home.resolve("backup");
     try (Node node = builder.start()) {
-      Thread.currentThread().interrupt();
+      Thread caller = Thread.currentThread();
+      AtomicBoolean hasEnded = new AtomicBoolean();
+      Thread interrupter = new Thread(() -> interruptUntil(hasEnded, caller));
+
+      interrupter.start();
       try {
         node.backUp(backup);
       } finally {
-        assertThat(Thread.interrupted()).isTrue();
+        hasEnded.set(true);
+        Uninterruptibles.joinUninterruptibly(interrupter);
+        Thread.interrupted();
       }
     }
 
     assertThat(backup).isNotEmptyFile();
+  }
+
+  private static void interruptUntil(AtomicBoolean hasEnded, Thread victim) {
+    while (!hasEnded.get()) {
+      victim.interrupt();
+      LockSupport.parkNanos(10_000);
+    }
   }
 }

@@ -47,15 +47,22 @@ final class ThreadOwnerRaceTest {
         () -> {
           ThreadOwner threads = new ThreadOwner();
           Executor pool = threads.pool(ThreadRole.CALLBACK, 1);
-          Runnable submitMany =
-              () -> {
-                for (int i = 0; i < 100; i++) {
-                  Deadline.join(runAsync(() -> {}, pool));
-                }
-              };
-
-          Race.run(submitMany, submitMany, threads::close);
+          Race.run(() -> runOneAfterAnother(pool), threads::close);
+          try (ThreadOwner open = new ThreadOwner()) {
+            runOneAfterAnother(open.pool(ThreadRole.CALLBACK, 1));
+          }
         });
+  }
+
+  /** Spins, because a thread that is parked wakes up only after the worker has retired. */
+  private static void runOneAfterAnother(Executor pool) {
+    for (int i = 0; i < 200; i++) {
+      CompletableFuture<Void> task = runAsync(() -> {}, pool);
+      for (int spins = 0; spins < 1000 && !task.isDone(); spins++) {
+        Thread.onSpinWait();
+      }
+      Deadline.join(task);
+    }
   }
 
   @Test
