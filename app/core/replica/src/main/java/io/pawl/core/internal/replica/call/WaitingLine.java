@@ -3,6 +3,7 @@ package io.pawl.core.internal.replica.call;
 
 import com.google.common.collect.BiMap;
 import com.google.common.collect.HashBiMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.util.concurrent.MoreExecutors;
@@ -37,6 +38,12 @@ import org.jspecify.annotations.Nullable;
 final class WaitingLine {
   /** More would be fairer to a crowded node, but fewer hot rows would fill the claim queue. */
   static final int CLAIMS_PER_ROW = 16;
+
+  /**
+   * How many waiters ahead are searched for those rivals. This also limits how many waiters one
+   * departure unblocks. Each of those searches again, often on the applier's thread.
+   */
+  static final int LOOKAHEAD = 1000;
 
   /** At this length, the line is full. That leaves half of the node's calls to other rows. */
   static final int FULL_LENGTH = Calls.MAX_CALLS / 2;
@@ -104,7 +111,8 @@ final class WaitingLine {
   }
 
   private void add(Waiter waiter) {
-    if (waiters.size() >= FULL_LENGTH && rivalAhead(waiter, RESERVED_PER_ROW).isPresent()) {
+    if (waiters.size() >= FULL_LENGTH
+        && nthRival(waiter, RESERVED_PER_ROW, aheadOf(waiter)).isPresent()) {
       waiter.turn.completeExceptionally(
           LogError.OVERLOADED.fault(
               "%s transactions on this node are waiting for contended rows, including rows that this one uses. Write those rows less often.",
@@ -121,7 +129,8 @@ final class WaitingLine {
   /** Returns whether the waiter has too many rivals ahead, and if so, makes it wait for one. */
   private boolean block(Waiter waiter) {
     blockedBy.remove(waiter.blocker, waiter);
-    waiter.blocker = rivalAhead(waiter, CLAIMS_PER_ROW).orElse(null);
+    Iterable<Waiter> nearest = Iterables.limit(aheadOf(waiter), LOOKAHEAD);
+    waiter.blocker = nthRival(waiter, CLAIMS_PER_ROW, nearest).orElse(null);
     if (waiter.blocker == null) {
       return false;
     }
@@ -188,12 +197,16 @@ final class WaitingLine {
     return claims.values().stream().filter(claim -> claim.conflictsWith(keys)).count() <= 1;
   }
 
-  /** Counts the rivals ahead of a waiter, starting with the nearest, and returns the nth. */
-  private Optional<Waiter> rivalAhead(Waiter waiter, int n) {
+  /** Returns the waiters ahead of this one, starting with the nearest. */
+  private Iterable<Waiter> aheadOf(Waiter waiter) {
+    return waiters.headMap(waiter.number, false).descendingMap().values();
+  }
+
+  private static Optional<Waiter> nthRival(Waiter waiter, int n, Iterable<Waiter> others) {
     int rivals = 0;
-    for (Waiter ahead : waiters.headMap(waiter.number, false).descendingMap().values()) {
-      if (ahead.request.keys().conflictsWith(waiter.request.keys()) && ++rivals == n) {
-        return Optional.of(ahead);
+    for (Waiter other : others) {
+      if (other.request.keys().conflictsWith(waiter.request.keys()) && ++rivals == n) {
+        return Optional.of(other);
       }
     }
     return Optional.empty();

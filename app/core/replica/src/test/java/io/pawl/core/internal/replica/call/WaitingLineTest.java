@@ -123,6 +123,17 @@ final class WaitingLineTest {
   }
 
   @Test
+  void the_search_for_rivals_does_not_grow_with_the_line() {
+    queue(CLAIMS_PER_ROW, Calls.TIMEOUT, "a");
+    queue(WaitingLine.LOOKAHEAD, Calls.TIMEOUT, "b");
+    proposed.clear();
+
+    queue(1, Calls.TIMEOUT, "a");
+
+    assertThat(proposed).singleElement().isInstanceOf(Claim.class);
+  }
+
+  @Test
   void a_row_that_fills_the_line_refuses_its_excess_and_holds_up_no_other_row() {
     queue(WaitingLine.FULL_LENGTH, Calls.TIMEOUT, "a");
     CompletableFuture<Integer> excess = queue(1, Calls.TIMEOUT, "a").get(0);
