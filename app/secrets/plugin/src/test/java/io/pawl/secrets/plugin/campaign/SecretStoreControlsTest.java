@@ -53,7 +53,7 @@ final class SecretStoreControlsTest {
             "The content of"),
         argumentSet(
             "a read skips its barrier",
-            Patch.of("Execution", "it.log().readBarrier()", "completedFuture(true)"),
+            Patch.of("Execution", "it.consensus().log().readBarrier()", "completedFuture(true)"),
             "3,steady-state,partition,follower",
             "A violation of linearizability"),
         argumentSet(
@@ -82,7 +82,7 @@ final class SecretStoreControlsTest {
   @Test
   @Tag("controls")
   void the_campaign_gives_up_if_candidates_do_not_wait_for_slow_voters() throws IOException {
-    Patch bug = Patch.of("VoteTimeout", "nextExtensionMillis.set(extension);", "");
+    Patch bug = Patch.of("SlowVotePatch", "nextExtensionMillis.set(extension);", "");
 
     controls.assertFails(
         bug, EARLY_FAULT_SEED, "3,election,busy-disk,all", "Recovery.awaitElection");
