@@ -53,11 +53,11 @@ final class HostApplication {
   private static final String PROPERTY_OF_RATIS =
       "property org.apache.ratis.thirdparty.io.netty.allocator.useCacheForAllThreads=false";
 
-  /** Enough to fill the pools for functions and callbacks. */
   private static final int SEQUENTIAL_CALLS = 1000;
-
   private static final int BURST_CALLS = 200;
   private static final int MAX_STANDALONE_THREADS = 45;
+
+  /** Enough to fill the pools for functions and callbacks. */
   private static final int WARM_UP_WRITES = 100;
 
   private static final int PACED_WRITES = 20;

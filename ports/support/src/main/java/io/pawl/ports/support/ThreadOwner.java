@@ -21,8 +21,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts threads, and ends them. No other class of the core does either. A node has one owner, and
- * so does each part that can be closed on its own, such as a member's log. Thread-safe.
+ * Starts and ends the core's threads, apart from those of {@link Timers} and of libraries. A node
+ * has one owner, and so does each part that can be closed on its own, such as a member's log.
+ * Thread-safe.
  *
  * <p>Everything that has an owner shuts down in the same order: it stops its work, closes the
  * owner, and only then releases what the threads were using, such as the lock on its directory.

@@ -7,7 +7,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.ports.peers.RowCount;
 import java.util.function.Consumer;
 
-/** A running member's store, with what watches over its size and erases its old keys. */
+/** A running member's store, its row limit, and the task that erases its old keys. */
 record MemberStorage(LocalStore store, StoreErasure erasure, long maxRows) {
 
   /**

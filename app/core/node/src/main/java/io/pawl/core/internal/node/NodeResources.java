@@ -158,8 +158,8 @@ record NodeResources(
 
   /** A clock that has merely not been compared yet is normal, and so is no reason to warn. */
   private Optional<String> clockWarning() {
-    boolean isUnready = build.frontend().needsTrustedClock();
-    return clock.problem().filter(any -> clock.isSuspect() && !isUnready).map(Fault::detail);
+    boolean affectsReadiness = build.frontend().needsTrustedClock();
+    return clock.problem().filter(any -> clock.isSuspect() && !affectsReadiness).map(Fault::detail);
   }
 
   /** Counts a node once, even if it responds at several addresses, such as an alias of its own. */

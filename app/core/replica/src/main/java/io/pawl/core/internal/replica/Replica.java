@@ -73,7 +73,7 @@ public final class Replica implements AutoCloseable {
    * @param isFirstMember whether it initializes the cluster, as opposed to joining it
    * @param reservedBytes the disk space that snapshots must leave free for the log
    * @param beforeUpgrade receives each higher cluster version before the store does
-   * @param status completes what it reports to the other members
+   * @param status adds the node's details to the status that it reports to the other members
    * @param onDamage runs whenever a stored envelope fails authentication
    * @param onJobFailure receives each failure of a job, before the job is retried
    */

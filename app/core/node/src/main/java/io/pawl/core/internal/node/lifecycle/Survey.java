@@ -220,7 +220,9 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         ClusterError.RECOVERY_REFUSED.fault("A majority of the members is running: %s.", names));
   }
 
-  /** Whether a member may be elected. An untrusted clock makes it unready, but not ineligible. */
+  /**
+   * Whether a member may be elected. An untrusted clock can make it unready, but not ineligible.
+   */
   private static boolean mayBeElected(MemberStatus member) {
     return member.notReadyReason().isEmpty()
         || member.clock().filter(clock -> !clock.trusted()).isPresent();

@@ -336,8 +336,8 @@ public final class Run {
 
   /**
    * Decrypts a row, or fails if its key has not been unwrapped yet. Unwrapping is left to {@code
-   * Replica.maintainKeys}, so that calls do not queue up behind a slow KEK. The key of an old
-   * version may also have been retired since. In both cases, the function runs again.
+   * KeyMaintenance}, so that calls do not queue up behind a slow KEK. The key of an old version may
+   * also have been retired since. In both cases, the function runs again.
    */
   private Bytes decrypt(BoundEnvelope stored) {
     try {
