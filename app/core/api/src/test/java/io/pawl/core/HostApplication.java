@@ -116,8 +116,9 @@ final class HostApplication {
         () -> threads.containsAll(JvmState.threads()) || sinceClose.elapsed().compareTo(grace) > 0);
     System.out.println("Waited %s for threads to exit.".formatted(sinceClose));
     assertThat(Sets.difference(JvmState.threads(), threads)).as("new threads").isEmpty();
-    assertThat(Sets.symmetricDifference(JvmState.settings(), settings))
-        .containsExactly(PROPERTY_OF_RATIS);
+    // The burst runs on a standalone node, which never loads Ratis' transport.
+    Set<String> changes = scenario == Scenario.BURST ? Set.of() : Set.of(PROPERTY_OF_RATIS);
+    assertThat(Sets.symmetricDifference(JvmState.settings(), settings)).isEqualTo(changes);
   }
 
   /** Ratis would exit the JVM if it cannot bind its port. A standalone node runs first. */
