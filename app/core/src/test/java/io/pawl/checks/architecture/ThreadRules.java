@@ -2,6 +2,7 @@
 package io.pawl.checks.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static io.pawl.checks.architecture.RuleNames.named;
 import static io.pawl.checks.architecture.Uses.never;
@@ -58,7 +59,7 @@ final class ThreadRules {
 
   private static boolean managesThreads(JavaAccess<?> access) {
     JavaClass target = access.getTargetOwner();
-    if (target.getPackageName().startsWith("io.pawl.")) {
+    if (resideInAPackage("io.pawl..").test(target)) {
       return false; // That class is checked itself.
     }
     boolean constructs = access.getName().equals(JavaConstructor.CONSTRUCTOR_NAME);
