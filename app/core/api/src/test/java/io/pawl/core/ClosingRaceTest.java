@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.replica.Race;
+import io.pawl.ports.support.DirectoryLock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.UUID;
@@ -35,9 +38,17 @@ final class ClosingRaceTest {
                 node::close,
                 () -> {
                   node.close();
-                  joiner.start().close();
+                  requireUnlocked(nodes.data(1));
                 });
           });
+    }
+  }
+
+  private static void requireUnlocked(Path data) {
+    try {
+      DirectoryLock.acquire(data.resolve("pawl.internal"), "lock").close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
