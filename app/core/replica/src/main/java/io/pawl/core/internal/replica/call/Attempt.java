@@ -12,6 +12,7 @@ import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
+import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -116,6 +117,10 @@ final class Attempt implements Proposer {
   /** Ends the call with this exception, even if it looks like a transient one. */
   void failCall(Throwable thrown) {
     call.failWithOwn(thrown);
+  }
+
+  Scheduler scheduler() {
+    return host.scheduler();
   }
 
   boolean hasCallEnded() {

@@ -9,6 +9,7 @@ import io.pawl.core.internal.replica.transaction.ClaimQueue;
 import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,11 +75,14 @@ final class Claimant {
     }
     attempt.waitFor(
         "Other transactions have claimed the same rows, and go first. If this persists, write those rows less often.");
+    Scheduler scheduler = attempt.scheduler();
     Duration turn = ClaimQueue.turnFor(lastRun);
     CompletableFuture<OpenClaim> granted =
         line.enter(
             new WaitingLine.Request(
-                keys, attempt.lateAtNanos(turn), () -> OpenClaim.propose(keys, turn, replica)));
+                keys,
+                attempt.lateAtNanos(turn),
+                () -> OpenClaim.propose(keys, turn, replica, scheduler)));
     place.set(granted);
     if (attempt.hasCallEnded()) {
       release(); // The release at the end of the call may have missed this place.

@@ -10,6 +10,7 @@ import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Result;
+import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -20,23 +21,30 @@ import java.util.concurrent.RejectedExecutionException;
  */
 final class OpenClaim {
   private final Replica replica;
+  private final Scheduler scheduler;
   private final Claim claim;
   private final CompletableFuture<Result> response;
   private final CompletableFuture<Void> turn;
 
   private OpenClaim(
       Replica replica,
+      Scheduler scheduler,
       Claim claim,
       CompletableFuture<Result> response,
       CompletableFuture<Void> turn) {
     this.replica = replica;
+    this.scheduler = scheduler;
     this.claim = claim;
     this.response = response;
     this.turn = turn;
   }
 
-  /** Proposes a new claim in the background. */
-  static OpenClaim propose(WantedKeys keys, Duration turn, Replica replica) {
+  /**
+   * Proposes a new claim in the background.
+   *
+   * @param scheduler that of the calls. The replica's own can be blocked by the KEK or by a rewrite
+   */
+  static OpenClaim propose(WantedKeys keys, Duration turn, Replica replica, Scheduler scheduler) {
     Claim claim =
         new Claim(
             replica.ports().entropy().nextBytes(Long.BYTES).getLong(),
@@ -44,16 +52,19 @@ final class OpenClaim {
             turn.toMillis(),
             keys.reads(),
             keys.writes());
-    CompletableFuture<Result> response = proposeInBackground(claim, replica);
+    CompletableFuture<Result> response = proposeInBackground(claim, replica, scheduler);
     return new OpenClaim(
-        replica, claim, response, response.thenCompose(it -> awaitTurn(claim, it, replica)));
+        replica,
+        scheduler,
+        claim,
+        response,
+        response.thenCompose(it -> awaitTurn(claim, it, replica)));
   }
 
-  private static CompletableFuture<Result> proposeInBackground(Command command, Replica replica) {
+  private static CompletableFuture<Result> proposeInBackground(
+      Command command, Replica replica, Scheduler scheduler) {
     try {
-      return replica
-          .ports()
-          .scheduler()
+      return scheduler
           .blocking(() -> replica.consensus().proposeOwn(command))
           .thenCompose(response -> response);
     } catch (RejectedExecutionException stopped) {
@@ -93,6 +104,7 @@ final class OpenClaim {
    */
   void release() {
     var unused =
-        response.handle((result, thrown) -> proposeInBackground(Commit.releasing(id()), replica));
+        response.handle(
+            (result, thrown) -> proposeInBackground(Commit.releasing(id()), replica, scheduler));
   }
 }
