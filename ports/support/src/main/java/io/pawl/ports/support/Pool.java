@@ -9,9 +9,10 @@ import java.util.Deque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,16 +36,19 @@ final class Pool implements Executor {
    */
   static final int GROWTH = 64;
 
+  private static final System.Logger LOG = System.getLogger(Pool.class.getName());
+
   /** A task is overdue if two consecutive checks find it in the queue. */
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(5);
 
   /** The queue is stuck if no task has started during this many checks. */
   private static final int CHECKS_UNTIL_STUCK = 20;
 
-  private final ThreadFactory factory;
+  private final Consumer<Runnable> starter;
   private final int parallelism;
   private final int limit;
   private final Duration keepAlive;
+  private final AtomicBoolean isShortOfThreads = new AtomicBoolean();
 
   @GuardedBy("this")
   private final Queue<Runnable> queue = new ArrayDeque<>();
@@ -76,16 +80,29 @@ final class Pool implements Executor {
   private volatile boolean interruptsTasks;
 
   /**
+   * @param starter runs a task on a new thread, or throws {@link OutOfMemoryError}
    * @param parallelism how many tasks start at once. Further ones get a worker once they are
    *     overdue
    * @param limit the most tasks that run at a time
    */
-  Pool(ThreadFactory factory, int parallelism, int limit, Duration keepAlive) {
-    this.factory = factory;
+  Pool(Consumer<Runnable> starter, int parallelism, int limit, Duration keepAlive) {
+    this.starter = starter;
     this.parallelism = parallelism;
     this.limit = limit;
     this.keepAlive = keepAlive;
     this.wantedWorkers = parallelism;
+  }
+
+  /**
+   * Starts the first thread of a new pool.
+   *
+   * @throws OutOfMemoryError if that fails. The pool must then not be used
+   */
+  void prestart() {
+    synchronized (this) {
+      workers++;
+    }
+    startThread();
   }
 
   @Override
@@ -163,6 +180,7 @@ final class Pool implements Executor {
         LockSupport.unpark(rested.thread);
       } else if (!tryStartThread()) {
         loseWorkers(left);
+        reportShortage();
         return;
       }
     }
@@ -178,10 +196,23 @@ final class Pool implements Executor {
 
   private boolean tryStartThread() {
     try {
-      factory.newThread(() -> work(new Worker(Thread.currentThread()))).start();
+      startThread();
+      isShortOfThreads.set(false);
       return true;
     } catch (OutOfMemoryError noThread) {
       return false;
+    }
+  }
+
+  private void startThread() {
+    starter.accept(() -> work(new Worker(Thread.currentThread())));
+  }
+
+  private void reportShortage() {
+    if (!isShortOfThreads.getAndSet(true)) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "Cannot start a thread, so tasks have to wait. Raise the limit on threads, such as ulimit -u or the container's limit on PIDs.");
     }
   }
 

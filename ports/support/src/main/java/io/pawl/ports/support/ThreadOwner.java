@@ -52,6 +52,18 @@ public final class ThreadOwner implements AutoCloseable {
   }
 
   /**
+   * Returns a new pool of one thread, and starts that thread now. It is for tasks whose callers
+   * wait without a timeout, and so would hang if the thread could never be started.
+   *
+   * @throws OutOfMemoryError if the process cannot start one
+   */
+  public Executor prestartedThread(ThreadRole role) {
+    Pool pool = newPool(role, 1, 1);
+    pool.prestart();
+    return pool;
+  }
+
+  /**
    * Returns a new pool for tasks that are usually short, but may block. It normally runs one task
    * for each CPU, because waking another thread costs about as much as a short task. A task that
    * has to wait gets a thread of its own, so that blocked tasks cannot starve the others.
@@ -63,7 +75,10 @@ public final class ThreadOwner implements AutoCloseable {
 
   private synchronized Pool newPool(ThreadRole role, int parallelism, int limit) {
     checkState(!isClosed, "The owner is closed.");
-    Pool pool = new Pool(factoryOf(role), parallelism, limit, Pool.KEEP_ALIVE);
+    ThreadFactory factory = role.newFactory(group, loader);
+    Pool pool =
+        new Pool(
+            task -> launch(role, factory.newThread(task)), parallelism, limit, Pool.KEEP_ALIVE);
     pools.put(pool, role);
     return pool;
   }
@@ -75,22 +90,22 @@ public final class ThreadOwner implements AutoCloseable {
    */
   @CanIgnoreReturnValue
   public Thread start(ThreadRole role, Runnable task) {
-    Thread thread = factoryOf(role).newThread(task);
-    thread.start();
-    return thread;
+    return launch(role, role.newFactory(group, loader).newThread(task));
   }
 
-  private ThreadFactory factoryOf(ThreadRole role) {
-    ThreadFactory factory = role.newFactory(group, loader);
-    if (role.shutdown() == Shutdown.DETACH) {
-      return factory;
-    }
-    return task -> {
-      Thread thread = factory.newThread(task);
+  @CanIgnoreReturnValue
+  private Thread launch(ThreadRole role, Thread thread) {
+    if (role.shutdown() != Shutdown.DETACH) {
       awaited.keySet().removeIf(it -> it.getState() == Thread.State.TERMINATED);
       awaited.put(thread, role);
+    }
+    try {
+      thread.start();
       return thread;
-    };
+    } catch (OutOfMemoryError noThread) {
+      awaited.remove(thread);
+      throw noThread;
+    }
   }
 
   /**

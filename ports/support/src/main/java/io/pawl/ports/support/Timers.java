@@ -22,8 +22,14 @@ public final class Timers {
   /** Applies while no node is open. It is short, so that a closed node leaves no thread behind. */
   private static final Duration UNUSED_KEEP_ALIVE = Duration.ofMillis(50);
 
+  private static final ThreadFactory WORKER_THREADS = threadsOf(ThreadRole.WORKER);
+
   private static final Pool POOL =
-      new Pool(threadsOf(ThreadRole.WORKER), Integer.MAX_VALUE, Integer.MAX_VALUE, Pool.KEEP_ALIVE);
+      new Pool(
+          task -> WORKER_THREADS.newThread(task).start(),
+          Integer.MAX_VALUE,
+          Integer.MAX_VALUE,
+          Pool.KEEP_ALIVE);
 
   /** Takes the place of the common pool. Its tasks may block. */
   public static final Executor WORKERS = POOL;

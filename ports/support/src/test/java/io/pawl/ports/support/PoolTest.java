@@ -3,6 +3,7 @@ package io.pawl.ports.support;
 
 import static java.util.concurrent.CompletableFuture.runAsync;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
@@ -56,6 +57,15 @@ final class PoolTest {
   }
 
   @Test
+  void a_prestarted_pool_either_fails_at_once_or_works_during_a_shortage() {
+    pool.prestart();
+    canStartThreads.set(false);
+
+    runAsync(() -> {}, pool).join();
+    assertThatThrownBy(newPool(Duration.ofDays(1))::prestart).isInstanceOf(OutOfMemoryError.class);
+  }
+
+  @Test
   void the_pool_shrinks_after_a_burst_but_keeps_a_thread_for_a_shortage() {
     pool = newPool(Duration.ofMillis(1));
     List<CompletableFuture<Void>> burst = submit(LIMIT, unblocked::join);
@@ -105,10 +115,10 @@ final class PoolTest {
   }
 
   private Pool newPool(Duration keepAlive) {
-    return new Pool(this::newThread, PARALLELISM, LIMIT, keepAlive);
+    return new Pool(this::startThread, PARALLELISM, LIMIT, keepAlive);
   }
 
-  private Thread newThread(Runnable task) {
+  private void startThread(Runnable task) {
     if (!canStartThreads.get()) {
       refusals.incrementAndGet();
       throw new OutOfMemoryError("unable to create native thread");
@@ -116,7 +126,7 @@ final class PoolTest {
     Thread thread = new Thread(task);
     thread.setUncaughtExceptionHandler((dead, injected) -> {});
     started.add(thread);
-    return thread;
+    thread.start();
   }
 
   private List<CompletableFuture<Void>> submit(int count, Runnable task) {

@@ -38,7 +38,8 @@ record NodeStorage(
             new DiagnosingEngine(settings.engine()), directory.filesOf(member)::storeDirectory);
     StoreEncryption encryption = new StoreEncryption(catalog, member.clusterId(), kek, entropy);
     try (ThreadOwner threads = new ThreadOwner()) {
-      return LocalStore.open(location, encryption, use, threads.pool(ThreadRole.ROW_PIPE, 1));
+      return LocalStore.open(
+          location, encryption, use, threads.prestartedThread(ThreadRole.ROW_PIPE));
     }
   }
 

@@ -10,9 +10,10 @@ import io.pawl.ports.support.ThreadRole;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 
-/** The threads of a node. None of them starts before it has work. */
+/** The threads of a node. Only that of the lifecycle starts before it has work. */
 record NodeThreads(
     ThreadOwner owner,
+    Executor lifecycle,
     SystemScheduler background,
     SystemScheduler calls,
     Executor scrub,
@@ -31,6 +32,7 @@ record NodeThreads(
   static NodeThreads of(ThreadOwner owner, InstantSource wallClock) {
     return new NodeThreads(
         owner,
+        owner.prestartedThread(ThreadRole.LIFECYCLE),
         new SystemScheduler(wallClock, owner, ThreadRole.BACKGROUND),
         new SystemScheduler(wallClock, owner, ThreadRole.CALL),
         owner.pool(ThreadRole.SCRUB, 1),

@@ -28,7 +28,6 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
 import io.pawl.ports.support.Halts;
-import io.pawl.ports.support.ThreadRole;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +62,7 @@ final class Supervisor implements Standby, AutoCloseable {
     NodeSettings settings = node.settings();
     this.node = node;
 
-    this.thread = node.threads().owner().pool(ThreadRole.LIFECYCLE, 1);
+    this.thread = node.threads().lifecycle();
     this.platform = new LocalPlatform(node);
     this.interpreter =
         new Interpreter(
