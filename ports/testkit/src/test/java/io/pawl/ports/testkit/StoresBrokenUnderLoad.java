@@ -33,6 +33,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.time.Duration;
 
 /** More {@link BrokenStores}, whose defects need large data, many calls, threads or a full disk. */
 final class StoresBrokenUnderLoad {
@@ -306,6 +308,8 @@ final class StoresBrokenUnderLoad {
         @Override
         public void sync() {
           delete(file);
+          // A real compaction takes time. This rewrite alone can end before the kill arrives.
+          Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(1));
           super.sync();
         }
       };
