@@ -13,6 +13,7 @@ import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -151,9 +152,19 @@ final class EarlierReleaseTest {
     VersionMarker.open(this::versionFile).raiseTo(ClusterVersion.V6);
     Node node = nodes.start(1, builderOf(nodes, 1).data(old.data()).store("mvstore"));
     node.awaitReady(Deadline.TIMEOUT);
-    // It was standalone, so it must first replace its address in the list of members.
-    Deadline.await(() -> join(node.database().members()).get(0).address().equals(nodes.http(1)));
+    // It was standalone, so it must first replace its address. The list of members shows the new
+    // one
+    // before that change has committed, and the manifest only afterwards.
+    Deadline.await(() -> recordedAddress().equals(nodes.raft(1)));
     return node;
+  }
+
+  private String recordedAddress() {
+    try {
+      return old.manifestField("listen");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private NodeBuilder builderOf(Nodes nodes, int node) {
