@@ -12,6 +12,7 @@ import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.support.ThreadRole;
 import io.pawl.ports.testkit.Deadline;
 import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
@@ -19,8 +20,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiPredicate;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -116,7 +118,7 @@ final class LargestTransactions {
   }
 
   private void removeLargestValuesDuringBackup(Path backup) {
-    engine.duringNextScanOfThisThread(
+    engine.duringNextBackup(
         () ->
             runAtOnce(
                 "Removing",
@@ -188,14 +190,14 @@ final class LargestTransactions {
   }
 
   /** A real engine, whose complete scans can be held up after their first row. */
-  private record PausingEngine(WriterRegistryStore.Engine engine, Map<Thread, Runnable> pauses)
+  private record PausingEngine(WriterRegistryStore.Engine engine, Queue<Runnable> pauses)
       implements WriterRegistryStore.Engine {
     PausingEngine(WriterRegistryStore.Engine engine) {
-      this(engine, new ConcurrentHashMap<>());
+      this(engine, new ConcurrentLinkedQueue<>());
     }
 
-    void duringNextScanOfThisThread(Runnable pause) {
-      pauses.put(Thread.currentThread(), pause);
+    void duringNextBackup(Runnable pause) {
+      pauses.add(pause);
     }
 
     @Override
@@ -209,7 +211,7 @@ final class LargestTransactions {
     }
   }
 
-  private record PausingStore(WriterRegistryStore store, Map<Thread, Runnable> pauses)
+  private record PausingStore(WriterRegistryStore store, Queue<Runnable> pauses)
       implements WriterRegistryStore {
     @Override
     public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
@@ -217,11 +219,16 @@ final class LargestTransactions {
           from,
           (key, row) -> {
             boolean wantsMore = visitor.test(key, row);
-            if (from.isEmpty()) {
-              Optional.ofNullable(pauses.remove(Thread.currentThread())).ifPresent(Runnable::run);
+            if (from.isEmpty() && isBackingUp()) {
+              Optional.ofNullable(pauses.poll()).ifPresent(Runnable::run);
             }
             return wantsMore;
           });
+    }
+
+    /** A snapshot scans the store too, but on another kind of thread. */
+    private static boolean isBackingUp() {
+      return Thread.currentThread().getName().startsWith(ThreadRole.OPERATION.prefix());
     }
 
     @Override
