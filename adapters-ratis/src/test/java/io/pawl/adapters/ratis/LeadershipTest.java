@@ -161,10 +161,9 @@ final class LeadershipTest {
 
       long turnEnd = leader.division().getRaftLog().getLastCommittedIndex();
       for (FakeFollower follower : List.of(leader.follower(0), leader.follower(1))) {
-        await(() -> follower.announced().contains(turnEnd));
-        assertThat(follower.announced())
-            .filteredOn(index -> index > start)
-            .containsExactly(turnEnd);
+        // A follower that lags learns of the commit from the request that carries the entry.
+        await(() -> follower.committed() == turnEnd);
+        assertThat(follower.announced()).filteredOn(index -> index > start).isSubsetOf(turnEnd);
       }
     }
   }
