@@ -39,9 +39,6 @@ final class Leadership {
   /** How long a round waits before it involves all followers. Exceeds a typical LAN round trip. */
   private static final long FAN_OUT_DELAY_MILLIS = 5;
 
-  private static final Executor AFTER_FAN_OUT_DELAY =
-      SharedTimer.after(Duration.ofMillis(FAN_OUT_DELAY_MILLIS));
-
   /** Keeps an appender that fails at once from spinning. */
   private static final Executor AFTER_RESTART_DELAY = SharedTimer.after(Duration.ofMillis(50));
 
@@ -165,7 +162,7 @@ final class Leadership {
               .toList();
     }
     targets.forEach(LogAppender::triggerHeartbeat);
-    AFTER_FAN_OUT_DELAY.execute(() -> onSlowRound(round));
+    Timers.schedule(() -> onSlowRound(round), FAN_OUT_DELAY_MILLIS, TimeUnit.MILLISECONDS);
     var unused = round.result.thenAccept(confirmed -> finishRound(round, confirmed));
 
     if (round.firstCallIds.isEmpty()) {
@@ -178,6 +175,9 @@ final class Leadership {
    * rounds a timer.
    */
   private void onSlowRound(Round round) {
+    if (round.result.isDone()) {
+      return;
+    }
     Timers.completeOnTimeout(
         round.result, false, division.properties().maxRpcTimeoutMs(), TimeUnit.MILLISECONDS);
     fanOut(round);
