@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import static java.util.Objects.requireNonNull;
+
 import io.pawl.adapters.ratis.disk.AuthenticatedHistory;
 import io.pawl.adapters.ratis.disk.LogScrub;
 import io.pawl.adapters.ratis.disk.RequiredKeys;
@@ -38,8 +40,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -51,39 +55,48 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
-/** A {@link RunningLog} backed by Apache Ratis. Its network port serves only members. */
-final class RatisLog implements RunningLog {
-  private final ResourceStack resources;
-  private final StoredLog stored;
-  private final LogCipher cipher;
-  private final AuthenticatedHistory history;
-  private final RaftServer server;
-  private final RaftServer.Division division;
-  private final LogStateMachine stateMachine;
-  private final LocalLeader local;
-  private final RemoteLeader remote;
-  private final ReadBarrier barrier;
-  private final RatisPatches patches;
-  private final HealthMonitor health;
-  private final LogCompactor compactor;
+/**
+ * A {@link RunningLog} backed by Apache Ratis. Its network port serves only members.
+ *
+ * @param halted completes with the first fatal error, or is cancelled by a normal shutdown
+ */
+record RatisLog(
+    ResourceStack resources,
+    StoredLog stored,
+    LogCipher cipher,
+    AuthenticatedHistory history,
+    RaftServer.Division division,
+    LogStateMachine stateMachine,
+    LocalLeader local,
+    RemoteLeader remote,
+    ReadBarrier barrier,
+    RatisPatches patches,
+    HealthMonitor health,
+    CompletableFuture<Fault> halted)
+    implements RunningLog {
 
-  /** Completes with the first fatal error, or is cancelled by a normal shutdown. */
-  private final CompletableFuture<Fault> halted = new CompletableFuture<>();
-
-  private RatisLog(
-      LogEngine.Settings settings, Applier applier, LogCipher cipher, ResourceStack resources)
+  /**
+   * Prepares the directory, and builds a log that has yet to start.
+   *
+   * @param self supplies the result. It is not called until the server starts
+   */
+  private static RatisLog assemble(
+      LogEngine.Settings settings,
+      Applier applier,
+      LogCipher cipher,
+      ResourceStack resources,
+      Supplier<RatisLog> self)
       throws IOException {
-    this.resources = resources;
     resources.add(RatisPatches.retainSharedThreads());
     NetworkThreads threads = resources.add(new NetworkThreads());
-    this.cipher = cipher;
-    stored = StoredLog.of(settings.files());
-    patches = new RatisPatches(settings);
-    stateMachine =
+    CompletableFuture<Fault> halted = new CompletableFuture<>();
+    StoredLog stored = StoredLog.of(settings.files());
+    RatisPatches patches = new RatisPatches(settings);
+    LogStateMachine stateMachine =
         new LogStateMachine(settings, applier, cipher, patches.followers(), halted::complete);
     resources.add(stateMachine.snapshotter());
     resources.add(stateMachine.syncMark());
-    history =
+    AuthenticatedHistory history =
         RaftDirectory.of(settings.files()).prepare(stateMachine.snapshotter(), applier, cipher);
     history.configurations().forEach(stateMachine.chain()::addConfiguration);
     RaftGroupId group = RaftGroupId.valueOf(stored.group());
@@ -91,22 +104,21 @@ final class RatisLog implements RunningLog {
     boolean bootstraps = settings.bootstrap() && history.isEmpty() && isInitial(applier);
     List<RaftPeer> peers = bootstraps ? List.of(RaftPeers.peer(settings.self())) : List.of();
     RelayService relays =
-        new RelayService(settings, applier.catalog(), this::localLeader, threads.blockingCalls());
-    server =
+        new RelayService(
+            settings, applier.catalog(), () -> self.get().local, threads.blockingCalls());
+    RaftServer server =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(settings.self().id()))
             .setGroup(RaftGroup.valueOf(group, peers))
             .setProperties(RatisProperties.of(settings))
             .setParameters(
                 patches.rpcParameters(
-                    threads,
-                    relays::addTo,
-                    () -> ownProblem().or(settings.notReadyReason()).or(this::possibleFork)))
+                    threads, relays::addTo, () -> self.get().notReadyReason(settings)))
             .setThreadGroup(patches.threadGroup())
-            .setStateMachineRegistry(this::stateMachineFor)
+            .setStateMachineRegistry(found -> stateMachineFor(found, group, stateMachine))
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
-    division = server.getDivision(group);
+    RaftServer.Division division = server.getDivision(group);
     resources.add(() -> patches.close(division));
     RaftConfiguration fallback = division.getRaftConf();
     patches.install(
@@ -118,22 +130,35 @@ final class RatisLog implements RunningLog {
                 log,
                 division.getRaftConf().equals(fallback) ? null : division.getRaftConf(),
                 applier.lastApplied().position().term()));
-    local = new LocalLeader(division, patches.followers(), cipher, settings.admission(), applier);
-    remote =
+    LocalLeader local =
+        new LocalLeader(division, patches.followers(), cipher, settings.admission(), applier);
+    RemoteLeader remote =
         new RemoteLeader(
-            settings, applier.catalog(), this::leader, division.getInfo()::getCurrentTerm, threads);
+            settings,
+            applier.catalog(),
+            () -> self.get().leader(),
+            division.getInfo()::getCurrentTerm,
+            threads);
     resources.add(remote);
-    barrier =
-        new ReadBarrier(() -> route().readIndex(), stateMachine.appliedIndex(), Timeouts.RELAY);
-    health = new HealthMonitor(stateMachine, division, patches, local, remote::readIndex);
+    ReadBarrier barrier =
+        new ReadBarrier(
+            () -> self.get().route().readIndex(), stateMachine.appliedIndex(), Timeouts.RELAY);
+    HealthMonitor health =
+        new HealthMonitor(stateMachine, division, patches, local, remote::readIndex);
     resources.add(health);
-    compactor =
-        new LogCompactor(
-            this,
-            division,
-            stateMachine.snapshotter(),
-            stored.directory(),
-            () -> RatisPatches.closeOpenSegment(division));
+    return new RatisLog(
+        resources,
+        stored,
+        cipher,
+        history,
+        division,
+        stateMachine,
+        local,
+        remote,
+        barrier,
+        patches,
+        health,
+        halted);
   }
 
   /** Returns whether the state is empty, or has just been restored from a backup. */
@@ -151,13 +176,14 @@ final class RatisLog implements RunningLog {
         : history.notReadyReason(members).or(stateMachine.chain()::notReadyReason);
   }
 
-  private LocalLeader localLeader() {
-    return local;
+  private Optional<String> notReadyReason(LogEngine.Settings settings) {
+    return ownProblem().or(settings.notReadyReason()).or(this::possibleFork);
   }
 
   /** Called by Ratis for each Raft group that it finds in the storage directory. */
-  private LogStateMachine stateMachineFor(RaftGroupId found) {
-    if (!found.getUuid().equals(stored.group())) {
+  private static LogStateMachine stateMachineFor(
+      RaftGroupId found, RaftGroupId expected, LogStateMachine stateMachine) {
+    if (!found.equals(expected)) {
       throw LogError.STATE_MISMATCH.fault("The data directory contains another cluster's log.");
     }
     return stateMachine;
@@ -167,8 +193,12 @@ final class RatisLog implements RunningLog {
       LogEngine.Settings settings, Applier applier, LogCipher cipher, Consumer<Fault> halt) {
     ResourceStack resources = new ResourceStack();
     try {
-      RatisLog log = new RatisLog(settings, applier, cipher, resources);
-      log.server.start();
+      // Ratis needs its callbacks before it builds the division that they use.
+      AtomicReference<RatisLog> self = new AtomicReference<>();
+      RatisLog log =
+          assemble(settings, applier, cipher, resources, () -> requireNonNull(self.get()));
+      self.set(log);
+      log.division.getRaftServer().start();
       log.health.start();
       Halts.listen(resources.add(new ThreadOwner()), log.halted, halt);
       return log;
@@ -287,7 +317,7 @@ final class RatisLog implements RunningLog {
 
   @Override
   public CompletableFuture<LogPosition> takeSnapshot() {
-    return compactor.takeSnapshot();
+    return compactor().takeSnapshot();
   }
 
   @Override
@@ -295,7 +325,16 @@ final class RatisLog implements RunningLog {
     if (local.isReady()) {
       local.renewConfiguration();
     }
-    compactor.compact();
+    compactor().compact();
+  }
+
+  private LogCompactor compactor() {
+    return new LogCompactor(
+        this,
+        division,
+        stateMachine.snapshotter(),
+        stored.directory(),
+        () -> RatisPatches.closeOpenSegment(division));
   }
 
   @Override
@@ -312,11 +351,6 @@ final class RatisLog implements RunningLog {
   @Override
   public boolean needsKey(DekId key) {
     return RequiredKeys.of(stored).contains(key);
-  }
-
-  /** Returns this member's Ratis division. Visible for testing. */
-  RaftServer.Division division() {
-    return division;
   }
 
   /** Stops the log. Once this method returns, the applier is no longer in use. */
