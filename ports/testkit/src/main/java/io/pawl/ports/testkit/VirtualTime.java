@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +24,7 @@ public final class VirtualTime implements Scheduler {
 
   private final Queue<Task> tasks =
       new PriorityQueue<>(Comparator.comparingLong(Task::due).thenComparingLong(Task::sequence));
+  private final Consumer<BooleanSupplier> waitUntil;
   private long nanos;
   private long sequence;
 
@@ -33,6 +35,21 @@ public final class VirtualTime implements Scheduler {
   private Optional<AssertionError> failure = Optional.empty();
 
   private record Task(long due, long sequence, Runnable action) {}
+
+  /** Creates a loop in which a thread that waits runs the tasks itself, so that waits nest. */
+  public VirtualTime() {
+    this.waitUntil = this::runTasksUntil;
+  }
+
+  /**
+   * Creates a loop with another way to wait.
+   *
+   * @param waitUntil returns once a condition holds. Until then, it must have one thread at a time
+   *     call {@link #runNext}
+   */
+  public VirtualTime(Consumer<BooleanSupplier> waitUntil) {
+    this.waitUntil = waitUntil;
+  }
 
   public void schedule(Duration delay, Runnable action) {
     tasks.add(new Task(nanos + delay.toNanos(), sequence++, action));
@@ -46,25 +63,34 @@ public final class VirtualTime implements Scheduler {
    */
   public void runUntil(BooleanSupplier condition) {
     long deadline = nanos + MAX_WAIT.toNanos();
-    while (failure.isEmpty() && !condition.getAsBoolean()) {
-      if (nanos > deadline) {
-        throw new AssertionError("Still waiting after an hour of virtual time.");
-      }
-      if (tasks.isEmpty()) {
-        schedule(IDLE_TICK, () -> {});
-      }
-      Task task = tasks.remove();
-      nanos = task.due();
-      try {
-        task.action().run();
-      } catch (AssertionError e) {
-        failure = Optional.of(failure.orElse(e));
-      } catch (RuntimeException e) {
-        failure = Optional.of(failure.orElse(new AssertionError(e)));
-      }
-    }
+    waitUntil.accept(() -> failure.isPresent() || condition.getAsBoolean() || nanos > deadline);
     if (failure.isPresent()) {
       throw failure.get();
+    }
+    if (nanos > deadline && !condition.getAsBoolean()) {
+      throw new AssertionError("Still waiting after an hour of virtual time.");
+    }
+  }
+
+  private void runTasksUntil(BooleanSupplier condition) {
+    while (!condition.getAsBoolean()) {
+      runNext();
+    }
+  }
+
+  /** Advances the clock to the next task, and runs it. If the task fails, so does every wait. */
+  public void runNext() {
+    if (tasks.isEmpty()) {
+      schedule(IDLE_TICK, () -> {});
+    }
+    Task task = tasks.remove();
+    nanos = task.due();
+    try {
+      task.action().run();
+    } catch (AssertionError e) {
+      failure = Optional.of(failure.orElse(e));
+    } catch (RuntimeException e) {
+      failure = Optional.of(failure.orElse(new AssertionError(e)));
     }
   }
 
