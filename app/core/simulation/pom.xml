@@ -12,7 +12,7 @@
   <artifactId>pawl-simulation</artifactId>
 
   <name>Pawl :: simulation</name>
-  <description>Runs an application's cluster on one thread, through generated faults, for property tests.</description>
+  <description>Runs an application's cluster in virtual time, through generated faults, for property tests.</description>
 
   <properties>
     <pawl.module>io.pawl.core.simulation</pawl.module>
@@ -42,6 +42,16 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>compile</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-adapters-mvstore</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-adapters-rocksdb</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

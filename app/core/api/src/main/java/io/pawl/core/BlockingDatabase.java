@@ -64,12 +64,13 @@ public final class BlockingDatabase {
   }
 
   /** Like {@link #transact}, for a function without a result. */
+  @SuppressWarnings("NullAway") // Null is the only value of Void.
   public <X extends Exception> void run(Action<X> action) throws X {
     var unused =
-        this.<Boolean, X>transact(
+        this.<Void, X>transact(
             tx -> {
               action.run(tx);
-              return true;
+              return null;
             });
   }
 

@@ -63,7 +63,7 @@ final class ModuleRules {
           .mayOnlyAccessLayers(
               "domain", "ports", "support", "adapters", "protocol", "kek", "replica", "node")
           .whereLayer("simulation")
-          .mayOnlyAccessLayers("domain", "ports", "support", "replica", "api", "testkit");
+          .mayOnlyAccessLayers("domain", "ports", "support", "replica", "node", "api", "testkit");
 
   static final ArchRule the_protocol_does_not_reach_the_state_machine =
       ClientRules.doNotReachTheStateMachine("io.pawl.core.internal.protocol..");

@@ -8,12 +8,20 @@ import com.google.common.base.Throwables;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 import java.util.Set;
 
 /** Tells the failures that a simulated incident can cause from bugs. */
 final class ExpectedFailures {
   private ExpectedFailures() {}
+
+  /** Whether a call has failed only because its node or the cluster was unavailable. */
+  static boolean isOutage(Throwable thrown) {
+    return Threads.causeOf(thrown) instanceof Fault fault
+        && (expected(fault) == CoreError.OUTCOME_UNKNOWN
+            || fault.sentinel().kind().retry() != Kind.Retry.NEVER);
+  }
 
   /** Returns the sentinel of a failure that an incident can cause, and rethrows any other. */
   static Sentinel expected(Throwable thrown) {

@@ -16,8 +16,8 @@ import net.jqwik.api.Combinators;
  * incident of the same kind.
  *
  * @param member counts from 1, and wraps around in a smaller cluster
- * @param duration until the fault ends, or from a rotation to the retirement. A snapshot and a
- *     leader change ignore it
+ * @param duration until the fault ends, or from a rotation to the retirement. A snapshot, a leader
+ *     change, a rekey and a lost acknowledgment ignore it
  */
 public record Incident(Kind kind, int member, Duration duration) {
   /** What happens to the member. Shrinking prefers the earlier kinds. */
@@ -53,7 +53,20 @@ public record Incident(Kind kind, int member, Duration duration) {
      * the cluster could not survive it: with fewer than three members, or during another
      * replacement.
      */
-    REPLACEMENT
+    REPLACEMENT,
+    /** It replaces every key, after which every member rewrites its store. */
+    REKEY,
+    /**
+     * It is down, and then rebuilds its store on the next of the {@linkplain Simulation#onEngines
+     * engines}. Skipped unless there are at least two.
+     */
+    ENGINE_SWITCH,
+    /**
+     * The next transaction that writes, on any member, reaches the leader. That member then gets no
+     * responses until a call has failed with {@code OUTCOME_UNKNOWN}. Skipped if nothing is written
+     * within two seconds.
+     */
+    LOST_ACKNOWLEDGMENT
   }
 
   public static final Duration MAX_CLOCK_SKEW = Duration.ofMillis(100);

@@ -7,6 +7,7 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.Keys;
+import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.core.simulation.Incident.Kind;
@@ -17,13 +18,18 @@ import io.pawl.ports.log.Member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /** Brings about {@link Incident}s. Each method's future completes once its incident has ended. */
 final class Incidents {
   /** About as long as a write takes. */
   private static final Duration MAX_ONSET = Duration.ofMillis(30);
+
+  private static final Duration MAX_WAIT_FOR_COMMIT = Duration.ofSeconds(2);
+
+  /** Ends the loss of an acknowledgment even if its call has a far longer timeout than usual. */
+  private static final Duration MAX_ACKNOWLEDGMENT_LOSS = Calls.TIMEOUT.multipliedBy(4);
 
   private static final Duration CLOCK_JUMP = Duration.ofDays(60);
   private static final Duration JOIN_INTERVAL = Duration.ofMillis(100);
@@ -43,15 +49,39 @@ final class Incidents {
   }
 
   CompletableFuture<?> inject(Incident incident) {
-    return world.time().after(world.upTo(MAX_ONSET)).thenCompose(elapsed -> strike(incident));
+    if (incident.kind() == Kind.LOST_ACKNOWLEDGMENT) {
+      return nextWriter()
+          .thenCompose(
+              writer -> writer.map(it -> strike(it, incident)).orElse(completedFuture(null)));
+    }
+    int index = (incident.member() - 1) % nodes.all().size();
+    return world
+        .time()
+        .after(world.upTo(MAX_ONSET))
+        .thenCompose(elapsed -> strike(nodes.all().get(index), incident));
   }
 
-  private CompletableFuture<Void> strike(Incident incident) {
-    SimulatedNode node = nodes.all().get((incident.member() - 1) % nodes.all().size());
+  /** Completes as soon as a process has sent a commit, before the response can arrive. */
+  private CompletableFuture<Optional<SimulatedNode>> nextWriter() {
+    CompletableFuture<Optional<SimulatedNode>> writer =
+        world.time().after(MAX_WAIT_FOR_COMMIT).thenApply(elapsed -> Optional.empty());
+    for (SimulatedNode node : nodes.all()) {
+      var unused = node.commits().next().thenRun(() -> writer.complete(Optional.of(node)));
+    }
+    return writer;
+  }
+
+  private boolean isPossible(Kind kind) {
+    return switch (kind) {
+      case REPLACEMENT -> !isReplacing && nodes.all().size() >= MIN_MEMBERS_FOR_REPLACEMENT;
+      case ENGINE_SWITCH -> nodes.disks().engines().size() > 1;
+      default -> true;
+    };
+  }
+
+  private CompletableFuture<Void> strike(SimulatedNode node, Incident incident) {
     Kind kind = incident.kind();
-    if (!node.isRunning()
-        || (kind == Kind.REPLACEMENT && !canReplace())
-        || !underWay.put(node, kind)) {
+    if (!node.isRunning() || !isPossible(kind) || !underWay.put(node, kind)) {
       return completedFuture(null);
     }
     world.record(node, kind + " begins");
@@ -75,22 +105,33 @@ final class Incidents {
       case SNAPSHOT -> report(node, "snapshot", node.log().takeSnapshot());
       case STORAGE_KEY_ROTATION -> rotate(node, Purpose.STORAGE, duration);
       case RAFT_KEY_ROTATION -> rotate(node, Purpose.RAFT, duration);
-      case LAG -> switchOn(node.log()::setPaused, end);
-      case CONGESTION -> switchOn(node.log()::setCongested, end);
-      case RESPONSE_LOSS -> switchOn(node.log()::setLosesResponses, end);
-      case PARTITION -> switchOn(node.log()::setPartitioned, end);
+      case LAG -> node.lag().onUntil(end);
+      case CONGESTION -> new FaultSwitch(node.log()::setCongested).onUntil(end);
+      case RESPONSE_LOSS -> node.responseLoss().onUntil(end);
+      case PARTITION -> new FaultSwitch(node.log()::setPartitioned).onUntil(end);
       case CLOCK_SKEW -> shiftClock(node, world.upTo(Incident.MAX_CLOCK_SKEW), end);
       case CLOCK_JUMP -> shiftClock(node, CLOCK_JUMP, end);
       case CRASH -> crash(node, node.disk(), end);
-      case STORE_LOSS -> crash(node, new SimulatedDisk(), end);
+      case STORE_LOSS -> crash(node, nodes.disks().withSameEngine(node.disk()), end);
       case CLONE -> runClone(node, end);
       case REPLACEMENT -> replace(node, end);
+      case REKEY -> report(node, "rekey", node.database().keys().rekey());
+      case ENGINE_SWITCH -> switchEngine(node, end);
+      case LOST_ACKNOWLEDGMENT -> loseAcknowledgment(node);
     };
   }
 
-  private static CompletableFuture<?> switchOn(Consumer<Boolean> setter, CompletableFuture<?> end) {
-    setter.accept(true);
-    return end.thenRun(() -> setter.accept(false));
+  private CompletableFuture<?> loseAcknowledgment(SimulatedNode node) {
+    return node.responseLoss()
+        .onUntil(
+            CompletableFuture.anyOf(
+                node.unknownOutcomes().next(), world.time().after(MAX_ACKNOWLEDGMENT_LOSS)));
+  }
+
+  private CompletableFuture<?> switchEngine(SimulatedNode node, CompletableFuture<?> end) {
+    SimulatedDisk next = nodes.disks().withNextEngine(node.disk());
+    world.record(node, "switches from %s to %s".formatted(node.disk().engine(), next.engine()));
+    return crash(node, next, end);
   }
 
   private CompletableFuture<?> shiftClock(
@@ -129,14 +170,14 @@ final class Incidents {
 
   private CompletableFuture<?> crash(
       SimulatedNode node, SimulatedDisk next, CompletableFuture<?> end) {
-    node.kill();
-    node.disk().crash(world.random());
+    node.crash();
     return end.thenRun(() -> nodes.start(node.self(), next));
   }
 
   private CompletableFuture<?> runClone(SimulatedNode node, CompletableFuture<?> end) {
     node.kill();
-    SimulatedDisk copy = node.disk().duplicate();
+    SimulatedDisk copy = nodes.disks().withSameEngine(node.disk());
+    node.disk().copyTo(copy);
     nodes.start(node.self(), node.disk());
     SimulatedNode clone = nodes.launch(node.self(), copy);
     clones.add(clone);
@@ -160,10 +201,6 @@ final class Incidents {
             .thenAccept(envelope -> nonces.used(node, envelope));
   }
 
-  private boolean canReplace() {
-    return !isReplacing && nodes.all().size() >= MIN_MEMBERS_FOR_REPLACEMENT;
-  }
-
   private CompletableFuture<?> replace(SimulatedNode node, CompletableFuture<?> end) {
     isReplacing = true;
     node.kill();
@@ -171,7 +208,7 @@ final class Incidents {
     Applicant applicant =
         new Applicant(
             successor, ClusterVersion.SUPPORTED, /* wasMember= */ false, List.of(node.self().id()));
-    return end.thenRun(() -> nodes.start(successor, new SimulatedDisk()))
+    return end.thenRun(() -> nodes.start(successor, nodes.disks().withSameEngine(node.disk())))
         .thenCompose(started -> join(applicant))
         .thenRun(() -> isReplacing = false);
   }

@@ -27,6 +27,7 @@ import io.pawl.ports.testkit.InMemoryLog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -58,7 +59,7 @@ final class Invariants {
 
       @Override
       public void elected(long term) {
-        world.record(node, "leads term " + term);
+        world.timeline().recordInternal(node, () -> "leads term " + term);
       }
 
       @Override
@@ -77,7 +78,9 @@ final class Invariants {
 
       @Override
       public void installedSnapshot(long index) {
-        world.record(node, "installs a snapshot of the entries up to " + index);
+        world
+            .timeline()
+            .recordInternal(node, () -> "installs a snapshot of the entries up to " + index);
       }
     };
   }
@@ -106,7 +109,10 @@ final class Invariants {
     List<String> commands = Lists.transform(entry.proposals(), Invariants::nameOf);
     Applied first = firstApplied.putIfAbsent(entry.position(), new Applied(node, state));
     if (first == null) {
-      world.record(node, "applies entry %s: %s".formatted(entry.position().index(), commands));
+      world
+          .timeline()
+          .recordInternal(
+              node, () -> "applies entry %s: %s".formatted(entry.position().index(), commands));
     } else if (!first.state().equals(state)) {
       throw new AssertionError(
           ("%s has diverged: it applied %s differently than %s did earlier. A command"
@@ -169,8 +175,18 @@ final class Invariants {
   }
 
   private static Map<Bytes, Bytes> rowsOf(SimulatedNode node) {
-    Map<Bytes, Bytes> rows = new TreeMap<>();
-    node.store().scan(Bytes.EMPTY, (key, row) -> rows.put(key, row) == null);
+    NavigableMap<Bytes, Bytes> rows = new TreeMap<>();
+    node.store()
+        .scan(
+            Bytes.EMPTY,
+            (key, row) -> {
+              if (rows.ceilingKey(key) != null) {
+                throw new AssertionError(
+                    "%s scans its keys out of order on %s.".formatted(node, node.disk().engine()));
+              }
+              rows.put(key, row);
+              return true;
+            });
     return rows;
   }
 
@@ -180,9 +196,11 @@ final class Invariants {
 
   private void responded(SimulatedNode node, Proposal proposal, Result result) {
     if (result instanceof Result.Refused refused) {
-      world.record(node, nameOf(proposal) + " is refused with " + refused.sentinel());
+      world
+          .timeline()
+          .recordInternal(node, () -> nameOf(proposal) + " is refused with " + refused.sentinel());
     } else if (result instanceof Result.Unknown) {
-      world.record(node, nameOf(proposal) + " gets no response");
+      world.timeline().recordInternal(node, () -> nameOf(proposal) + " gets no response");
     } else if (proposal.command() instanceof Register register) {
       nonces.registered(node, register.registration());
     }

@@ -5,40 +5,37 @@ import static java.util.Objects.requireNonNull;
 
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.log.Member;
-import io.pawl.ports.peers.Peers;
 import io.pawl.ports.testkit.InMemoryCluster;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** Starts the processes of a cluster, and keeps the latest one under each name. */
 final class Nodes {
   private final World world;
   private final Setup setup;
+  private final Disks disks;
   private final Invariants invariants;
   private final InMemoryCluster consensus;
   private final Member first;
+  private final Signal starts = new Signal();
   private final Map<String, SimulatedNode> latest = new LinkedHashMap<>();
-
-  record Setup(
-      Catalog catalog, int members, Consumer<SimulatedNode> onStart, UnaryOperator<Peers> peers) {}
 
   Nodes(World world, Setup setup, Invariants invariants) {
     this.world = world;
     this.setup = setup;
+    this.disks = new Disks(world, setup.engines);
     this.invariants = invariants;
     List<Member> members =
-        IntStream.rangeClosed(1, setup.members()).mapToObj(n -> newMember("n" + n)).toList();
+        IntStream.rangeClosed(1, setup.members).mapToObj(n -> newMember("n" + n)).toList();
     first = members.get(0);
     consensus = new InMemoryCluster(world.time(), world.random(), members);
-    members.forEach(member -> start(member, new SimulatedDisk()));
+    members.forEach(member -> start(member, disks.create(members.indexOf(member))));
   }
 
   /** The identity of a node with a new data directory. */
@@ -48,7 +45,14 @@ final class Nodes {
 
   /** Starts a process that takes over its member's name. */
   void start(Member member, SimulatedDisk disk) {
-    latest.put(member.node(), launch(member, disk));
+    SimulatedNode node = launch(member, disk);
+    latest.put(member.node(), node);
+    starts.fire(node);
+  }
+
+  /** Completes with the next process that takes over a name. */
+  CompletableFuture<SimulatedNode> nextStart() {
+    return starts.next();
   }
 
   /**
@@ -59,19 +63,22 @@ final class Nodes {
     try {
       node =
           new SimulatedNode(
-              setup.catalog(),
+              world,
+              setup.catalog,
               member,
               member.equals(first),
               disk,
-              new SimulatedSystem(world),
               isConnected ->
-                  setup.peers().apply(new SimulatedPeers(world, isConnected, this::reachable)),
+                  setup.peers.apply(new SimulatedPeers(world, isConnected, this::reachable)),
               consensus);
     } catch (Fault fault) {
-      throw new AssertionError(member.node() + " cannot start. " + fault.getMessage(), fault);
+      throw new AssertionError(
+          "%s cannot start on %s. %s".formatted(member.node(), disk.engine(), fault.getMessage()),
+          fault);
     }
     node.log().setObserver(invariants.observerOf(node));
-    setup.onStart().accept(node);
+    node.observeCalls(new ApplicationObserver(world, node, setup.isExpected));
+    setup.onStart.accept(node);
     return node;
   }
 
@@ -88,6 +95,10 @@ final class Nodes {
   /** One process for each member, running or not. */
   List<SimulatedNode> all() {
     return List.copyOf(latest.values());
+  }
+
+  Disks disks() {
+    return disks;
   }
 
   void deposeLeader() {

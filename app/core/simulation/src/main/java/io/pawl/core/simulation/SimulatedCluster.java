@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cluster of one run. While an action runs, virtual time passes only inside {@link #await},
  * {@link #call} and a {@linkplain Database#blocking() blocking call}, so it must never {@code join}
- * a future. A wait lasts at least until any compaction has ended.
+ * a future.
  */
 public final class SimulatedCluster {
   /** Long enough for the last delayed proposal to arrive. */
@@ -46,10 +46,13 @@ public final class SimulatedCluster {
   private final World world;
   private final Nodes nodes;
   private final Incidents incidents;
+  private final Schedule schedule;
   private final Predicate<Throwable> isExpected;
 
   /** The incidents and the calls that {@link #settle} must wait for. */
   private final List<CompletableFuture<?>> started = new ArrayList<>();
+
+  private int callsStarted;
 
   /** What a client knows about one call of a {@link Database} that has ended. */
   public enum Outcome {
@@ -62,12 +65,13 @@ public final class SimulatedCluster {
     IN_DOUBT
   }
 
-  SimulatedCluster(World world, Nodes.Setup setup, Predicate<Throwable> isExpected) {
-    this.isExpected = isExpected;
+  SimulatedCluster(World world, Setup setup, long seed) {
+    this.isExpected = setup.isExpected;
     this.world = world;
     Nonces nonces = new Nonces(world);
     this.nodes = new Nodes(world, setup, new Invariants(world, nonces));
     this.incidents = new Incidents(world, nodes, nonces);
+    this.schedule = new Schedule(world, nodes, seed);
     awaitReady();
   }
 
@@ -82,41 +86,48 @@ public final class SimulatedCluster {
   }
 
   /**
-   * Starts a call on a random node, so that it overlaps with later ones. The run fails if it ends
-   * with a sign of corruption, a failure of a codec, or an unexpected exception other than a {@link
-   * Fault}. Put assertions inside the {@code call} argument. A stage that is added to the returned
-   * future would swallow their failures.
+   * Starts a call on any node, so that it overlaps with later ones, even if it blocks. The run
+   * fails if it ends with a sign of corruption, a failure of a codec, or an unexpected exception
+   * other than a {@link Fault}. Put assertions inside the {@code call} argument. A stage that is
+   * added to the returned future would swallow their failures.
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Outcome> start(Function<Database, CompletableFuture<?>> call) {
-    SimulatedNode node = anyNode();
-    return track(
-        begin(call, node)
-            .handle((value, thrown) -> thrown == null ? Outcome.SUCCEEDED : failed(node, thrown)));
+    return start("call", call);
   }
 
-  /** A blocking call throws its failure. */
-  private static CompletableFuture<?> begin(
-      Function<Database, CompletableFuture<?>> call, SimulatedNode node) {
-    try {
-      return call.apply(node.database());
-    } catch (RuntimeException e) {
-      return CompletableFuture.failedFuture(e);
-    }
+  /** Starts a call that the timeline shows under this name. */
+  CompletableFuture<Outcome> start(String name, Function<Database, CompletableFuture<?>> call) {
+    SimulatedNode node = schedule.takeTarget().orElseGet(this::anyNode);
+    callsStarted++;
+    String label = "#" + callsStarted + " " + name;
+    record(node, label + " starts");
+    CompletableFuture<Outcome> outcome =
+        CompletableFuture.supplyAsync(() -> call.apply(node.database()), world.threads()::fork)
+            .thenCompose(pending -> pending)
+            .handle(
+                (value, thrown) -> {
+                  record(node, label + " " + Timeline.describeEnd(value, thrown));
+                  return thrown == null ? Outcome.SUCCEEDED : outcomeOf(thrown);
+                });
+    schedule.onStarted(node, outcome);
+    return track(outcome);
   }
 
-  private Outcome failed(SimulatedNode node, Throwable thrown) {
+  void awaitNextAction() {
+    schedule.awaitNextAction();
+  }
+
+  private Outcome outcomeOf(Throwable thrown) {
     Throwable cause = Threads.causeOf(thrown);
     // A fault keeps its meaning even if the test expects one of its supertypes.
     if (!(cause instanceof Fault) && isExpected.test(cause)) {
-      record(node, "call is refused with " + cause);
       return Outcome.REFUSED;
     }
     Sentinel error = ExpectedFailures.expected(thrown);
     if (error == CoreError.CODEC_FAILED) {
       throw new AssertionError(cause);
     }
-    record(node, "call fails with " + error);
     if (error.isAnyOf(CoreError.OUTCOME_UNKNOWN, ClusterError.COMPACTION_INCOMPLETE)) {
       return Outcome.IN_DOUBT;
     }
@@ -190,7 +201,7 @@ public final class SimulatedCluster {
 
   /** Everything that has happened so far. A failure shows only the latest events. */
   public List<String> timeline() {
-    return world.timeline();
+    return world.timeline().lines();
   }
 
   /** Lets all incidents and calls end. */
@@ -199,11 +210,18 @@ public final class SimulatedCluster {
     await(time().after(SETTLING_TIME));
   }
 
+  /** Ends all processes, and with them the application. */
+  void stop() {
+    nodes.all().forEach(SimulatedNode::kill);
+  }
+
   /** Checks the members before and after each kind of restart, and that keys can be retired. */
   void checkMembers() {
     checkStores();
     restartAll("restarts every member", SimulatedNode::disk);
-    restartAll("restarts every member without its store", node -> new SimulatedDisk());
+    restartAll(
+        "restarts every member without its store",
+        node -> nodes.disks().withSameEngine(node.disk()));
     Stream.of(Purpose.values()).forEach(this::retireOldestKey);
     interruptInstallation(anyNode());
   }
@@ -215,7 +233,7 @@ public final class SimulatedCluster {
         .findFirst()
         .ifPresent(
             key -> {
-              record("check", "retires key " + key);
+              world.timeline().recordInternal("check", () -> "retires key " + key);
               call(db -> db.keys().retire(key));
             });
   }

@@ -1,68 +1,79 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.simulation;
 
+import static java.util.Objects.requireNonNull;
+
 import io.pawl.core.internal.replica.store.StoreLocation;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
-import io.pawl.ports.support.GuardedStore;
-import io.pawl.ports.testkit.InMemoryStore;
 import io.pawl.ports.testkit.LossyStore;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
-/** Keeps the encrypted rows of a member's store in memory, where they outlive its processes. */
+/**
+ * Holds a member's store, which outlives its processes. A crash undoes commits through the storage
+ * port, so it loses exactly the same ones on every engine.
+ */
 final class SimulatedDisk implements StoreLocation {
-  private LossyStore store = emptyStore();
-  private LossyStore copy = emptyStore();
+  private final String engine;
+  private final StoreLocation files;
+  private @Nullable LossyStore opened;
 
-  private static LossyStore emptyStore() {
-    return new LossyStore(new InMemoryStore());
+  SimulatedDisk(String engine, StoreLocation files) {
+    this.engine = engine;
+    this.files = files;
   }
 
-  /** Loses any number of the latest commits that have not been synced. */
-  void crash(RandomGenerator random) {
+  String engine() {
+    return engine;
+  }
+
+  /** Loses any number of the latest commits that the open store has not synced. */
+  void loseUnsyncedCommits(RandomGenerator random) {
+    LossyStore store = requireNonNull(opened);
     store.lose(random.nextInt(store.unsyncedCommits() + 1));
   }
 
-  /** Returns another disk with the same rows, all of which are durable. */
-  SimulatedDisk duplicate() {
-    SimulatedDisk other = new SimulatedDisk();
-    store.scan(
-        Bytes.EMPTY,
-        (key, row) -> {
-          other.store.commit(Map.of(key, Optional.of(row)));
-          return true;
-        });
-    other.store.sync();
-    return other;
+  /** Copies all rows to an empty disk. Both stores must be closed. */
+  void copyTo(SimulatedDisk other) {
+    try (WriterRegistryStore source = files.open();
+        WriterRegistryStore target = other.files.open()) {
+      source.scan(
+          Bytes.EMPTY,
+          (key, row) -> {
+            target.commit(Map.of(key, Optional.of(row)));
+            return true;
+          });
+    }
   }
 
   @Override
   public WriterRegistryStore open() {
-    return new GuardedStore(store);
+    opened = new LossyStore(files.open());
+    return opened;
   }
 
   @Override
   public WriterRegistryStore createCopy() {
-    return new GuardedStore(copy);
+    return files.createCopy();
   }
 
   @Override
   public WriterRegistryStore replaceWithCopy() {
-    store = copy;
-    return open();
+    opened = new LossyStore(files.replaceWithCopy());
+    return opened;
   }
 
   @Override
   public void deleteCopies() {
-    copy = emptyStore();
+    files.deleteCopies();
   }
 
-  /** Stays unused unless megabytes of rows change during one scan. */
   @Override
   public Path scratch() {
-    return Path.of(System.getProperty("java.io.tmpdir"));
+    return files.scratch();
   }
 }

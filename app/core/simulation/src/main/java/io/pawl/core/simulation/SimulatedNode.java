@@ -7,12 +7,14 @@ import io.pawl.core.internal.replica.BackgroundTasks;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.ReplicaStatus;
 import io.pawl.core.internal.replica.call.ApplicationExecutors;
+import io.pawl.core.internal.replica.call.CallObserver;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.core.internal.replica.jobs.Task;
-import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.core.internal.replica.store.StoreEncryption;
+import io.pawl.domain.commit.Commit;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
@@ -45,13 +47,19 @@ final class SimulatedNode {
   private static final List<String> KEK_IDS = List.of(new InMemoryKek(KEK_SEED).id());
   private static final String IN_MEMORY = "memory";
 
+  private final World world;
   private final Member self;
   private final SimulatedDisk disk;
   private final LocalStore store;
+  private final SimulatedEraser eraser;
   private final SimulatedSystem system;
   private final Replica replica;
   private final Calls calls;
   private final Database database;
+  private final FaultSwitch lag = new FaultSwitch(isOn -> log().setPaused(isOn));
+  private final FaultSwitch responseLoss = new FaultSwitch(isOn -> log().setLosesResponses(isOn));
+  private final Signal commits = new Signal();
+  private final Signal unknownOutcomes = new Signal();
   private BiConsumer<Proposal, CompletableFuture<Result>> listener = (proposal, result) -> {};
   private Consumer<Proposal> applyListener = proposal -> {};
 
@@ -61,17 +69,20 @@ final class SimulatedNode {
    * @param isFirst whether it is the member that has initialized the cluster
    */
   SimulatedNode(
+      World world,
       Catalog catalog,
       Member self,
       boolean isFirst,
       SimulatedDisk disk,
-      SimulatedSystem system,
       Function<BooleanSupplier, Peers> peers,
       InMemoryCluster consensus) {
+    this.world = world;
     this.self = self;
     this.disk = disk;
-    this.system = system;
+    this.system = new SimulatedSystem(world);
     this.store = openStore(catalog, disk, system);
+    world.closeAtEnd(store);
+    this.eraser = new SimulatedEraser(world, store);
     TrustedClock clock = new TrustedClock(system);
     Replica.Ports ports =
         new Replica.Ports(
@@ -91,7 +102,7 @@ final class SimulatedNode {
                 0,
                 version -> {},
                 this::status,
-                new Eraser(store),
+                eraser,
                 () -> {},
                 this::checkJobFailure),
             store,
@@ -173,6 +184,29 @@ final class SimulatedNode {
 
   void report(Proposal proposal, CompletableFuture<Result> result) {
     listener.accept(proposal, result);
+    if (proposal.command() instanceof Commit commit && !commit.writes().isEmpty()) {
+      commits.fire(this);
+    }
+  }
+
+  /** Fires whenever this process has sent the writes of a transaction to the leader. */
+  Signal commits() {
+    return commits;
+  }
+
+  /** Fires whenever a transaction of this process fails with {@code OUTCOME_UNKNOWN}. */
+  Signal unknownOutcomes() {
+    return unknownOutcomes;
+  }
+
+  /** Keeps this process from applying entries. */
+  FaultSwitch lag() {
+    return lag;
+  }
+
+  /** Drops the leader's responses to this process. */
+  FaultSwitch responseLoss() {
+    return responseLoss;
   }
 
   /** Reports each proposal in the log, once this process has applied its whole entry. */
@@ -185,9 +219,8 @@ final class SimulatedNode {
     applyListener.accept(proposal);
   }
 
-  /** Reports the exceptions that end this process's watches, apart from its exit. */
-  void onWatchFailure(Consumer<Throwable> listener) {
-    calls.observeWatchFailures(listener);
+  void observeCalls(CallObserver observer) {
+    calls.observe(observer);
   }
 
   /** Completes when this process crashes or is stopped. */
@@ -199,11 +232,28 @@ final class SimulatedNode {
     return !system.exit().isDone();
   }
 
-  /** Ends this process, without syncing its store. */
+  /** Ends this process. Its store loses any number of the commits that it has not synced. */
+  void crash() {
+    eraser.stop();
+    disk.loseUnsyncedCommits(world.random());
+    kill();
+  }
+
+  /** Ends this process. Its store keeps every commit. */
   void kill() {
+    eraser.stop();
     replica.close();
+    calls.abort(exitFault());
     system.exit().complete(null);
-    calls.abort(StoreError.STORE_CLOSED.fault("%s has crashed.", this));
+  }
+
+  /** What the calls of this process fail with once it has exited. */
+  Fault exitFault() {
+    return StoreError.STORE_CLOSED.fault("%s has crashed.", this);
+  }
+
+  World world() {
+    return world;
   }
 
   Member self() {
@@ -233,7 +283,7 @@ final class SimulatedNode {
         status.log(),
         status.leader(),
         status.revision(),
-        IN_MEMORY,
+        disk.engine(),
         new MemberStatus.Versions("simulated", ClusterVersion.SUPPORTED, status.clusterVersion()),
         IN_MEMORY,
         KEK_IDS,
@@ -249,17 +299,6 @@ final class SimulatedNode {
         List.of(),
         Optional.empty(),
         Optional.empty());
-  }
-
-  /** Rewrites the store in one step. A disk in memory always has room for that. */
-  private record Eraser(LocalStore store) implements StoreEraser {
-    @Override
-    public void check() {}
-
-    @Override
-    public void erase() {
-      store.rewriteIfOutdated(() -> {});
-    }
   }
 
   /** The node's name, such as {@code n1}. */

@@ -7,6 +7,8 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -50,11 +52,15 @@ final class SimulatedSystem implements Scheduler, Entropy, ApplicationExecutors.
     world.time().schedule(world.upTo(MAX_TASK_DELAY), task);
   }
 
-  /** A blocking call runs the cluster until it has ended. */
+  /** As on a node, the function of a blocking call runs on its caller's thread. */
   @Override
   public <T> CompletableFuture<T> await(Function<Executor, CompletableFuture<T>> call) {
-    CompletableFuture<T> result = call.apply(this::executeEvenAfterExit);
-    world.time().runUntil(result::isDone);
+    Queue<Runnable> tasks = new ArrayDeque<>();
+    CompletableFuture<T> result = call.apply(task -> executeEvenAfterExit(() -> tasks.add(task)));
+    while (!result.isDone()) {
+      world.time().runUntil(() -> !tasks.isEmpty());
+      tasks.remove().run();
+    }
     return result;
   }
 
@@ -67,7 +73,8 @@ final class SimulatedSystem implements Scheduler, Entropy, ApplicationExecutors.
         });
   }
 
-  private void schedule(Duration delay, Runnable task) {
+  /** Runs a task after a delay, unless this process exits first. */
+  void schedule(Duration delay, Runnable task) {
     world
         .time()
         .schedule(

@@ -6,10 +6,11 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.annotations.VisibleForTesting;
 import com.google.common.base.Throwables;
 import io.pawl.core.Database;
-import io.pawl.domain.commit.CommitSlice;
+import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.ports.peers.Peers;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,13 +21,14 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Runs an application on the production replica, ciphers and key lifecycle, on one thread and in
- * virtual time. Immutable.
+ * Runs an application on the production replica, store, ciphers and key lifecycle, in virtual time.
+ * Only one thread runs at a time, so a scenario always has the same run. Immutable.
  *
  * <pre>
  * &#64;Property
@@ -46,17 +48,20 @@ import org.opentest4j.TestAbortedException;
  * member can restart, both with its store and without it. A failure is an {@link AssertionError}
  * with a timeline of the run.
  *
- * <p>It does not simulate Raft's elections, threads, separate JVMs, storage engines, row
- * encryption, damaged or full disks, outages of the KEK, backups, upgrades, TLS, or the lifecycle
- * of a {@code Node}.
+ * <p>It does not simulate Raft's elections, data races, separate JVMs, damaged or full disks,
+ * outages of the KEK, backups, upgrades, TLS, or the lifecycle of a {@code Node}.
  */
 public final class Simulation {
-  private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
-
-  private final Nodes.Setup setup;
+  private final Setup setup;
   private final Consumer<SimulatedCluster> prepare;
   private final Consumer<SimulatedCluster> onceSettled;
-  private final Predicate<Throwable> isExpected;
+
+  /** Performs an action with {@linkplain Database#blocking() blocking calls}. */
+  @FunctionalInterface
+  public interface BlockingCall<A, V> {
+    /** Returns the action's result, or null if it has none. */
+    @Nullable V perform(Database database, A action) throws Exception;
+  }
 
   /**
    * An action of a scenario, and how its call has ended.
@@ -74,39 +79,56 @@ public final class Simulation {
   }
 
   private Simulation(
-      Nodes.Setup setup,
-      Consumer<SimulatedCluster> prepare,
-      Consumer<SimulatedCluster> onceSettled,
-      Predicate<Throwable> isExpected) {
+      Setup setup, Consumer<SimulatedCluster> prepare, Consumer<SimulatedCluster> onceSettled) {
     this.setup = setup;
     this.prepare = prepare;
     this.onceSettled = onceSettled;
-    this.isExpected = isExpected;
   }
 
   /** Simulates a cluster with this many members, named {@code n1}, {@code n2} and so on. */
   public static Simulation of(int members) {
     checkArgument(members > 0, "A cluster needs at least one member.");
-    Nodes.Setup setup = new Nodes.Setup(CommitSlice.CATALOG, members, node -> {}, peers -> peers);
-    return new Simulation(setup, cluster -> {}, cluster -> {}, thrown -> false);
+    return new Simulation(new Setup(members), cluster -> {}, cluster -> {});
+  }
+
+  /**
+   * Keeps the members' stores on real storage engines, in temporary directories, instead of in
+   * memory. The members start on these engines in turn, and {@link Incident.Kind#ENGINE_SWITCH}
+   * moves a member to the next one.
+   *
+   * @param names of engines on the class path, such as {@code rocksdb} and {@code mvstore}
+   * @throws Fault {@code STORE_UNSUPPORTED} if a name is unknown
+   */
+  public Simulation onEngines(String... names) {
+    checkArgument(names.length > 0, "Name at least one engine.");
+    List<Engine> engines = Stream.of(names).distinct().map(Engines::named).toList();
+    engines.forEach(Engine::check);
+    return with(copy -> copy.engines = engines);
+  }
+
+  /** Starts an instance of an application with each node, also after every restart. */
+  public Simulation hosting(Instances<?> application) {
+    return onStart(application::startOn);
+  }
+
+  /** Adds Pawl's own elections, log entries and snapshots to the timeline. */
+  public Simulation showingInternals() {
+    return with(copy -> copy.showsInternals = true);
   }
 
   /** Adds a call that must succeed before the first step and the first incident of each run. */
   public Simulation setUp(Function<Database, CompletableFuture<?>> call) {
-    return new Simulation(
-        setup,
-        prepare.andThen(cluster -> cluster.await(call.apply(cluster.database()))),
-        onceSettled,
-        isExpected);
+    Consumer<SimulatedCluster> step = cluster -> cluster.await(call.apply(cluster.database()));
+    return new Simulation(setup, prepare.andThen(step), onceSettled);
   }
 
   /**
    * Adds a check that runs once all incidents and calls have ended, but before the members restart.
-   * Check watches here: each one whose node has not crashed has delivered the latest state by then,
-   * and the restart ends it.
+   * Check watches and {@link Instances} here: every open watch has delivered the latest state by
+   * then, and the restart ends it.
    */
   public Simulation onceSettled(Consumer<SimulatedCluster> check) {
-    return new Simulation(setup, prepare, onceSettled.andThen(check), isExpected);
+    return new Simulation(setup, prepare, onceSettled.andThen(check));
   }
 
   /**
@@ -114,37 +136,37 @@ public final class Simulation {
    * default, any exception that a function or a watch's listener throws fails the run.
    */
   public Simulation expecting(Class<? extends Exception> refusal) {
-    return new Simulation(setup, prepare, onceSettled, isExpected.or(refusal::isInstance));
+    return with(copy -> copy.isExpected = setup.isExpected.or(refusal::isInstance));
   }
 
   /** For Pawl's own secret store, which replaces transactions with its commands. */
   @VisibleForTesting
   Simulation withCatalog(Catalog catalog) {
-    return with(new Nodes.Setup(catalog, setup.members(), setup.onStart(), setup.peers()));
+    return with(copy -> copy.catalog = catalog);
   }
 
   /** Attaches something to each process as it starts, such as a server or a periodic task. */
   @VisibleForTesting
   Simulation onStart(Consumer<SimulatedNode> attach) {
-    return with(
-        new Nodes.Setup(
-            setup.catalog(), setup.members(), setup.onStart().andThen(attach), setup.peers()));
+    return with(copy -> copy.onStart = setup.onStart.andThen(attach));
   }
 
   @VisibleForTesting
   Simulation withPeers(UnaryOperator<Peers> peers) {
-    return with(new Nodes.Setup(setup.catalog(), setup.members(), setup.onStart(), peers));
+    return with(copy -> copy.peers = peers);
   }
 
-  private Simulation with(Nodes.Setup changed) {
-    return new Simulation(changed, prepare, onceSettled, isExpected);
+  private Simulation with(Consumer<Setup> change) {
+    Setup copy = setup.copy();
+    change.accept(copy);
+    return new Simulation(copy, prepare, onceSettled);
   }
 
   /**
-   * Starts a new cluster, and takes it through a scenario. Each action starts on a random node, and
-   * <b>does not wait for earlier ones</b>: half of them start together with the previous one, and
-   * the others up to a second later. Both functions run on the simulation's thread, so collect
-   * jqwik's statistics afterwards.
+   * Starts a new cluster, and takes it through a scenario. Each action starts on any node, and
+   * <b>need not wait for earlier ones</b>. It starts together with the previous action, during it,
+   * just after its acknowledgment, or up to a second later. Both functions run on the simulation's
+   * threads, so collect jqwik's statistics afterwards.
    *
    * @param call starts one action, while incidents may be under way
    * @param verify makes the application's own checks, given the attempts in the order of the
@@ -156,10 +178,27 @@ public final class Simulation {
       BiFunction<Database, A, CompletableFuture<? extends V>> call,
       BiConsumer<SimulatedCluster, List<Attempt<A, V>>> verify) {
     List<CompletableFuture<Attempt<A, V>>> attempts = new ArrayList<>();
-    drive(
+    simulate(
         scenario,
         (cluster, action) -> attempts.add(attempt(cluster, action, call)),
         cluster -> verify.accept(cluster, attempts.stream().map(cluster::await).toList()));
+  }
+
+  /** Like {@link #run}, for a synchronous application. Its actions overlap in the same way. */
+  public <A, V> void runBlocking(
+      Scenario<A> scenario,
+      BlockingCall<A, V> call,
+      BiConsumer<SimulatedCluster, List<Attempt<A, V>>> verify) {
+    run(scenario, (db, action) -> outcomeOf(call, db, action), verify);
+  }
+
+  private static <A, V> CompletableFuture<V> outcomeOf(
+      BlockingCall<A, V> call, Database database, A action) {
+    try {
+      return CompletableFuture.completedFuture(call.perform(database, action));
+    } catch (Exception e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   private static <A, V> CompletableFuture<Attempt<A, V>> attempt(
@@ -169,7 +208,9 @@ public final class Simulation {
     Duration start = cluster.now();
     AtomicReference<V> value = new AtomicReference<>();
     return cluster
-        .start(db -> call.apply(db, action).thenAccept(value::set))
+        .start(
+            Timeline.describe(action),
+            db -> call.apply(db, action).whenComplete((result, thrown) -> value.set(result)))
         .thenApply(
             outcome ->
                 new Attempt<>(
@@ -189,8 +230,16 @@ public final class Simulation {
       Scenario<A> scenario,
       BiConsumer<SimulatedCluster, A> perform,
       Consumer<SimulatedCluster> verify) {
-    World world = new World(scenario.seed());
-    Optional<Throwable> failure = RunThread.failureOf(() -> play(world, scenario, perform, verify));
+    BiConsumer<SimulatedCluster, A> announce = (cluster, action) -> cluster.record("test", action);
+    simulate(scenario, announce.andThen(perform), verify);
+  }
+
+  private <A> void simulate(
+      Scenario<A> scenario,
+      BiConsumer<SimulatedCluster, A> perform,
+      Consumer<SimulatedCluster> verify) {
+    World world = new World(scenario.seed(), setup.showsInternals);
+    Optional<Throwable> failure = world.failureOf(() -> play(world, scenario, perform, verify));
     if (failure.isEmpty()) {
       return;
     }
@@ -201,7 +250,8 @@ public final class Simulation {
             ? cause.getMessage()
             : cause.toString();
     throw new AssertionError(
-        "%s%nTimeline of seed %s:%n%s".formatted(problem, scenario.seed(), world.latestEvents()),
+        "%s%nTimeline of seed %s:%n%s"
+            .formatted(problem, scenario.seed(), world.timeline().latestEvents()),
         cause);
   }
 
@@ -210,27 +260,18 @@ public final class Simulation {
       Scenario<A> scenario,
       BiConsumer<SimulatedCluster, A> perform,
       Consumer<SimulatedCluster> verify) {
-    Consumer<Throwable> failUnlessExpected =
-        thrown -> {
-          if (thrown instanceof Fault || !isExpected.test(thrown)) {
-            world.fail(new AssertionError("A watch has ended with " + thrown, thrown));
-          }
-        };
-    Nodes.Setup checked = onStart(node -> node.onWatchFailure(failUnlessExpected)).setup;
-    SimulatedCluster cluster = new SimulatedCluster(world, checked, isExpected);
+    SimulatedCluster cluster = new SimulatedCluster(world, setup, scenario.seed());
     prepare.accept(cluster);
     for (Scenario.Step<A> step : scenario.steps()) {
       step.incidents().forEach(cluster::inject);
-      world.record("test", step.action());
       perform.accept(cluster, step.action());
-      if (world.random().nextBoolean()) {
-        cluster.await(world.time().after(world.upTo(MAX_PAUSE)));
-      }
+      cluster.awaitNextAction();
     }
     cluster.settle();
     onceSettled.accept(cluster);
     cluster.checkMembers();
     verify.accept(cluster);
     cluster.settle();
+    cluster.stop();
   }
 }

@@ -1,24 +1,49 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.simulation;
 
+import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.VirtualTime;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** The clock, the randomness and the timeline that all parts of one run share. */
+/** The threads, the clock, the randomness and the timeline that all parts of one run share. */
 final class World {
-  private static final int REPORTED_EVENTS = 150;
-
-  private final VirtualTime time = new VirtualTime();
+  private final SimulatedThreads threads = new SimulatedThreads();
+  private final VirtualTime time = threads.time();
+  private final ResourceStack resources = new ResourceStack();
   private final RandomGenerator random;
-  private final List<String> timeline = new ArrayList<>();
+  private final Timeline timeline;
 
-  World(long seed) {
+  World(long seed, boolean showsInternals) {
     random = new SplittableRandom(seed);
+    timeline = new Timeline(time, showsInternals);
+  }
+
+  /** Performs a run, closes its resources, and returns the first failure of either. */
+  Optional<Throwable> failureOf(Runnable run) {
+    Optional<Throwable> failure = threads.failureOf(run);
+    // Closing runs the application's code, which may hang like any other.
+    Optional<Throwable> failureToClose = new SimulatedThreads().failureOf(resources::close);
+    return failure.or(() -> failureToClose);
+  }
+
+  /** Closes a resource after the run, however that ends, and before those added earlier. */
+  void closeAtEnd(AutoCloseable resource) {
+    resources.add(
+        () -> {
+          try {
+            resource.close();
+          } catch (RunEnded | AssertionError e) {
+            // The stack continues only after an exception.
+            throw new IllegalStateException(e);
+          }
+        });
+  }
+
+  SimulatedThreads threads() {
+    return threads;
   }
 
   VirtualTime time() {
@@ -43,17 +68,14 @@ final class World {
         });
   }
 
+  /** Adds an event to the timeline, unless it is only a consequence of the run's end. */
   void record(Object actor, Object event) {
-    timeline.add(String.format(Locale.ROOT, "%8.3f s  %-5s %s", time.millis() / 1e3, actor, event));
+    if (!threads.hasEnded()) {
+      timeline.record(actor, event);
+    }
   }
 
-  List<String> timeline() {
-    return List.copyOf(timeline);
-  }
-
-  String latestEvents() {
-    int omitted = Math.max(0, timeline.size() - REPORTED_EVENTS);
-    String events = String.join("\n", timeline.subList(omitted, timeline.size()));
-    return omitted == 0 ? events : "(%s earlier events)%n%s".formatted(omitted, events);
+  Timeline timeline() {
+    return timeline;
   }
 }

@@ -11,10 +11,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.pawl.core.Ledger;
 import io.pawl.core.Transaction;
 import io.pawl.core.simulation.Simulation.Attempt;
-import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What {@link Simulation#run} tells a test about each call. */
@@ -25,7 +23,7 @@ final class AttemptTest {
   @Test
   void the_values_show_which_compare_and_set_has_won() {
     simulation.run(
-        scenario("a", "b", "c"),
+        Scenarios.of("a", "b", "c"),
         (db, text) -> db.transact(tx -> replaceDraft(tx, text)),
         (cluster, attempts) -> {
           Optional<String> stored = cluster.call(db -> db.transact(tx -> tx.get(ENTRIES, "key")));
@@ -41,7 +39,7 @@ final class AttemptTest {
     simulation
         .expecting(NoSuchElementException.class)
         .run(
-            scenario("key", "missing"),
+            Scenarios.of("key", "missing"),
             (db, key) -> db.run(tx -> tx.put(ENTRIES, "copy", tx.get(ENTRIES, key).orElseThrow())),
             (cluster, attempts) ->
                 assertThat(attempts)
@@ -55,7 +53,7 @@ final class AttemptTest {
     simulation
         .expecting(NoSuchElementException.class)
         .run(
-            scenario("missing"),
+            Scenarios.of("missing"),
             (db, key) ->
                 completedFuture(db.blocking().read(view -> view.get(ENTRIES, key).orElseThrow())),
             (cluster, attempts) -> assertThat(attempts.get(0).outcome()).isEqualTo(REFUSED));
@@ -67,10 +65,5 @@ final class AttemptTest {
       tx.put(ENTRIES, "key", text);
     }
     return isDraft;
-  }
-
-  private static Scenario<String> scenario(String... actions) {
-    return new Scenario<>(
-        0, Stream.of(actions).map(action -> new Scenario.Step<>(List.of(), action)).toList());
   }
 }

@@ -183,10 +183,10 @@ final class CoreControlsTest {
   @ParameterizedTest
   @MethodSource("bugs")
   void the_simulation_fails(Patch bug, String message, @TempDir Path directory) throws Exception {
-    bug.assertCaught(Scenarios.class, message, directory);
+    bug.assertCaught(Tries.class, message, directory);
   }
 
-  private static final class Scenarios implements Supplier<Stream<Runnable>> {
+  private static final class Tries implements Supplier<Stream<Runnable>> {
     private static final int TRIES = 100;
 
     @Override

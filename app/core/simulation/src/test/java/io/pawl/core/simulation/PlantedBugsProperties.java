@@ -178,11 +178,6 @@ final class PlantedBugsProperties {
   }
 
   @Example
-  void a_test_that_joins_a_future() {
-    assertFinds("Use cluster.await", cluster -> cluster.database().members().join());
-  }
-
-  @Example
   void a_failure_that_verification_does_not_wait_for() {
     assertThatThrownBy(
             () ->

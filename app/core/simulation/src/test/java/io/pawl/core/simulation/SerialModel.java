@@ -131,6 +131,7 @@ final class SerialModel {
     SerialModel model = new SerialModel();
     List<String> timeline = new ArrayList<>();
     Simulation.of(members)
+        .showingInternals()
         .expecting(Failure.class)
         .onStart(model::addCaller)
         .onceSettled(cluster -> model.verifyWatches())
@@ -237,14 +238,9 @@ final class SerialModel {
     return run;
   }
 
-  /**
-   * Runs the cluster in the middle of a function. That happens on another thread, for which this
-   * one waits, because the calls that start meanwhile would otherwise count as nested in the
-   * function.
-   */
+  /** Runs the cluster in the middle of a function. */
   private static void pause(SimulatedCluster cluster) {
-    // A failure also ends the outer wait, which reports it.
-    var unused = RunThread.failureOf(() -> cluster.await(cluster.after(PAUSE)));
+    cluster.await(cluster.after(PAUSE));
   }
 
   private Optional<Run> thrower(Throwable thrown) {

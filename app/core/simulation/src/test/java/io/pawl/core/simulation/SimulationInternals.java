@@ -53,6 +53,7 @@ public final class SimulationInternals {
   /** Simulates a cluster with this catalog, and reports each of its processes as it starts. */
   public static Simulation simulate(int members, Catalog catalog, Consumer<NodeProcess> onStart) {
     return Simulation.of(members)
+        .showingInternals()
         .withCatalog(catalog)
         .onStart(node -> onStart.accept(new NodeProcess(node)));
   }

@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +48,11 @@ final class Run {
   /** Long enough for abandoned attempts to stop retrying. */
   private static final Duration SETTLING_TIME = Duration.ofSeconds(25);
 
+  /** Leaves out the incidents that need transactions or real engines. */
+  static final Set<Incident.Kind> INCIDENTS =
+      EnumSet.complementOf(
+          EnumSet.of(Incident.Kind.ENGINE_SWITCH, Incident.Kind.LOST_ACKNOWLEDGMENT));
+
   /** These make a run much longer, and concern the core more than the server. */
   private static final Set<Incident.Kind> COSTLY =
       EnumSet.of(
@@ -56,7 +60,8 @@ final class Run {
           Incident.Kind.STORAGE_KEY_ROTATION,
           Incident.Kind.RAFT_KEY_ROTATION,
           Incident.Kind.PARTITION,
-          Incident.Kind.REPLACEMENT);
+          Incident.Kind.REPLACEMENT,
+          Incident.Kind.REKEY);
 
   private static final Map<Sentinel, Event> REFUSALS =
       Map.of(
@@ -127,7 +132,7 @@ final class Run {
    */
   private static CompletableFuture<Void> injectWhile(World world, BooleanSupplier condition) {
     return CompletableFuture.allOf(
-        Stream.of(Incident.Kind.values())
+        INCIDENTS.stream()
             .filter(kind -> world.oneIn(COSTLY.contains(kind) ? 4 : 2))
             .map(kind -> world.repeat(condition, MAX_PAUSE, () -> inject(world, kind)))
             .toArray(CompletableFuture<?>[]::new));

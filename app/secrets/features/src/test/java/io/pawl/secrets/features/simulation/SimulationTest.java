@@ -3,7 +3,6 @@ package io.pawl.secrets.features.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.core.simulation.Incident;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +18,7 @@ final class SimulationTest {
 
     assertThat(runs.stream().flatMap(run -> run.events.elementSet().stream()).distinct())
         .contains(Event.values());
-    assertThat(Incident.Kind.values())
+    assertThat(Run.INCIDENTS)
         .allMatch(
             kind ->
                 runs.stream()

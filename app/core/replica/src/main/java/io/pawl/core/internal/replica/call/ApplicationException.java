@@ -7,7 +7,7 @@ import io.pawl.core.internal.replica.transaction.Run;
  * Carries an exception of the application through a call, so that it cannot be mistaken for one of
  * Pawl's, and no future unwraps it.
  */
-final class ApplicationException extends RuntimeException {
+public final class ApplicationException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   final Throwable thrown;
@@ -15,6 +15,11 @@ final class ApplicationException extends RuntimeException {
   private ApplicationException(Throwable thrown) {
     super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
     this.thrown = thrown;
+  }
+
+  /** Returns the exception that a call's failure carries, or else that failure itself. */
+  public static Throwable unwrap(Throwable failure) {
+    return failure instanceof ApplicationException own ? own.thrown : failure;
   }
 
   /** Returns a function that throws only this class. */

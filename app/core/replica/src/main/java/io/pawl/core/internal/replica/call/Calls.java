@@ -33,7 +33,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -80,6 +79,7 @@ public final class Calls {
   private final Set<Call<?>> running = Collections.synchronizedSet(new LinkedHashSet<>());
 
   private volatile Optional<Fault> abortReason = Optional.empty();
+  private volatile CallObserver observer = CallObserver.NONE;
 
   /**
    * @param serving returns the serving member, or throws why there is none
@@ -93,7 +93,12 @@ public final class Calls {
       Wording wording) {
     this.host = new Call.Host(serving, scheduler, entropy, wording);
     this.threads = threads;
-    this.watches = new Watches(new WatchReads(), scheduler, threads.watches());
+    this.watches =
+        new Watches(
+            new WatchReads(),
+            scheduler,
+            threads.watches(),
+            failure -> observer.onWatchFailure(failure));
     this.line = new WaitingLine(scheduler);
   }
 
@@ -117,7 +122,11 @@ public final class Calls {
     requireMayCall();
     return admit(
         limitOf(mode),
-        slot -> start(newCall(mode, timeout, function, slot.heldOn(threads.functions())), slot));
+        slot -> {
+          Call<T> call = newCall(mode, timeout, function, slot.heldOn(threads.functions()));
+          observer.onCall(mode, call.outcome());
+          return start(call, slot);
+        });
   }
 
   /**
@@ -139,6 +148,7 @@ public final class Calls {
                             Call<T> call =
                                 newCall(
                                     mode, timeout, ApplicationException.wrapping(function), caller);
+                            observer.onCall(mode, call.outcome());
                             call.onEnd(slot::release);
                             return start(call, caller);
                           }))
@@ -163,12 +173,11 @@ public final class Calls {
   /** Opens a watch. See {@link Watches#open}. */
   public <T> RunningWatch<T> watch(Run.Function<T> function, RunningWatch.Listener<T> listener) {
     requireMayCall();
-    return watches.open(function, listener);
+    return watches.open(function, observer.onWatch(listener));
   }
 
-  /** Lets a simulation see the exceptions that end watches, apart from the stop of the node. */
-  public void observeWatchFailures(Consumer<Throwable> observer) {
-    watches.observeFailures(observer);
+  public void observe(CallObserver observer) {
+    this.observer = observer;
   }
 
   private final class WatchReads implements Watches.Reads {

@@ -108,7 +108,7 @@ public final class RunningWatch<T> {
   private void afterFailure(Throwable failure) throws Throwable {
     trigger.cancel(false);
     if (!(failure instanceof Fault fault && isTransient(fault))) {
-      throw failure instanceof ApplicationException own ? own.thrown : failure;
+      throw ApplicationException.unwrap(failure);
     }
     if (!isStale) {
       isStale = true;

@@ -41,6 +41,7 @@ public final class Watches {
   private final Reads reads;
   private final Scheduler scheduler;
   private final Executor threads;
+  private final Consumer<Throwable> failureObserver;
 
   @GuardedBy("this")
   private final Set<RunningWatch<?>> open = new LinkedHashSet<>();
@@ -55,8 +56,6 @@ public final class Watches {
   @GuardedBy("this")
   private Optional<Fault> abortReason = Optional.empty();
 
-  private volatile Consumer<Throwable> failureObserver = failure -> {};
-
   /** The calls that watches make. They do not count toward the node's limit on calls. */
   interface Reads {
     /** Runs a function that only reads, once the member has applied every acknowledged write. */
@@ -66,10 +65,11 @@ public final class Watches {
     CompletableFuture<?> probe(Duration timeout);
   }
 
-  Watches(Reads reads, Scheduler scheduler, Executor threads) {
+  Watches(Reads reads, Scheduler scheduler, Executor threads, Consumer<Throwable> failureObserver) {
     this.reads = reads;
     this.scheduler = scheduler;
     this.threads = threads;
+    this.failureObserver = failureObserver;
   }
 
   /**
@@ -149,10 +149,6 @@ public final class Watches {
         "A watch has ended with {}. Its listener's onFailure method gets the details.",
         failure instanceof Fault fault ? fault.sentinel() : failure.getClass().getName());
     failureObserver.accept(failure);
-  }
-
-  void observeFailures(Consumer<Throwable> observer) {
-    failureObserver = observer;
   }
 
   /** Ends all watches, and refuses new ones. */

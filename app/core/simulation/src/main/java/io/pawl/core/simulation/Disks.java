@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import com.google.common.collect.Iterables;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.pawl.core.internal.replica.store.DiskLocation;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Creates the empty disks of one run.
+ *
+ * @param engines the real engines to use. If there are none, the disks are in memory
+ */
+record Disks(World world, List<Engine> engines) {
+  /** Returns a disk for the engine at this index, which wraps around. */
+  SimulatedDisk create(int index) {
+    if (engines.isEmpty()) {
+      return new SimulatedDisk("memory", new MemoryLocation());
+    }
+    Engine engine = engines.get(index % engines.size());
+    Path directory = newStoreDirectory();
+    return new SimulatedDisk(engine.name(), new DiskLocation(engine, () -> directory));
+  }
+
+  SimulatedDisk withSameEngine(SimulatedDisk disk) {
+    return create(indexOf(disk));
+  }
+
+  SimulatedDisk withNextEngine(SimulatedDisk disk) {
+    return create(indexOf(disk) + 1);
+  }
+
+  private int indexOf(SimulatedDisk disk) {
+    return Iterables.indexOf(engines, engine -> engine.name().equals(disk.engine()));
+  }
+
+  /** The store gets a parent of its own, because a rewrite creates directories next to it. */
+  private Path newStoreDirectory() {
+    try {
+      Path parent = Files.createTempDirectory("pawl-simulation-");
+      world.closeAtEnd(
+          () -> MoreFiles.deleteRecursively(parent, RecursiveDeleteOption.ALLOW_INSECURE));
+      return Files.createDirectory(parent.resolve("store"));
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot create a store. Check java.io.tmpdir.", e);
+    }
+  }
+}

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Preconditions.checkState;
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.core.Database;
+import io.pawl.domain.fault.Fault;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The instances of an application, one in each process of a {@linkplain Simulation#hosting
+ * simulated cluster}. An instance starts with its node, and loses its memory and its watches when
+ * that node crashes. Use this object for one run at a time.
+ *
+ * <pre>
+ * Instances&lt;Gate&gt; gates = Instances.of(Gate::new);
+ * Simulation.of(3)
+ *     .hosting(gates)
+ *     .runBlocking(keys, (db, key) -&gt; gates.on(db).admits(key), (cluster, attempts) -&gt; ...);
+ * </pre>
+ *
+ * @param <S> the application. If it is {@link AutoCloseable}, it is closed once its node has
+ *     stopped or the run has ended. It can no longer use the database then
+ */
+public final class Instances<S> {
+  private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
+
+  private final Factory<S> factory;
+
+  /** Includes the processes that have exited, until the run ends. */
+  private final Map<Database, Instance> instances = new LinkedHashMap<>();
+
+  /** Starts an application on a node. */
+  @FunctionalInterface
+  public interface Factory<S> {
+    /**
+     * May open watches and make blocking calls. If an incident makes it throw a {@link Fault}, it
+     * runs again a second later, as a supervisor would restart it. Any other exception fails the
+     * run.
+     */
+    S start(Database database) throws Exception;
+  }
+
+  private Instances(Factory<S> factory) {
+    this.factory = factory;
+  }
+
+  public static <S> Instances<S> of(Factory<S> factory) {
+    return new Instances<>(requireNonNull(factory));
+  }
+
+  /**
+   * Returns the instance that uses this database, and waits for it if it is still starting.
+   *
+   * @throws Fault {@code STORE_CLOSED} if its node has stopped
+   */
+  public S on(Database database) {
+    Instance instance = instances.get(database);
+    checkArgument(
+        instance != null,
+        "No instance uses this database. Pass the instances to Simulation.hosting, and run the simulation that it returns.");
+    return instance.await().orElseThrow(instance.node::exitFault);
+  }
+
+  /** Returns the instances of all running nodes, and waits for those that are still starting. */
+  public List<S> all() {
+    checkState(
+        !instances.isEmpty(),
+        "Instances exist only during a run. Pass them to Simulation.hosting, and check them in onceSettled.");
+    return List.copyOf(instances.values()).stream().flatMap(it -> it.await().stream()).toList();
+  }
+
+  void startOn(SimulatedNode node) {
+    Instance instance = new Instance(node);
+    checkState(
+        instances.putIfAbsent(node.database(), instance) == null,
+        "The simulation already hosts these instances. Call hosting only once for them.");
+    node.execute(instance::start);
+    var unused = node.exit().thenRun(() -> node.world().threads().fork(instance::stop));
+    node.world().closeAtEnd(() -> instances.remove(node.database()));
+    node.world().closeAtEnd(instance::stop);
+  }
+
+  private final class Instance {
+    private final SimulatedNode node;
+    private Optional<S> application = Optional.empty();
+
+    Instance(SimulatedNode node) {
+      this.node = node;
+    }
+
+    void start() {
+      try {
+        application = Optional.of(factory.start(node.database()));
+      } catch (Exception e) {
+        node.world().record(node, "the application's start " + Timeline.describeEnd(null, e));
+        requireCausedByIncident(e);
+        node.system().schedule(RESTART_DELAY, this::start);
+        return;
+      }
+      if (node.isRunning()) {
+        node.world().record(node, "the application starts");
+      } else {
+        stop();
+      }
+    }
+
+    /** Returns empty if the node has stopped. */
+    Optional<S> await() {
+      node.world().time().runUntil(() -> application.isPresent() || !node.isRunning());
+      return application;
+    }
+
+    void stop() {
+      Optional<S> stopped = application;
+      application = Optional.empty();
+      if (stopped.isPresent() && stopped.get() instanceof AutoCloseable closeable) {
+        try {
+          closeable.close();
+        } catch (Exception e) {
+          requireCausedByIncident(e);
+        }
+      }
+    }
+
+    private void requireCausedByIncident(Exception thrown) {
+      if (!ExpectedFailures.isOutage(thrown)) {
+        throw new IllegalStateException(
+            "The application on %s has thrown %s".formatted(node, thrown), thrown);
+      }
+    }
+  }
+}

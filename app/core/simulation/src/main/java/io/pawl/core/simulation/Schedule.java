@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+
+/**
+ * Decides when each action starts, and on which node. Most bugs of an application show only within
+ * a few milliseconds of another call, which uniformly random pauses would almost never hit.
+ *
+ * <p>Each run favors one {@link Pace}, because many bugs need it several times in a row. That pace
+ * depends only on the seed, so it stays the same while a scenario shrinks.
+ */
+final class Schedule {
+  /**
+   * Consecutive seeds favor each of these in turn. A stale read is the hardest to provoke, because
+   * it needs particular actions in a particular order.
+   */
+  private static final List<Pace> FAVORITES =
+      List.of(Pace.AT_ONCE, Pace.ON_ACKNOWLEDGMENT, Pace.LATER, Pace.ON_ACKNOWLEDGMENT);
+
+  private static final Duration WRITE_TIME = Duration.ofMillis(30);
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
+
+  /** Long enough for an action to read what its member has. */
+  private static final Duration READ_TIME = Duration.ofMillis(5);
+
+  private final World world;
+  private final Nodes nodes;
+  private final Pace favorite;
+
+  /** The calls that have started since the last pause. */
+  private final List<Started> latest = new ArrayList<>();
+
+  /** The member that lacks the latest acknowledged writes, until the next pause. */
+  private Optional<SimulatedNode> laggard = Optional.empty();
+
+  private Optional<SimulatedNode> target = Optional.empty();
+
+  /** When an action starts, relative to the previous one. */
+  private enum Pace {
+    /** Both read before either writes. */
+    AT_ONCE,
+    /** It starts between the previous action's calls, or during its commit. */
+    MIDWAY,
+    /** It must see the previous action's effect, which the other followers have not applied yet. */
+    ON_ACKNOWLEDGMENT,
+    /**
+     * Incidents, watches and background work have had time to make progress. If a node restarts
+     * meanwhile, the action starts there before that node has caught up.
+     */
+    LATER
+  }
+
+  private record Started(SimulatedNode node, CompletableFuture<?> outcome) {}
+
+  Schedule(World world, Nodes nodes, long seed) {
+    this.world = world;
+    this.nodes = nodes;
+    this.favorite = FAVORITES.get(Math.floorMod(seed, FAVORITES.size()));
+  }
+
+  /** Returns other seeds, which together favor every pace. */
+  static LongStream alternativesTo(long seed) {
+    return LongStream.rangeClosed(1, FAVORITES.size()).map(offset -> seed + offset);
+  }
+
+  /** Returns the node for the next call, if the schedule has chosen one. */
+  Optional<SimulatedNode> takeTarget() {
+    Optional<SimulatedNode> taken = target.filter(SimulatedNode::isRunning);
+    target = Optional.empty();
+    return taken;
+  }
+
+  void onStarted(SimulatedNode node, CompletableFuture<?> outcome) {
+    latest.add(new Started(node, outcome));
+  }
+
+  /** Lets time pass until the next action is due. */
+  void awaitNextAction() {
+    Pace[] all = Pace.values();
+    boolean isTypical = world.random().nextInt(4) > 0;
+    switch (isTypical ? favorite : all[world.random().nextInt(all.length)]) {
+      case AT_ONCE -> {}
+      case MIDWAY -> sleep(world.upTo(WRITE_TIME));
+      case ON_ACKNOWLEDGMENT -> targetALaggard();
+      case LATER -> pauseUnlessANodeStarts();
+    }
+  }
+
+  private void pauseUnlessANodeStarts() {
+    CompletableFuture<SimulatedNode> started = nodes.nextStart();
+    pauseUntil(CompletableFuture.anyOf(started, world.time().after(world.upTo(MAX_PAUSE))));
+    if (started.isDone()) {
+      sleep(world.upTo(READ_TIME));
+      target = Optional.of(started.join());
+    }
+  }
+
+  /** Several actions may share a laggard, because any of them could be the one that reads. */
+  private void targetALaggard() {
+    if (laggard.isEmpty() || world.random().nextBoolean()) {
+      awaitAcknowledgments();
+    }
+    target = laggard;
+  }
+
+  private void awaitAcknowledgments() {
+    CompletableFuture<?> outcomes =
+        CompletableFuture.allOf(
+            latest.stream().map(Started::outcome).toArray(CompletableFuture<?>[]::new));
+    CompletableFuture<?> end = CompletableFuture.anyOf(outcomes, world.time().after(MAX_PAUSE));
+    List<SimulatedNode> bystanders =
+        nodes.all().stream()
+            .filter(
+                node ->
+                    node.isRunning() && latest.stream().map(Started::node).noneMatch(node::equals))
+            .filter(node -> !node.replica().consensus().isLeader())
+            .toList();
+    CompletableFuture<?> endOfLag = end.thenCompose(ended -> world.time().after(READ_TIME));
+    bystanders.forEach(node -> node.lag().onUntil(endOfLag));
+
+    pauseUntil(end);
+    sleep(Duration.ofNanos(1)); // So that those calls strictly precede the next one.
+    if (outcomes.isDone()) {
+      laggard =
+          bystanders.stream().min(Comparator.comparingLong(it -> it.log().status().applied()));
+    }
+  }
+
+  private void sleep(Duration duration) {
+    pauseUntil(world.time().after(duration));
+  }
+
+  private void pauseUntil(CompletableFuture<?> end) {
+    world.time().runUntil(end::isDone);
+    latest.clear();
+    laggard = Optional.empty();
+  }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.machine.Catalog;
+import io.pawl.ports.peers.Peers;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * How to set up the cluster of each run. A {@link Simulation} changes only a copy that it has not
+ * shared yet.
+ */
+final class Setup {
+  final int members;
+  Catalog catalog = CommitSlice.CATALOG;
+  List<Engine> engines = List.of();
+  UnaryOperator<Peers> peers = UnaryOperator.identity();
+  Consumer<SimulatedNode> onStart = node -> {};
+  Predicate<Throwable> isExpected = thrown -> false;
+  boolean showsInternals;
+
+  Setup(int members) {
+    this.members = members;
+  }
+
+  Setup copy() {
+    Setup copy = new Setup(members);
+    copy.catalog = catalog;
+    copy.engines = engines;
+    copy.peers = peers;
+    copy.onStart = onStart;
+    copy.isExpected = isExpected;
+    copy.showsInternals = showsInternals;
+    return copy;
+  }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import io.pawl.core.internal.replica.keys.StoreEraser;
+import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.domain.fault.StoreError;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** Rewrites a process's store, and lets the cluster commit or crash between the batches of rows. */
+final class SimulatedEraser implements StoreEraser {
+  /** Long enough for a few writes. */
+  private static final Duration MAX_PAUSE = Duration.ofMillis(50);
+
+  private final World world;
+  private final LocalStore store;
+  private boolean isRewriting;
+  private boolean isStopped;
+
+  SimulatedEraser(World world, LocalStore store) {
+    this.world = world;
+    this.store = store;
+  }
+
+  /** A simulated disk always has room. */
+  @Override
+  public void check() {}
+
+  @Override
+  public void erase() {
+    awaitNoRewrite();
+    isRewriting = true;
+    try {
+      store.rewriteIfOutdated(this::pause);
+    } catch (RuntimeException e) {
+      if (!isStopped) {
+        world.fail(new AssertionError("A rewrite of the store has failed: " + e, e));
+      }
+      throw e;
+    } finally {
+      isRewriting = false;
+    }
+  }
+
+  private void pause() {
+    CompletableFuture<Void> elapsed = world.time().after(world.upTo(MAX_PAUSE));
+    world.time().runUntil(() -> isStopped || elapsed.isDone());
+    if (isStopped) {
+      throw StoreError.STORE_CLOSED.fault("The node has crashed.");
+    }
+  }
+
+  /** Ends any rewrite, without letting time pass. */
+  void stop() {
+    isStopped = true;
+    awaitNoRewrite();
+  }
+
+  /** A paused rewrite holds the store's locks, and waiting for those would stop the simulation. */
+  private void awaitNoRewrite() {
+    world.time().runUntil(() -> !isRewriting);
+  }
+}

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.ports.support.ThreadOwner;
+import io.pawl.ports.support.ThreadRole;
+import io.pawl.ports.testkit.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The threads of one run. Only the thread that has the <em>turn</em> runs, so a seed still
+ * determines the whole run (ADR 0122).
+ *
+ * <p>A thread that waits in virtual time passes its turn to another, which continues with the next
+ * task. It gets the turn back as soon as its condition holds. Any number of blocking calls can
+ * therefore overlap, and can end in any order.
+ *
+ * <p>Runs share no threads. A run would otherwise inherit a thread-local cipher, which refuses to
+ * encrypt twice in a row with the same key and nonce.
+ */
+final class SimulatedThreads {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+  /** How long one task may wait in real time, during which nothing else can happen. */
+  private static final Duration MAX_REAL_WAIT = Duration.ofSeconds(5);
+
+  private final VirtualTime time = new VirtualTime(this::suspendUntil);
+  private final ThreadOwner owner = new ThreadOwner();
+  private final Map<Worker, Thread> threads = new ConcurrentHashMap<>();
+
+  /** Completes once the run has ended, with its failure if it has one. */
+  private final CompletableFuture<Optional<Throwable>> end = new CompletableFuture<>();
+
+  private final AtomicLong tasksStarted = new AtomicLong();
+  private volatile @Nullable Worker current;
+
+  // Only the thread that has the turn uses these.
+  private final Deque<Worker> idle = new ArrayDeque<>();
+  private final Deque<Suspended> suspended = new ArrayDeque<>();
+
+  private record Suspended(Worker worker, BooleanSupplier mayResume) {}
+
+  VirtualTime time() {
+    return time;
+  }
+
+  /** Performs a run, ends its threads, and returns what it has thrown. Call this only once. */
+  Optional<Throwable> failureOf(Runnable run) {
+    try (owner) {
+      idleWorker()
+          .begin(
+              () -> {
+                run.run();
+                end.complete(Optional.empty());
+              });
+      Optional<Throwable> failure = awaitEnd();
+      threads.forEach(this::unwind);
+      return failure;
+    }
+  }
+
+  /** Runs a task on another thread, and returns once that task has ended or is waiting. */
+  void fork(Runnable task) {
+    Worker self = requireTurn();
+    suspended.addFirst(new Suspended(self, () -> true));
+    idleWorker().begin(task);
+    self.awaitTurn();
+  }
+
+  boolean hasEnded() {
+    return end.isDone();
+  }
+
+  /** Fails the run unless the caller is on the simulation's running thread. */
+  void requireOwnThread() {
+    var unused = requireTurn();
+  }
+
+  private Worker requireTurn() {
+    Worker worker = requireNonNull(current);
+    if (!Thread.currentThread().equals(threads.get(worker))) {
+      fail(
+          new AssertionError(
+              "The application has called Pawl from its own thread, which no seed can replay. Give it a direct executor in this test, and trigger its periodic work with actions."));
+    }
+    if (hasEnded()) {
+      throw new RunEnded();
+    }
+    return worker;
+  }
+
+  private void suspendUntil(BooleanSupplier condition) {
+    Worker self = requireTurn();
+    if (!condition.getAsBoolean()) {
+      Worker next = takeResumable().orElseGet(this::idleWorker);
+      suspended.addLast(new Suspended(self, condition));
+      next.resume();
+      self.awaitTurn();
+    }
+  }
+
+  private Optional<Worker> takeResumable() {
+    for (Iterator<Suspended> all = suspended.iterator(); all.hasNext(); ) {
+      Suspended next = all.next();
+      if (next.mayResume().getAsBoolean()) {
+        all.remove();
+        return Optional.of(next.worker());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Worker idleWorker() {
+    if (!idle.isEmpty()) {
+      return idle.pop();
+    }
+    Worker worker = new Worker();
+    threads.put(worker, owner.start(ThreadRole.SIMULATION, worker::work));
+    return worker;
+  }
+
+  private final class Worker {
+    private final Semaphore turn = new Semaphore(0);
+    private @Nullable Runnable forked;
+
+    void begin(Runnable task) {
+      forked = task;
+      resume();
+    }
+
+    void resume() {
+      current = this;
+      turn.release();
+    }
+
+    void awaitTurn() {
+      turn.acquireUninterruptibly();
+      if (hasEnded()) {
+        throw new RunEnded();
+      }
+    }
+
+    void work() {
+      try {
+        awaitTurn();
+        while (!hasEnded()) {
+          tasksStarted.incrementAndGet();
+          step();
+        }
+      } catch (Throwable thrown) {
+        fail(thrown);
+      }
+    }
+
+    private void step() {
+      Runnable task = forked;
+      if (task != null) {
+        forked = null;
+        task.run();
+      } else {
+        takeResumable().ifPresentOrElse(this::yieldTo, time::runNext);
+      }
+    }
+
+    private void yieldTo(Worker next) {
+      idle.push(this);
+      next.resume();
+      awaitTurn();
+    }
+  }
+
+  /** Has no effect if the run has already ended. */
+  private void fail(Throwable thrown) {
+    end.complete(Optional.of(Threads.causeOf(thrown)));
+  }
+
+  /** Adds up polls instead of reading a clock, so that a pause of the whole JVM does not count. */
+  private Optional<Throwable> awaitEnd() {
+    CountDownLatch ended = new CountDownLatch(1);
+    var unused = end.thenRun(ended::countDown);
+    long task = 0;
+    Duration waited = Duration.ZERO;
+    while (!Uninterruptibles.awaitUninterruptibly(ended, POLL_INTERVAL)) {
+      Worker worker = requireNonNull(current);
+      Thread thread = requireNonNull(threads.get(worker));
+      if (task != tasksStarted.get()) {
+        task = tasksStarted.get();
+        waited = Duration.ZERO;
+      } else if (thread.getState() != Thread.State.RUNNABLE) {
+        waited = waited.plus(POLL_INTERVAL);
+      }
+      if (waited.compareTo(MAX_REAL_WAIT) > 0) {
+        abandon(worker, thread);
+      }
+    }
+    return end.join();
+  }
+
+  private void abandon(Worker worker, Thread stuck) {
+    AssertionError deadlock =
+        new AssertionError(
+            "The test is waiting for a future, a lock or a real timer, which stops the whole cluster. Use cluster.await or database.blocking() to wait, and hold no lock during a blocking call.");
+    deadlock.setStackTrace(stuck.getStackTrace());
+    fail(deadlock);
+    threads.remove(worker);
+    stuck.interrupt();
+  }
+
+  /** Waits for each thread in turn, because it may run the application's {@code finally} blocks. */
+  private void unwind(Worker worker, Thread thread) {
+    worker.turn.release();
+    Uninterruptibles.joinUninterruptibly(thread, MAX_REAL_WAIT);
+  }
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static io.pawl.core.Ledger.ENTRIES;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.Database;
+import io.pawl.core.Ledger;
+import io.pawl.core.simulation.SimulatedCluster.Outcome;
+import io.pawl.ports.testkit.Deadline;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Code that blocks overlaps with other code, and cannot hang a run. */
+@Execution(ExecutionMode.CONCURRENT)
+final class BlockingCallsTest {
+  private final Simulation simulation = Simulation.of(3);
+
+  @Test
+  void blocking_calls_that_start_together_both_read_before_either_writes() {
+    List<Optional<String>> seen = new ArrayList<>();
+    Function<Database, CompletableFuture<?>> readThenWrite =
+        db -> {
+          seen.add(db.blocking().readStale(view -> view.get(ENTRIES, "key")));
+          return write(db);
+        };
+
+    Scenarios.drive(
+        simulation,
+        cluster -> {
+          cluster.start(readThenWrite);
+          cluster.start(readThenWrite);
+        });
+
+    assertThat(seen).containsExactly(Optional.empty(), Optional.empty());
+  }
+
+  @Test
+  void a_function_sees_the_variables_of_its_callers_thread() {
+    ThreadLocal<String> tenant = new ThreadLocal<>();
+
+    simulation.runBlocking(
+        Scenarios.of("a", "b", "c"),
+        (db, name) -> {
+          tenant.set(name);
+          return db.blocking().read(view -> tenant.get());
+        },
+        (cluster, attempts) ->
+            assertThat(attempts)
+                .map(it -> it.value().orElseThrow())
+                .containsExactly("a", "b", "c"));
+  }
+
+  @Test
+  void a_listener_that_blocks_holds_up_nothing_else_and_its_thread_ends_with_the_run() {
+    CompletableFuture<Thread> listener = new CompletableFuture<>();
+
+    Scenarios.drive(
+        simulation,
+        cluster -> {
+          var unused =
+              cluster
+                  .database()
+                  .watch(
+                      view -> true,
+                      result -> {
+                        listener.complete(Thread.currentThread());
+                        cluster.await(new CompletableFuture<>());
+                      });
+          cluster.await(listener);
+          assertThat(cluster.await(cluster.start(BlockingCallsTest::write)))
+              .isEqualTo(Outcome.SUCCEEDED);
+        });
+
+    Deadline.await(() -> !listener.join().isAlive());
+  }
+
+  @Test
+  void joining_a_future_fails_with_advice() {
+    assertFails(
+        "Use cluster.await", cluster -> cluster.start(db -> completedFuture(db.members().join())));
+  }
+
+  @Test
+  void waiting_for_the_lock_of_a_blocked_call_fails_with_advice() {
+    assertFails(
+        "hold no lock",
+        cluster -> {
+          cluster.start(this::writeUnderLock);
+          cluster.start(this::writeUnderLock);
+        });
+  }
+
+  @Test
+  void a_call_from_a_thread_of_the_application_fails_with_advice() {
+    assertFails(
+        "from its own thread",
+        cluster -> {
+          Database database = cluster.database();
+          Thread own = new Thread(new FutureTask<>(() -> write(database)));
+          own.start();
+          Uninterruptibles.joinUninterruptibly(own);
+        });
+  }
+
+  @Test
+  void endless_retries_on_a_crashed_node_fail_with_advice() {
+    assertThatThrownBy(
+            () ->
+                Scenarios.drive(
+                    Simulation.of(1),
+                    cluster -> {
+                      Database crashed = cluster.database();
+                      cluster.await(
+                          cluster.inject(new Incident(Incident.Kind.CRASH, 1, Duration.ZERO)));
+                      retryForever(crashed);
+                    }))
+        .hasMessageContaining("Limit its retries");
+  }
+
+  private static void retryForever(Database database) {
+    var unused =
+        Ledger.put(database, "key", "value").whenComplete((done, thrown) -> retryForever(database));
+  }
+
+  private synchronized CompletableFuture<?> writeUnderLock(Database database) {
+    return write(database);
+  }
+
+  private static CompletableFuture<?> write(Database database) {
+    database.blocking().run(tx -> tx.put(ENTRIES, "key", "value"));
+    return completedFuture(null);
+  }
+
+  private void assertFails(String advice, Consumer<SimulatedCluster> test) {
+    assertThatThrownBy(() -> Scenarios.drive(simulation, test))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll(advice, "Timeline");
+  }
+}

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Scenarios for example tests. */
+final class Scenarios {
+  private Scenarios() {}
+
+  /** Has no incidents. Its seed starts most actions at once. */
+  static Scenario<String> of(String... actions) {
+    return new Scenario<>(
+        0, Stream.of(actions).map(action -> new Scenario.Step<>(List.of(), action)).toList());
+  }
+
+  /** Runs a test as the only action. */
+  static void drive(Simulation simulation, Consumer<SimulatedCluster> test) {
+    simulation.drive(of("the test"), (cluster, action) -> test.accept(cluster));
+  }
+}
