@@ -30,6 +30,18 @@
       <version>${pawl.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-simulation</artifactId>
+      <version>${pawl.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pawl</groupId>
+      <artifactId>pawl-adapters-rocksdb</artifactId>
+      <version>${pawl.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -4,6 +4,7 @@ package io.pawl.checks.docs;
 import static io.pawl.domain.markdown.Page.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
 import io.pawl.domain.markdown.Page;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,15 +23,18 @@ final class DocumentationSnippetsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "docs/core/card-service.md, docs/core/card-service/pom.xml, docs/core/card-service/src/main/java/example/cards/Cards.java",
-    "docs/core/property-test-an-application.md, docs/core/notebook/pom.xml, docs/core/notebook/src/test/java/example/notebook/NotebookTest.java",
+    "docs/core/card-service.md, docs/core/card-service/pom.xml docs/core/card-service/src/main/java/example/cards/Cards.java",
+    "docs/core/property-test-an-application.md, docs/core/notebook/pom.xml docs/core/notebook/src/test/java/example/notebook/NotebookTest.java app/core/simulation/src/test/java/io/pawl/core/simulation/ApiKeysCheck.java",
+    "docs/core/add-a-storage-engine.md, app/core/simulation/src/test/java/io/pawl/core/simulation/EngineSwapTest.java",
   })
-  void every_snippet_appears_in_its_source_file(Path page, Path first, Path second)
-      throws IOException {
-    String sources = Files.readString(ROOT.resolve(first)) + Files.readString(ROOT.resolve(second));
+  void every_snippet_appears_in_its_source_file(Path page, String files) throws IOException {
+    StringBuilder sources = new StringBuilder();
+    for (String file : Splitter.on(' ').split(files)) {
+      sources.append(Files.readString(ROOT.resolve(file)));
+    }
 
     assertThat(CODE_BLOCK.matcher(Files.readString(ROOT.resolve(page))).results())
-        .hasSize(2)
+        .isNotEmpty()
         .allSatisfy(block -> assertThat(sources).contains(block.group(1)));
   }
 
