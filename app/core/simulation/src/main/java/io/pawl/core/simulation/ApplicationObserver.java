@@ -12,14 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds the calls and the watches of one process to the timeline, and checks how they end. */
 final class ApplicationObserver implements CallObserver {
-  /** Only an endless loop of retries makes this many calls to a process that has exited. */
-  private static final int MAX_CALLS_AFTER_EXIT = 10_000;
 
   private final World world;
   private final SimulatedNode node;
   private final Predicate<Throwable> isExpected;
   private int watches;
-  private int callsAfterExit;
 
   ApplicationObserver(World world, SimulatedNode node, Predicate<Throwable> isExpected) {
     this.world = world;
@@ -29,14 +26,9 @@ final class ApplicationObserver implements CallObserver {
 
   @Override
   public void onCall(CallMode mode, CompletableFuture<?> outcome) {
-    world.threads().requireOwnThread();
+    node.checkCaller();
     if (node.isRunning()) {
       var unused = outcome.whenComplete((value, thrown) -> onEnd(mode, value, thrown));
-    } else if (++callsAfterExit == MAX_CALLS_AFTER_EXIT) {
-      world.fail(
-          new AssertionError(
-              "The application keeps calling %s, which has stopped. Limit its retries, or end them at STORE_CLOSED."
-                  .formatted(node)));
     }
   }
 
@@ -55,14 +47,20 @@ final class ApplicationObserver implements CallObserver {
 
   @Override
   public <T> RunningWatch.Listener<T> onWatch(RunningWatch.Listener<T> listener) {
-    world.threads().requireOwnThread();
+    node.checkCaller();
     watches++;
     String name = "watch " + watches;
     return new RunningWatch.Listener<>() {
       @Override
       public void onResult(T result) throws Exception {
         world.record(node, name + " delivers " + Timeline.describe(result));
-        listener.onResult(result);
+        try {
+          listener.onResult(result);
+        } catch (AssertionError e) {
+          // The watch would not report this if its node has crashed meanwhile.
+          onWatchFailure(e);
+          throw e;
+        }
       }
 
       @Override

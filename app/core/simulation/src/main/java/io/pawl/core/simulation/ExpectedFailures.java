@@ -16,11 +16,13 @@ import java.util.Set;
 final class ExpectedFailures {
   private ExpectedFailures() {}
 
-  /** Whether a call has failed only because its node or the cluster was unavailable. */
+  /**
+   * Whether an exception, or one that it wraps, says that a node or the cluster was unavailable.
+   */
   static boolean isOutage(Throwable thrown) {
-    return Threads.causeOf(thrown) instanceof Fault fault
-        && (expected(fault) == CoreError.OUTCOME_UNKNOWN
-            || fault.sentinel().kind().retry() != Kind.Retry.NEVER);
+    return Throwables.getCausalChain(thrown).stream()
+        .filter(Fault.class::isInstance)
+        .anyMatch(fault -> expected(fault).kind().retry() != Kind.Retry.NEVER);
   }
 
   /** Returns the sentinel of a failure that an incident can cause, and rethrows any other. */

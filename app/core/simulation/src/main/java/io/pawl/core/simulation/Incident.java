@@ -62,9 +62,9 @@ public record Incident(Kind kind, int member, Duration duration) {
      */
     ENGINE_SWITCH,
     /**
-     * The next transaction that writes, on any member, reaches the leader. That member then gets no
-     * responses until a call has failed with {@code OUTCOME_UNKNOWN}. Skipped if nothing is written
-     * within two seconds.
+     * The next transaction that writes reaches the leader. Its member, whichever that is, then gets
+     * no responses until a call has failed with {@code OUTCOME_UNKNOWN}. Skipped if nothing is
+     * written within two seconds.
      */
     LOST_ACKNOWLEDGMENT
   }

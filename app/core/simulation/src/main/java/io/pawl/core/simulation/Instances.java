@@ -40,9 +40,10 @@ public final class Instances<S> {
   @FunctionalInterface
   public interface Factory<S> {
     /**
-     * May open watches and make blocking calls. If an incident makes it throw a {@link Fault}, it
-     * runs again a second later, as a supervisor would restart it. Any other exception fails the
-     * run.
+     * May open watches and make blocking calls. It cannot wait for a watch's first result, so fill
+     * a cache with a blocking read before you watch. If an incident makes it throw a {@link Fault},
+     * even a wrapped one, it runs again a second later, as a supervisor would restart it. Any other
+     * exception fails the run.
      */
     S start(Database database) throws Exception;
   }
@@ -65,6 +66,7 @@ public final class Instances<S> {
     checkArgument(
         instance != null,
         "No instance uses this database. Pass the instances to Simulation.hosting, and run the simulation that it returns.");
+    instance.node.checkCaller();
     return instance.await().orElseThrow(instance.node::exitFault);
   }
 
@@ -81,21 +83,29 @@ public final class Instances<S> {
     checkState(
         instances.putIfAbsent(node.database(), instance) == null,
         "The simulation already hosts these instances. Call hosting only once for them.");
-    node.execute(instance::start);
-    var unused = node.exit().thenRun(() -> node.world().threads().fork(instance::stop));
+    var unused = node.world().endOfSetUp().thenRun(instance::launch);
+    unused = node.exit().thenRun(() -> node.world().threads().fork(instance::stop));
     node.world().closeAtEnd(() -> instances.remove(node.database()));
-    node.world().closeAtEnd(instance::stop);
+    node.world().stopAtEnd(instance::stop);
   }
 
   private final class Instance {
     private final SimulatedNode node;
     private Optional<S> application = Optional.empty();
+    private boolean isLaunched;
 
     Instance(SimulatedNode node) {
       this.node = node;
     }
 
-    void start() {
+    void launch() {
+      if (!isLaunched) {
+        isLaunched = true;
+        node.execute(this::start);
+      }
+    }
+
+    private void start() {
       try {
         application = Optional.of(factory.start(node.database()));
       } catch (Exception e) {
@@ -113,6 +123,7 @@ public final class Instances<S> {
 
     /** Returns empty if the node has stopped. */
     Optional<S> await() {
+      launch();
       node.world().time().runUntil(() -> application.isPresent() || !node.isRunning());
       return application;
     }

@@ -97,6 +97,16 @@ final class Nodes {
     return List.copyOf(latest.values());
   }
 
+  /** Whether a running process lacks a change that another has applied. */
+  boolean isBehind(SimulatedNode node) {
+    return node.isRunning()
+        && all().stream().anyMatch(other -> revisionOf(other) > revisionOf(node));
+  }
+
+  private static long revisionOf(SimulatedNode node) {
+    return node.replica().storage().applier().revision();
+  }
+
   Disks disks() {
     return disks;
   }

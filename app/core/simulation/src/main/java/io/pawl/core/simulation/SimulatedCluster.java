@@ -101,12 +101,13 @@ public final class SimulatedCluster {
     SimulatedNode node = schedule.takeTarget().orElseGet(this::anyNode);
     callsStarted++;
     String label = "#" + callsStarted + " " + name;
-    record(node, label + " starts");
+    record(node, label + (nodes.isBehind(node) ? " starts while its node lags" : " starts"));
     CompletableFuture<Outcome> outcome =
         CompletableFuture.supplyAsync(() -> call.apply(node.database()), world.threads()::fork)
             .thenCompose(pending -> pending)
             .handle(
                 (value, thrown) -> {
+                  world.threads().requireOwnThread();
                   record(node, label + " " + Timeline.describeEnd(value, thrown));
                   return thrown == null ? Outcome.SUCCEEDED : outcomeOf(thrown);
                 });
@@ -120,9 +121,13 @@ public final class SimulatedCluster {
 
   private Outcome outcomeOf(Throwable thrown) {
     Throwable cause = Threads.causeOf(thrown);
-    // A fault keeps its meaning even if the test expects one of its supertypes.
+    // A fault keeps its meaning even if the test expects one of its supertypes, or its wrapper.
     if (!(cause instanceof Fault) && isExpected.test(cause)) {
-      return Outcome.REFUSED;
+      return Throwables.getCausalChain(cause).stream()
+          .filter(Fault.class::isInstance)
+          .findFirst()
+          .map(this::outcomeOf)
+          .orElse(Outcome.REFUSED);
     }
     Sentinel error = ExpectedFailures.expected(thrown);
     if (error == CoreError.CODEC_FAILED) {
@@ -210,9 +215,10 @@ public final class SimulatedCluster {
     await(time().after(SETTLING_TIME));
   }
 
-  /** Ends all processes, and with them the application. */
+  /** Ends all processes, and lets the application finish closing. */
   void stop() {
     nodes.all().forEach(SimulatedNode::kill);
+    settle();
   }
 
   /** Checks the members before and after each kind of restart, and that keys can be retired. */

@@ -47,6 +47,9 @@ final class SimulatedNode {
   private static final List<String> KEK_IDS = List.of(new InMemoryKek(KEK_SEED).id());
   private static final String IN_MEMORY = "memory";
 
+  /** Only an endless loop of retries makes this many calls to a process that has exited. */
+  private static final int MAX_CALLS_AFTER_EXIT = 10_000;
+
   private final World world;
   private final Member self;
   private final SimulatedDisk disk;
@@ -60,6 +63,7 @@ final class SimulatedNode {
   private final FaultSwitch responseLoss = new FaultSwitch(isOn -> log().setLosesResponses(isOn));
   private final Signal commits = new Signal();
   private final Signal unknownOutcomes = new Signal();
+  private int callsAfterExit;
   private BiConsumer<Proposal, CompletableFuture<Result>> listener = (proposal, result) -> {};
   private Consumer<Proposal> applyListener = proposal -> {};
 
@@ -217,6 +221,18 @@ final class SimulatedNode {
 
   void reportApplied(Proposal proposal) {
     applyListener.accept(proposal);
+  }
+
+  /** Fails the run if the application is using this process in a way that cannot be simulated. */
+  void checkCaller() {
+    world.threads().requireOwnThread();
+    if (!isRunning() && ++callsAfterExit > MAX_CALLS_AFTER_EXIT) {
+      throw world
+          .threads()
+          .abort(
+              "The application keeps calling %s, which has stopped. Limit its retries, or end them at STORE_CLOSED."
+                  .formatted(this));
+    }
   }
 
   void observeCalls(CallObserver observer) {

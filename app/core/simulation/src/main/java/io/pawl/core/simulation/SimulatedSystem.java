@@ -4,6 +4,7 @@ package io.pawl.core.simulation;
 import io.pawl.core.internal.replica.call.ApplicationExecutors;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
@@ -55,6 +56,9 @@ final class SimulatedSystem implements Scheduler, Entropy, ApplicationExecutors.
   /** As on a node, the function of a blocking call runs on its caller's thread. */
   @Override
   public <T> CompletableFuture<T> await(Function<Executor, CompletableFuture<T>> call) {
+    if (world.threads().hasEnded()) {
+      return CompletableFuture.failedFuture(StoreError.STORE_CLOSED.fault("The run has ended."));
+    }
     Queue<Runnable> tasks = new ArrayDeque<>();
     CompletableFuture<T> result = call.apply(task -> executeEvenAfterExit(() -> tasks.add(task)));
     while (!result.isDone()) {
@@ -75,6 +79,7 @@ final class SimulatedSystem implements Scheduler, Entropy, ApplicationExecutors.
 
   /** Runs a task after a delay, unless this process exits first. */
   void schedule(Duration delay, Runnable task) {
+    world.threads().requireOwnThread();
     world
         .time()
         .schedule(

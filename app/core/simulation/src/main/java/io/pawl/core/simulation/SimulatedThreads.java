@@ -55,6 +55,15 @@ final class SimulatedThreads {
 
   private record Suspended(Worker worker, BooleanSupplier mayResume) {}
 
+  /** Unwinds a thread's stack. It is an error, so that an application does not retry after it. */
+  private static final class RunEnded extends Error {
+    private static final long serialVersionUID = 1L;
+
+    RunEnded() {
+      super("The simulated run has ended.");
+    }
+  }
+
   VirtualTime time() {
     return time;
   }
@@ -88,20 +97,24 @@ final class SimulatedThreads {
 
   /** Fails the run unless the caller is on the simulation's running thread. */
   void requireOwnThread() {
-    var unused = requireTurn();
+    if (!hasEnded() && !Thread.currentThread().equals(threads.get(requireNonNull(current)))) {
+      throw abort(
+          "The application has called Pawl or ended an action from its own thread, which no seed can replay. Give it a direct executor in this test, and trigger its periodic work with actions.");
+    }
+  }
+
+  /** Fails the run at once, and returns an error with which the caller can unwind its thread. */
+  Error abort(String reason) {
+    fail(new AssertionError(reason));
+    return new RunEnded();
   }
 
   private Worker requireTurn() {
-    Worker worker = requireNonNull(current);
-    if (!Thread.currentThread().equals(threads.get(worker))) {
-      fail(
-          new AssertionError(
-              "The application has called Pawl from its own thread, which no seed can replay. Give it a direct executor in this test, and trigger its periodic work with actions."));
-    }
+    requireOwnThread();
     if (hasEnded()) {
       throw new RunEnded();
     }
-    return worker;
+    return requireNonNull(current);
   }
 
   private void suspendUntil(BooleanSupplier condition) {
@@ -214,7 +227,7 @@ final class SimulatedThreads {
   private void abandon(Worker worker, Thread stuck) {
     AssertionError deadlock =
         new AssertionError(
-            "The test is waiting for a future, a lock or a real timer, which stops the whole cluster. Use cluster.await or database.blocking() to wait, and hold no lock during a blocking call.");
+            "The test is waiting for a future, a lock or a real timer, which stops the whole cluster. Use cluster.await or database.blocking() to wait, and hold no lock during a blocking call. Instead of waiting for a watch's first result, make a blocking read.");
     deadlock.setStackTrace(stuck.getStackTrace());
     fail(deadlock);
     threads.remove(worker);

@@ -106,7 +106,10 @@ public final class Simulation {
     return with(copy -> copy.engines = engines);
   }
 
-  /** Starts an instance of an application with each node, also after every restart. */
+  /**
+   * Starts an instance of an application with each node, also after every restart. The first
+   * instances start after the {@link #setUp}, unless that asks for them.
+   */
   public Simulation hosting(Instances<?> application) {
     return onStart(application::startOn);
   }
@@ -262,12 +265,14 @@ public final class Simulation {
       Consumer<SimulatedCluster> verify) {
     SimulatedCluster cluster = new SimulatedCluster(world, setup, scenario.seed());
     prepare.accept(cluster);
+    world.endOfSetUp().complete(null);
     for (Scenario.Step<A> step : scenario.steps()) {
       step.incidents().forEach(cluster::inject);
       perform.accept(cluster, step.action());
       cluster.awaitNextAction();
     }
     cluster.settle();
+    world.record("check", "begins, now that all actions and incidents have ended");
     onceSettled.accept(cluster);
     cluster.checkMembers();
     verify.accept(cluster);

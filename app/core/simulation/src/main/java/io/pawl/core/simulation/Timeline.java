@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The events of one run, as a failure reports them. */
 final class Timeline {
-  private static final int REPORTED_EVENTS = 150;
+  private static final int REPORTED_EVENTS = 300;
   private static final int MAX_VALUE_LENGTH = 200;
 
   private final VirtualTime time;

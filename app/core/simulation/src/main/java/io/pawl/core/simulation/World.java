@@ -4,14 +4,19 @@ package io.pawl.core.simulation;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.VirtualTime;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /** The threads, the clock, the randomness and the timeline that all parts of one run share. */
 final class World {
   private final SimulatedThreads threads = new SimulatedThreads();
   private final VirtualTime time = threads.time();
+  private final CompletableFuture<Void> endOfSetUp = new CompletableFuture<>();
+  private final List<Runnable> applicationStops = new ArrayList<>();
   private final ResourceStack resources = new ResourceStack();
   private final RandomGenerator random;
   private final Timeline timeline;
@@ -24,22 +29,25 @@ final class World {
   /** Performs a run, closes its resources, and returns the first failure of either. */
   Optional<Throwable> failureOf(Runnable run) {
     Optional<Throwable> failure = threads.failureOf(run);
-    // Closing runs the application's code, which may hang like any other.
-    Optional<Throwable> failureToClose = new SimulatedThreads().failureOf(resources::close);
-    return failure.or(() -> failureToClose);
+    // An application or an engine may hang while it closes, so these get a watchdog too.
+    Optional<Throwable> ofStops =
+        new SimulatedThreads().failureOf(() -> applicationStops.forEach(Runnable::run));
+    Optional<Throwable> ofResources = new SimulatedThreads().failureOf(resources::close);
+    return failure.or(() -> ofStops).or(() -> ofResources);
+  }
+
+  /** Stops an application after the run, however that ends, and before any resource is closed. */
+  void stopAtEnd(Runnable stop) {
+    applicationStops.add(stop);
+  }
+
+  CompletableFuture<Void> endOfSetUp() {
+    return endOfSetUp;
   }
 
   /** Closes a resource after the run, however that ends, and before those added earlier. */
   void closeAtEnd(AutoCloseable resource) {
-    resources.add(
-        () -> {
-          try {
-            resource.close();
-          } catch (RunEnded | AssertionError e) {
-            // The stack continues only after an exception.
-            throw new IllegalStateException(e);
-          }
-        });
+    resources.add(resource);
   }
 
   SimulatedThreads threads() {

@@ -2,6 +2,7 @@
 package io.pawl.core.simulation;
 
 import static io.pawl.core.Ledger.ENTRIES;
+import static io.pawl.core.simulation.SimulatedCluster.Outcome.IN_DOUBT;
 import static io.pawl.core.simulation.SimulatedCluster.Outcome.REFUSED;
 import static io.pawl.core.simulation.SimulatedCluster.Outcome.SUCCEEDED;
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -11,6 +12,10 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.pawl.core.Ledger;
 import io.pawl.core.Transaction;
 import io.pawl.core.simulation.Simulation.Attempt;
+import io.pawl.domain.fault.Fault;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -57,6 +62,24 @@ final class AttemptTest {
             (db, key) ->
                 completedFuture(db.blocking().read(view -> view.get(ENTRIES, key).orElseThrow())),
             (cluster, attempts) -> assertThat(attempts.get(0).outcome()).isEqualTo(REFUSED));
+  }
+
+  @Test
+  void an_expected_exception_that_wraps_an_unknown_outcome_leaves_the_call_in_doubt() {
+    Incident loss = new Incident(Incident.Kind.LOST_ACKNOWLEDGMENT, 1, Duration.ZERO);
+
+    simulation
+        .expecting(IOException.class)
+        .runBlocking(
+            new Scenario<>(0, List.of(new Scenario.Step<>(List.of(loss), "text"))),
+            (db, text) -> {
+              try {
+                return db.blocking().transact(tx -> replaceDraft(tx, text));
+              } catch (Fault fault) {
+                throw new IOException(fault);
+              }
+            },
+            (cluster, attempts) -> assertThat(attempts.get(0).outcome()).isEqualTo(IN_DOUBT));
   }
 
   private static boolean replaceDraft(Transaction tx, String text) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.Database;
 import io.pawl.core.Ledger;
+import io.pawl.domain.fault.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,18 +20,28 @@ final class InstancesTest {
   private final Instances<Cache> caches = Instances.of(this::startCache);
 
   private static final class Cache implements AutoCloseable {
+    final Database database;
     Optional<String> value = Optional.empty();
     int timesClosed;
 
+    Cache(Database database) {
+      this.database = database;
+    }
+
     @Override
     public void close() {
+      assertThatThrownBy(() -> database.blocking().run(tx -> {})).isInstanceOf(Fault.class);
       timesClosed++;
     }
   }
 
   private Cache startCache(Database database) {
-    Cache cache = new Cache();
-    cache.value = database.blocking().read(view -> view.get(ENTRIES, "key"));
+    Cache cache = new Cache(database);
+    try {
+      cache.value = database.blocking().read(view -> view.get(ENTRIES, "key"));
+    } catch (Fault fault) {
+      throw new IllegalStateException("Cannot fill the cache.", fault);
+    }
     var unused = database.watch(view -> view.get(ENTRIES, "key"), value -> cache.value = value);
     started.add(cache);
     return cache;
@@ -68,7 +79,7 @@ final class InstancesTest {
           cluster.await(
               cluster.inject(new Incident(Incident.Kind.CRASH, 2, Duration.ofSeconds(40))));
 
-          assertThat(cluster.timeline()).anyMatch(it -> it.contains("application's start fails"));
+          assertThat(cluster.timeline()).anyMatch(it -> it.contains("application's start throws"));
           assertThat(caches.all()).hasSize(2);
         });
   }
@@ -83,6 +94,16 @@ final class InstancesTest {
         .hasMessageContaining("On purpose");
 
     assertThat(started).hasSize(3).allMatch(cache -> cache.timesClosed == 1);
+  }
+
+  @Test
+  void the_first_instances_see_the_rows_of_the_set_up() {
+    Instances<String> settings =
+        Instances.of(db -> db.blocking().read(view -> view.get(ENTRIES, "key").orElseThrow()));
+
+    Scenarios.drive(
+        Simulation.of(3).hosting(settings).setUp(db -> Ledger.put(db, "key", "value")),
+        cluster -> assertThat(settings.all()).containsExactly("value", "value", "value"));
   }
 
   @Test
