@@ -20,6 +20,12 @@ public final class MvEngine implements WriterRegistryStore.Engine {
   private static final String FILE = "rows.mv";
   private static final int CACHE_MEGABYTES = 64;
 
+  /**
+   * A quarter of MVStore's default. Encrypted keys are in random order, so nearly every changed row
+   * rewrites a whole page.
+   */
+  private static final int KEYS_PER_PAGE = 12;
+
   @Override
   public String name() {
     return "mvstore";
@@ -66,6 +72,7 @@ public final class MvEngine implements WriterRegistryStore.Engine {
         new MVStore.Builder()
             .fileName(MvFilePath.of(file))
             .cacheSize(CACHE_MEGABYTES)
+            .keysPerPage(KEYS_PER_PAGE)
             .autoCommitDisabled()
             .autoCommitBufferSize(0)
             .open();

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +30,24 @@ final class BufferedPagesTest {
         assertThat(rows * MEBIBYTE - written).as("buffered bytes").isLessThan(5 * MEBIBYTE);
       }
     }
+  }
+
+  @Test
+  void a_changed_row_rewrites_few_of_its_neighbors(@TempDir Path directory) {
+    int rows = 10_000;
+    int rowBytes = 200;
+    int changes = 100;
+    File file = directory.resolve("rows.mv").toFile();
+    try (WriterRegistryStore store = new MvEngine().open(directory)) {
+      IntStream.range(0, rows).forEach(i -> put(store, "row " + i, rowBytes));
+    }
+    long before = file.length();
+
+    try (WriterRegistryStore store = new MvEngine().open(directory)) {
+      IntStream.range(0, changes).forEach(i -> put(store, "row " + i * rows / changes, rowBytes));
+    }
+
+    assertThat((file.length() - before) / changes).isLessThan(16L * rowBytes);
   }
 
   private static void put(WriterRegistryStore store, String key, int bytes) {
