@@ -155,10 +155,11 @@ final class CurrentFiles {
       StoreCopy started = new StoreCopy(current, target, commits);
       try {
         mirrorTo(Optional.of(started));
-        while (started.copyBatch()) {
-          requireOpen();
-          requireSpace.run();
-        }
+        started.copyAll(
+            () -> {
+              requireOpen();
+              requireSpace.run();
+            });
         switchTo(target, started);
       } finally {
         mirrorTo(Optional.empty());

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
+import com.google.common.primitives.Ints;
 import com.google.crypto.tink.DeterministicAead;
 import com.google.crypto.tink.subtle.AesSiv;
 import com.google.crypto.tink.subtle.Hkdf;
@@ -27,6 +28,10 @@ import java.util.Optional;
  * Encrypts the rows of one store with AES-SIV. AES-SIV needs no nonce counter, which would repeat
  * when a store loses commits in a crash. Thread-safe.
  *
+ * <p>Row keys and rows are encrypted under different keys. Tink has one cipher per thread, which
+ * repeats the AES key expansion whenever its key changes, and that costs more than encrypting a
+ * small row. Work on many rows should therefore process a batch of row keys, and then their rows.
+ *
  * <pre>
  * stored row    AES-SIV of the row, with its key as associated data: tag 16 | ciphertext
  * stored key    the key, or in a table with secret keys: "!!secret|" | AES-SIV of the key
@@ -34,10 +39,14 @@ import java.util.Optional;
  * </pre>
  */
 final class RowCipher {
+  /** Sorts after all encrypted keys and {@link ReservedRows}, and before every table. */
+  static final Bytes READABLE_KEYS_START = Bytes.utf8("!!secret}");
+
   private static final Bytes SECRET = Bytes.utf8("!!secret|");
   private static final int LAYOUT_VERSION = 2;
   private static final int SIV_KEY_LENGTH = 64;
   private static final int HASH_KEY_LENGTH = 16;
+  private static final int BUCKET_BITS = 12;
 
   private final DeterministicAead rows;
   private final DeterministicAead keys;
@@ -94,6 +103,15 @@ final class RowCipher {
 
   Bytes encryptKey(Bytes key) {
     return secretTableOf(key).isPresent() ? SECRET.concat(encrypt(keys, key, SECRET)) : key;
+  }
+
+  /**
+   * Returns the leading bits of a secret key's ciphertext. The engine keeps the keys of a bucket
+   * together, and the buckets in ascending order.
+   */
+  int bucketOf(Bytes secretKey) {
+    byte[] ciphertext = encryptKey(secretKey).suffix(SECRET.length()).toArray();
+    return Ints.fromByteArray(ciphertext) >>> (Integer.SIZE - BUCKET_BITS);
   }
 
   static boolean isEncrypted(Bytes storedKey) {

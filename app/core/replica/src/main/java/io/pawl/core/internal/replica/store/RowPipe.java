@@ -15,9 +15,10 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
 /**
- * Passes rows to a consumer on an executor, in order, so that a scan and the work on its rows can
- * use two cores. It holds at most two batches. If the consumer throws, it gets no more rows, and
- * {@link #add} or {@link #close} throws the same exception. Not thread-safe.
+ * Passes rows to a consumer on an executor, in order and in batches. If the executor has a thread
+ * of its own, a scan and the work on its rows can use two cores. The pipe holds at most two
+ * batches. If the consumer throws, it gets no more rows, and {@link #add} or {@link #close} throws
+ * the same exception. Not thread-safe.
  */
 final class RowPipe implements AutoCloseable {
   private static final int BATCH_BYTES = 256 << 10;

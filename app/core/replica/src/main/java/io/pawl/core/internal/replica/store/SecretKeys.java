@@ -5,10 +5,13 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Range;
 import io.pawl.domain.wire.Bytes;
+import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -16,6 +19,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Opening a cursor waits for a commit that changes secret keys. Open cursors need no lock.
  */
 final class SecretKeys {
+  /** The most keys that a cursor encrypts at once. {@link RowCipher} explains why batches help. */
+  private static final int MAX_BATCH_KEYS = 64;
+
   /**
    * Maps each key to the number of cursors that had been opened when the key was added. A cursor
    * uses that number to skip keys that are newer than itself.
@@ -33,6 +40,7 @@ final class SecretKeys {
   private final NavigableMap<Bytes, Long> keys = new ConcurrentSkipListMap<>();
 
   private final Set<Cursor> cursors = ConcurrentHashMap.newKeySet();
+  private final UnaryOperator<Bytes> encryptKey;
   private final Function<Bytes, Optional<Bytes>> currentRows;
   private final Supplier<SavedRows> newSavedRows;
 
@@ -42,7 +50,16 @@ final class SecretKeys {
    */
   private Long cursorsOpened = 0L;
 
-  SecretKeys(Function<Bytes, Optional<Bytes>> currentRows, Supplier<SavedRows> newSavedRows) {
+  private record EncryptedKey(Bytes key, Bytes storedKey) {}
+
+  /**
+   * @param currentRows looks up a row by its encrypted key
+   */
+  SecretKeys(
+      UnaryOperator<Bytes> encryptKey,
+      Function<Bytes, Optional<Bytes>> currentRows,
+      Supplier<SavedRows> newSavedRows) {
+    this.encryptKey = encryptKey;
     this.currentRows = currentRows;
     this.newSavedRows = newSavedRows;
   }
@@ -74,6 +91,11 @@ final class SecretKeys {
     return direction.firstOf(keys.navigableKeySet(), range);
   }
 
+  /** A live view. Its iterator may or may not return a key that is added or removed meanwhile. */
+  Iterable<Bytes> all() {
+    return Collections.unmodifiableSet(keys.keySet());
+  }
+
   synchronized Cursor openCursor(Bytes from) {
     Cursor cursor = new Cursor(++cursorsOpened, keys.ceilingKey(from));
     cursors.add(cursor);
@@ -93,6 +115,11 @@ final class SecretKeys {
     private final NavigableMap<Bytes, Supplier<Bytes>> preserved = new ConcurrentSkipListMap<>();
     private volatile @Nullable Bytes next;
 
+    /** The keys from {@link #next} onward that are already encrypted. Confined to the reader. */
+    private final Queue<EncryptedKey> batch = new ArrayDeque<>();
+
+    private int batchSize = 1;
+
     private Cursor(long number, @Nullable Bytes first) {
       this.number = number;
       this.next = first;
@@ -103,15 +130,19 @@ final class SecretKeys {
       if (unread != null && key.compareTo(unread) >= 0 && keys.getOrDefault(key, number) < number) {
         // Share the instance that is already in memory, instead of retaining a copy.
         Bytes shared = requireNonNull(keys.ceilingKey(key));
-        preserved.computeIfAbsent(shared, same -> saved.save(currentRows.apply(key).orElseThrow()));
+        preserved.computeIfAbsent(
+            shared, same -> saved.save(currentRows.apply(encryptKey.apply(key)).orElseThrow()));
       }
     }
 
     /** Visits rows while their keys are in a range. Returns false if the visitor has stopped. */
     boolean visitWhile(Predicate<Bytes> isInRange, BiPredicate<Bytes, Bytes> visitor) {
       for (Bytes key = next; key != null && isInRange.test(key); key = next) {
-        Optional<Bytes> current = currentRows.apply(key);
-        next = keyAfter(key);
+        if (batch.isEmpty()) {
+          encryptBatchFrom(key);
+        }
+        Optional<Bytes> current = currentRows.apply(batch.remove().storedKey());
+        next = batch.isEmpty() ? keyAfter(key) : batch.element().key();
         Supplier<Bytes> earlier = preserved.remove(key);
         Bytes row = earlier == null ? current.orElseThrow() : earlier.get();
         if (!visitor.test(key, row)) {
@@ -119,6 +150,16 @@ final class SecretKeys {
         }
       }
       return true;
+    }
+
+    /** Loads no rows. The batches start small, so that a short scan encrypts few keys in vain. */
+    private void encryptBatchFrom(Bytes first) {
+      Bytes key = first;
+      while (key != null) {
+        batch.add(new EncryptedKey(key, encryptKey.apply(key)));
+        key = batch.size() < batchSize ? keyAfter(key) : null;
+      }
+      batchSize = Math.min(2 * batchSize, MAX_BATCH_KEYS);
     }
 
     private @Nullable Bytes keyAfter(Bytes key) {

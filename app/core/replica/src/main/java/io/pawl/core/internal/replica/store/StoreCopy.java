@@ -1,21 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.store;
 
-import com.google.common.collect.Maps;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.MultimapBuilder;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
-import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 
 /**
  * A copy of a store that is in use. The rows are copied in small batches, and every commit goes to
  * both stores, so the copy is complete and current once the last batch is done.
+ *
+ * <p>The rows are written in roughly the order in which the copy's engine keeps them, because a
+ * B-tree would otherwise rewrite a page for each row.
  */
 final class StoreCopy {
   /** A batch delays commits, so it should take only a few milliseconds. */
@@ -23,14 +26,14 @@ final class StoreCopy {
 
   private static final int BATCH_BYTES = 256 << 10;
 
+  /** Sorting delays no commit, but a node that is stopping waits for the current batch. */
+  private static final int SORT_BATCH_KEYS = 4096;
+
   private final EncryptedStore source;
   private final EncryptedStore target;
   private final Lock commits;
 
   private volatile Optional<RuntimeException> failure = Optional.empty();
-
-  /** Where the next batch starts. Confined to the thread that copies. */
-  private Bytes next = Bytes.EMPTY;
 
   /**
    * @param commits held from before each commit to the source until it has been {@linkplain #mirror
@@ -53,32 +56,69 @@ final class StoreCopy {
     }
   }
 
-  /** Copies the next rows, and returns whether there were any. */
-  boolean copyBatch() {
-    List<Bytes> keys = nextKeys();
+  /**
+   * Copies all rows. Commits must already be mirrored.
+   *
+   * @param betweenBatches runs while commits can proceed, and may throw to end the copy
+   */
+  void copyAll(Runnable betweenBatches) {
+    // The readable keys come first, because they include the key ring. A change of the ring makes
+    // the copy outdated only once the copy has a ring.
+    List<Bytes> readable = readableKeysAfter(RowCipher.READABLE_KEYS_START);
+    while (!readable.isEmpty()) {
+      copy(readable, betweenBatches);
+      readable = readableKeysAfter(readable.get(readable.size() - 1));
+    }
+    for (List<Bytes> keys : Iterables.partition(sortSecretKeys(betweenBatches), BATCH_ROWS)) {
+      copy(keys, betweenBatches);
+    }
+  }
+
+  private List<Bytes> readableKeysAfter(Bytes last) {
+    List<Bytes> keys = new ArrayList<>();
+    source.scanReadable(
+        last,
+        (key, row) -> {
+          keys.add(key);
+          return keys.size() < BATCH_ROWS;
+        });
+    return keys;
+  }
+
+  /**
+   * Sorts the secret keys by their bucket in the copy. This takes only a reference for each key,
+   * whereas an exact order would need all of their ciphertexts in memory.
+   */
+  private Iterable<Bytes> sortSecretKeys(Runnable betweenBatches) {
+    Multimap<Integer, Bytes> buckets = MultimapBuilder.treeKeys().arrayListValues().build();
+    for (List<Bytes> keys : Iterables.partition(source.secretKeys(), SORT_BATCH_KEYS)) {
+      keys.forEach(key -> buckets.put(target.bucketOf(key), key));
+      betweenBatches.run();
+    }
+    return buckets.values();
+  }
+
+  private void copy(List<Bytes> keys, Runnable betweenBatches) {
+    int copied = 0;
+    while (copied < keys.size()) {
+      copied += copyBatch(keys.subList(copied, keys.size()));
+      betweenBatches.run();
+    }
+  }
+
+  /** Copies as many of these rows as fit in a batch, and returns their number. */
+  private int copyBatch(List<Bytes> keys) {
     commits.lock();
     try {
       requireNoFailure();
-      // Look each row up again. It may have changed since the scan, and only a lookup detects a
-      // row that was rolled back on disk, which the new store's digest would otherwise vouch for.
-      target.commit(Maps.toMap(keys, source::get));
+      // Unlike a scan, a lookup detects a row that was rolled back on disk, which the new store's
+      // digest would otherwise vouch for.
+      Map<Bytes, Optional<Bytes>> rows = source.getBatch(keys, BATCH_BYTES);
+      target.commit(rows);
+      return rows.size();
     } finally {
       commits.unlock();
     }
-    return !keys.isEmpty();
-  }
-
-  private List<Bytes> nextKeys() {
-    List<Bytes> keys = new ArrayList<>();
-    AtomicLong bytes = new AtomicLong();
-    source.scan(
-        next,
-        (key, row) -> {
-          keys.add(key);
-          next = Rows.successor(key);
-          return bytes.addAndGet(row.length()) < BATCH_BYTES && keys.size() < BATCH_ROWS;
-        });
-    return keys;
   }
 
   /**

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -56,6 +57,26 @@ final class SecretKeysTest {
 
       assertThat(disk.reads()).hasValue(10);
     }
+  }
+
+  @Test
+  void a_long_scan_sees_no_change_to_the_keys_that_it_has_encrypted_in_advance() {
+    for (int i = 0; i < 1000; i += 2) {
+      store.commit(Map.of(key(i), Optional.of(Rows.u64(i))));
+    }
+    List<Bytes> before = List.copyOf(rows(store).values());
+    List<Bytes> seen = new ArrayList<>();
+    Random random = new Random(1);
+
+    store.scan(
+        key(0),
+        (key, row) -> {
+          Bytes ahead = key(2L * seen.size() + random.nextInt(200));
+          store.commit(Map.of(ahead, Optional.of(Bytes.EMPTY).filter(any -> random.nextBoolean())));
+          return seen.add(row);
+        });
+
+    assertThat(seen).isEqualTo(before);
   }
 
   @Test
