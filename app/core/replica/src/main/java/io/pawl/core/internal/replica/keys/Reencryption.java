@@ -12,6 +12,7 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.machine.BoundEnvelope;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.DekId;
@@ -87,7 +88,7 @@ public final class Reencryption implements Job {
           cipher
               .loadAll(Threads.DIRECT)
               .thenCompose(loaded -> cipher.sealer(Threads.DIRECT))
-              .thenApply(sealer -> batch.replace(old -> reseal(old, sealer)))
+              .thenApply(sealer -> reseal(batch, sealer))
               .thenCompose(
                   command ->
                       command.isEmpty()
@@ -95,13 +96,31 @@ public final class Reencryption implements Job {
                           : propose.apply(command.get()).thenAccept(Result::orThrow));
     }
 
-    /** Returns empty if the envelope is damaged. */
-    private Optional<Bytes> reseal(BoundEnvelope old, Sealer sealer) {
-      byte[] plaintext = {};
+    /**
+     * Opens all envelopes before it seals any, because alternating between two storage keys would
+     * repeat the AES key expansion for each envelope.
+     */
+    private Optional<Command> reseal(EnvelopeOwner.Batch batch, Sealer sealer) {
+      Map<BoundEnvelope, byte[]> plaintexts = new HashMap<>();
       try {
-        plaintext = cipher.open(old);
+        for (BoundEnvelope old : batch.envelopes()) {
+          open(old).ifPresent(plaintext -> plaintexts.put(old, plaintext));
+        }
+        return batch.replace(
+            old ->
+                Optional.ofNullable(plaintexts.get(old))
+                    .map(plaintext -> Bytes.wrap(sealer.seal(plaintext, old.context().toArray()))));
+      } finally {
+        plaintexts.values().forEach(plaintext -> Arrays.fill(plaintext, (byte) 0));
+      }
+    }
+
+    /** Returns empty if the envelope is damaged. */
+    private Optional<byte[]> open(BoundEnvelope old) {
+      try {
+        byte[] plaintext = cipher.open(old);
         reencrypted++;
-        return Optional.of(Bytes.wrap(sealer.seal(plaintext, old.context().toArray())));
+        return Optional.of(plaintext);
       } catch (Fault fault) {
         if (fault.sentinel() != CoreError.INTEGRITY) {
           throw fault;
@@ -112,8 +131,6 @@ public final class Reencryption implements Job {
             old.owner(),
             fault.detail());
         return Optional.empty();
-      } finally {
-        Arrays.fill(plaintext, (byte) 0);
       }
     }
 
