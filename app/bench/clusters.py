@@ -1,6 +1,7 @@
 """Starts and observes three-member clusters."""
 
 import contextlib
+import functools
 import http.client
 import os
 import re
@@ -58,7 +59,10 @@ class Cluster:
         self.directory = Path(tempfile.mkdtemp(prefix="cluster-", dir=Path.cwd()))
         self.headers = {}
         self.processes = {}
-        self.tls = ssl.create_default_context(cafile=MEMBERS_CA)
+
+    @functools.cached_property
+    def tls(self):
+        return ssl.create_default_context(cafile=MEMBERS_CA)
 
     def path(self, member, suffix=""):
         return self.directory / f"{member}{suffix}"

@@ -95,7 +95,6 @@ class OnPawl(Instances):
 
     def start(self):
         kek = self.path("all", ".kek")
-        run(LAUNCHER, "kek", "generate", kek)
         first = MEMBERS[0]
         create = self.command("create", name=first, data=self.path(first), kek=kek, engine=self.engine)
         database = run(*create).strip()
@@ -132,8 +131,13 @@ def build():
     progress(f"Building {MODULE}")
     options = ["-q", "-B", "-ntp", "-Pjetcd", "-Dmaven.test.skip", "-pl", MODULE, "-am"]
     run("mvn", "-f", CHECKOUT, *options, "compile")
-    target = CHECKOUT / MODULE / "target"
-    return f"{target / 'classes'}:{(target / 'classpath').read_text()}"
+    return class_path_on(CHECKOUT)
+
+
+def class_path_on(checkout):
+    """Returns the class path of this application on the core of a checkout that has been built."""
+    core = (checkout / MODULE / "target/classpath").read_text()
+    return f"{CHECKOUT / MODULE / 'target/classes'}:{core}"
 
 
 def clusters():

@@ -58,6 +58,8 @@ def print_row(cells):
 
 def spread(values, style):
     """Formats values as 'median (minimum–maximum)'."""
+    if not values:
+        return ""
     if len(values) == 1:
         return f"{values[0]:{style}}"
     return f"{statistics.median(values):{style}} ({min(values):{style}}–{max(values):{style}})"

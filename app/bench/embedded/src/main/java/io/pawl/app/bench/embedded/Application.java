@@ -17,8 +17,9 @@ import java.util.Scanner;
 
 /**
  * One instance of the application. Its argument is {@code pawl} or {@code etcd}, and its settings
- * are system properties. With {@code create}, it only creates Pawl's database and prints the ID.
- * Otherwise, it takes these commands on standard input:
+ * are system properties. With {@code create} or {@code restore}, it only sets up Pawl's database
+ * and prints the ID. With {@code floor}, it only measures the {@link Floor}. Otherwise, it takes
+ * these commands on standard input:
  *
  * <pre>
  * role
@@ -28,29 +29,31 @@ import java.util.Scanner;
  *
  * <p>The response is {@code leader} or {@code follower}, or a line for each call with its caller,
  * its start and its latency in microseconds. An empty line follows. Any failure ends the process.
- * On Pawl, it also takes the commands of {@link Progress}.
+ * On Pawl, it also takes the commands of {@link Progress} and {@link Bulk}.
  */
 public final class Application {
   private final Counters counters;
   private final Optional<Progress> progress;
+  private final Optional<Bulk> bulk;
   private final Scanner in = new Scanner(System.in, UTF_8);
   private final PrintWriter out = new PrintWriter(System.out, /* autoFlush= */ false, UTF_8);
 
   private Application(Counters counters) {
     this.counters = counters;
-    this.progress =
-        counters instanceof PawlCounters pawl
-            ? Optional.of(new Progress(pawl.database()))
-            : Optional.empty();
+    Optional<PawlCounters> pawl =
+        counters instanceof PawlCounters it ? Optional.of(it) : Optional.empty();
+    this.progress = pawl.map(it -> new Progress(it.database()));
+    this.bulk = pawl.map(Bulk::new);
   }
 
   @SuppressWarnings("CatchAndPrintStackTrace") // The script shows the standard error.
   public static void main(String[] args) {
     try {
-      if (args[0].equals("create")) {
-        System.out.println(PawlCounters.create(System.getProperties()));
-      } else {
-        new Application(open(args[0])).serve();
+      switch (args[0]) {
+        case "create" -> System.out.println(PawlCounters.create(System.getProperties()));
+        case "restore" -> System.out.println(PawlCounters.restore(System.getProperties()));
+        case "floor" -> new Floor(System.getProperties()).measure().forEach(System.out::println);
+        default -> new Application(open(args[0])).serve();
       }
       System.exit(0);
     } catch (IOException | GeneralSecurityException | InterruptedException | RuntimeException e) {
@@ -74,6 +77,7 @@ public final class Application {
         case "role" -> out.println(counters.isLeader() ? "leader" : "follower");
         case "fill" -> new Load(counters, in.nextInt()).fill(in.nextInt(), in.nextInt());
         case "run" -> print(run(new Load(counters, in.nextInt())));
+        case "bulk" -> bulk.orElseThrow().run(in.next(), in).forEach(out::println);
         default -> progress.orElseThrow().run(command, in).forEach(out::println);
       }
       out.println();

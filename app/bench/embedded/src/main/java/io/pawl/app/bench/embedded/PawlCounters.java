@@ -21,24 +21,33 @@ final class PawlCounters implements Counters {
   private final Node node;
   private final Database database;
 
+  /** Starts a member of a cluster, or a standalone node if the settings name no peers. */
   PawlCounters(Properties settings) {
-    node =
-        storage(settings)
-            .database(settings.getProperty("database"))
-            .listen(settings.getProperty("raft"), settings.getProperty("http"))
-            .peers(settings.getProperty("peers").split(",", -1))
-            .tls(
-                Path.of(settings.getProperty("certificate")),
-                Path.of(settings.getProperty("key")),
-                Path.of(settings.getProperty("ca")))
-            .start();
+    node = (settings.containsKey("peers") ? member(settings) : storage(settings)).start();
     node.awaitReady(Duration.ofMinutes(5));
     database = node.database();
   }
 
-  /** Creates the database on the first member, and returns its ID. */
+  /** Generates the KEK, creates the database on the first member, and returns the database's ID. */
   static String create(Properties settings) {
+    KekSource.generate(Path.of(settings.getProperty("kek")));
     return storage(settings).create();
+  }
+
+  /** Restores a backup into an empty data directory, and returns the database's ID. */
+  static String restore(Properties settings) {
+    return storage(settings).restore(Path.of(settings.getProperty("backup")));
+  }
+
+  private static NodeBuilder member(Properties settings) {
+    return storage(settings)
+        .database(settings.getProperty("database"))
+        .listen(settings.getProperty("raft"), settings.getProperty("http"))
+        .peers(settings.getProperty("peers").split(",", -1))
+        .tls(
+            Path.of(settings.getProperty("certificate")),
+            Path.of(settings.getProperty("key")),
+            Path.of(settings.getProperty("ca")));
   }
 
   private static NodeBuilder storage(Properties settings) {
@@ -47,6 +56,10 @@ final class PawlCounters implements Counters {
         .data(Path.of(settings.getProperty("data")))
         .store(settings.getProperty("engine"))
         .kek(KekSource.file(Path.of(settings.getProperty("kek"))));
+  }
+
+  Node node() {
+    return node;
   }
 
   Database database() {

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 
 /** The keys and the plaintexts of the rows, which are the same in both systems. */
 final class Rows {
-  private static final int VALUE_BYTES = 256;
+  private static final int VALUE_BYTES = Integer.getInteger("valueBytes", 256);
 
   private Rows() {}
 

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.bench.embedded;
+
+import static com.google.common.base.Verify.verify;
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import com.google.common.base.Stopwatch;
+import com.google.common.math.Quantiles;
+import io.pawl.core.KeyRange;
+import io.pawl.core.Page;
+import io.pawl.core.RekeyProgress.Stage;
+import io.pawl.core.View;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * The operations that pass over all rows. They use only the public API, so that they also run on an
+ * earlier release. The commands are:
+ *
+ * <pre>
+ * bulk snapshot           compacts the log
+ * bulk scan ROWS          reads all rows, and checks their number
+ * bulk backup FILE        writes and verifies a backup
+ * bulk rekey ROWS RATE    rekeys beside RATE increments a second. Prints the milliseconds of the
+ *                         rekey, its re-encryption and its erasure, and the increments' p99
+ * </pre>
+ */
+final class Bulk {
+  private static final Duration SCAN_TIMEOUT = Duration.ofMinutes(10);
+  private static final int PAGE_SIZE = 1000;
+
+  private final PawlCounters counters;
+
+  Bulk(PawlCounters counters) {
+    this.counters = counters;
+  }
+
+  List<Long> run(String command, Scanner in) throws InterruptedException {
+    switch (command) {
+      case "snapshot" -> counters.database().compact().join();
+      case "scan" -> scan(in.nextInt());
+      case "backup" -> counters.node().backUp(Path.of(in.nextLine().strip()));
+      case "rekey" -> {
+        return rekey(in.nextInt(), in.nextInt());
+      }
+      default -> throw new IllegalArgumentException("Unknown command bulk " + command);
+    }
+    return List.of();
+  }
+
+  private void scan(int expected) {
+    int rows = counters.database().read(SCAN_TIMEOUT, Bulk::readAll).join();
+    verify(rows == expected, "The scan returned %s rows, not %s.", rows, expected);
+  }
+
+  private static int readAll(View view) {
+    int rows = 0;
+    Optional<KeyRange<String>> rest = Optional.of(KeyRange.all());
+    while (rest.isPresent()) {
+      Page<String, byte[]> page = view.scan(PawlCounters.COUNTERS, rest.get(), PAGE_SIZE);
+      rows += page.rows().size();
+      rest = page.next();
+    }
+    return rows;
+  }
+
+  private List<Long> rekey(int rows, int rate) throws InterruptedException {
+    Stopwatch clock = Stopwatch.createStarted();
+    Map<Stage, Long> starts = new ConcurrentHashMap<>();
+    CompletableFuture<?> rekey =
+        counters
+            .database()
+            .keys()
+            .rekey(it -> starts.putIfAbsent(it.stage(), clock.elapsed(MILLISECONDS)));
+    List<Long> latencies = incrementDuring(rekey, rows, rate);
+    rekey.join();
+
+    long total = requireNonNull(starts.get(Stage.DONE));
+    long reencryption = requireNonNull(starts.get(Stage.RETIRING));
+    long erasure = total - requireNonNull(starts.get(Stage.ERASING));
+    long p99 = Math.round(Quantiles.percentiles().index(99).compute(latencies));
+    return List.of(total, reencryption, erasure, p99);
+  }
+
+  /**
+   * Returns the latencies in milliseconds. Each counts from when its call was due, so that a pause
+   * of the whole process cannot hide the calls that it has delayed.
+   */
+  private List<Long> incrementDuring(CompletableFuture<?> work, int rows, int rate)
+      throws InterruptedException {
+    List<CompletableFuture<Long>> latencies = new ArrayList<>();
+    long start = System.nanoTime();
+    while (!work.isDone()) {
+      long due = start + SECONDS.toNanos(latencies.size()) / rate;
+      NANOSECONDS.sleep(due - System.nanoTime());
+      latencies.add(
+          counters
+              .increment(ThreadLocalRandom.current().nextInt(rows))
+              .thenApply(count -> NANOSECONDS.toMillis(System.nanoTime() - due)));
+    }
+    return latencies.stream().map(CompletableFuture::join).toList();
+  }
+}
