@@ -101,6 +101,7 @@ def measure_node(node, rows, seconds):
     with running([node]):
         yield LOAD, node.seconds_for("fill", 8, 0, rows)
         yield "Snapshot, s", node.seconds_for("bulk", "snapshot")
+        settle([node])  # A compaction in progress would count twice.
         yield "Store after the load, MB", sum(map(disk_mb, node.path(NODE).glob("*/store-*")))
         yield "Restart, s", node.restart_instance(NODE)
         yield SCAN, node.seconds_for("bulk", "scan", rows)
