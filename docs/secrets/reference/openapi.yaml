@@ -1217,6 +1217,7 @@ components:
         since: {type: integer, format: int64, description: The revision at which the rekey began.}
         stage: {type: string, description: '`rotating`, `reencrypting`, `retiring`, `erasing` or `done`.'}
         remaining: {type: integer, format: int64, description: How many keys or ciphertexts this stage has left.}
+        examined: {type: integer, format: int64, description: Changes while the leader searches for ciphertexts under old keys.}
     Key:
       description: A data key and its usage.
       type: object
@@ -1449,6 +1450,7 @@ components:
         backups: {$ref: '#/components/schemas/Backups'}
         cluster: {type: string, description: The cluster's ID.}
         disk: {$ref: '#/components/schemas/DiskSpace'}
+        maintenance: {$ref: '#/components/schemas/Maintenance'}
         rows: {$ref: '#/components/schemas/RowCount'}
         writes_refused: {type: string, description: 'Present while any member is known to be short of disk space or memory. Says which, and what to do.'}
         warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
@@ -1499,6 +1501,13 @@ components:
           type: integer
           format: int64
           description: The free space below which the cluster accepts only purges and revocations.
+    Maintenance:
+      description: What the other members need to know in order to pace and to follow a re-encryption.
+      type: object
+      required: [next_snapshot_bytes, ciphertexts_examined]
+      properties:
+        next_snapshot_bytes: {type: integer, format: int64, description: The disk space that the member's next snapshot can take.}
+        ciphertexts_examined: {type: integer, format: int64, description: Grows while the leader searches for ciphertexts under old keys.}
     RowCount:
       description: The number of rows in a member's store.
       type: object

@@ -43,7 +43,7 @@ groups:
         expr: pawl_warning{kind="disk_space_low"} == 1
         for: 10m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} is running out of disk space, and the cluster will soon refuse writes."}
+        annotations: {summary: "{{ $labels.instance }} is running out of disk space, which pauses key rotation and then stops writes."}
       - alert: PawlHeapAlmostFull
         expr: jvm_memory_used_bytes{job="pawl",area="heap"} / jvm_memory_max_bytes{job="pawl",area="heap"} > 0.95 or pawl_warning{kind="row_limit_near"} == 1
         for: 10m

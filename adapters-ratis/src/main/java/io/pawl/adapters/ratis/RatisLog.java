@@ -349,6 +349,11 @@ record RatisLog(
   }
 
   @Override
+  public long nextSnapshotBytes() {
+    return stateMachine.snapshotter().nextSnapshotBytes();
+  }
+
+  @Override
   public boolean needsKey(DekId key) {
     return RequiredKeys.of(stored).contains(key);
   }

@@ -95,7 +95,7 @@ final class BankControlsTest {
             "Retired keys in the snapshot"),
         argumentSet(
             "a rekey leaves the stores as they are",
-            Patch.of("Erasure", "store.erase();", ""),
+            Patch.of("Erasure", "store.erase(cluster.maintenance());", ""),
             REKEY,
             "The data keys in the files"),
         argumentSet(

@@ -10,6 +10,7 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.registry.DekId;
 import java.time.Duration;
@@ -39,6 +40,8 @@ record KeyChanges(HttpTransport transport) {
   private static final Set<Sentinel> REKEY_OBSTACLES =
       Set.of(
           CoreError.KEY_IN_USE,
+          CoreError.KEY_RING_FULL,
+          StoreError.DISK_SPACE_LOW,
           ClusterError.KEY_IN_LOG,
           ClusterError.MEMBERS_NOT_READY,
           ClusterError.COMPACTION_INCOMPLETE);
@@ -46,7 +49,7 @@ record KeyChanges(HttpTransport transport) {
   KeyApi.RewrapResponse rewrap() {
     return retry(
         transport.connection().timeout(),
-        Set.of(),
+        Set.of(StoreError.DISK_SPACE_LOW),
         () -> post(KeyApi.RewrapResponse.class, "rewrap"));
   }
 
@@ -58,7 +61,7 @@ record KeyChanges(HttpTransport transport) {
       var unused =
           retry(
               transport.connection().timeout(),
-              Set.of(ClusterError.KEY_IN_LOG),
+              Set.of(ClusterError.KEY_IN_LOG, StoreError.DISK_SPACE_LOW),
               () -> post(Api.WriteResponse.class, target));
     }
   }

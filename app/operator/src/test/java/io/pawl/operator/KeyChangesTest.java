@@ -18,13 +18,13 @@ final class KeyChangesTest {
             ScriptedMember.json(
                 request, 200, "{\"since\": 1, \"stage\": \"rotating\", \"remaining\": 2}");
           } else {
-            ScriptedMember.problem(request, 507, StoreError.DISK_SPACE_LOW);
+            ScriptedMember.problem(request, 507, StoreError.ROW_LIMIT_REACHED);
           }
         };
     try (ScriptedMember member = ScriptedMember.start(failsAtTheFirstStep);
         HttpTransport transport = new HttpTransport(Connection.onLoopback(member.address()))) {
       assertThatThrownBy(() -> new OperatorClient(transport).rekey(progress -> {}))
-          .hasMessageStartingWith("DISK_SPACE_LOW")
+          .hasMessageStartingWith("ROW_LIMIT_REACHED")
           .hasMessageEndingWith("Run it again to finish it.");
     }
   }

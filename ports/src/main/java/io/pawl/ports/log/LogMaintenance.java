@@ -27,6 +27,12 @@ public interface LogMaintenance {
   void compact();
 
   /**
+   * How much disk space the next snapshot can take, together with the rows that the store writes
+   * out at the same time. It is lowest just after a snapshot. Never blocks.
+   */
+  long nextSnapshotBytes();
+
+  /**
    * Rereads this member's entries, vote, configuration and latest snapshot, while it keeps running.
    *
    * @param pace receives the number of bytes of each read. It may block, or throw to end the scrub

@@ -44,7 +44,19 @@ public record MemberStatus(
     Optional<String> writesRefused,
     List<Warning> warnings,
     Optional<Origin> origin,
-    Optional<Backups> backups) {
+    Optional<Backups> backups,
+    Maintenance maintenance) {
+  /**
+   * What the other members need to know in order to pace and to follow a re-encryption.
+   *
+   * @param nextSnapshotBytes the disk space that the member's next snapshot can take
+   * @param ciphertextsExamined grows while the member, as the leader, searches for ciphertexts
+   *     under old keys. It restarts with the process
+   */
+  public record Maintenance(long nextSnapshotBytes, long ciphertextsExamined) {
+    /** For a member that is suspended, or too old to report this. */
+    public static final Maintenance UNKNOWN = new Maintenance(0, 0);
+  }
 
   /**
    * What a member runs, and what it could run.

@@ -67,6 +67,9 @@ public final class Snapshotter implements AutoCloseable {
   /** An estimate of the log's size since a snapshot was last reported. */
   private final AtomicLong logBytes = new AtomicLong();
 
+  /** Unlike {@link #logBytes}, this includes what was applied while that snapshot was written. */
+  private final AtomicLong bytesAfterSnapshot = new AtomicLong();
+
   private long notBefore = System.nanoTime();
   private CompletableFuture<LogPosition> running =
       CompletableFuture.failedFuture(new IllegalStateException("No snapshot has been started."));
@@ -101,11 +104,13 @@ public final class Snapshotter implements AutoCloseable {
   /** Counts the log from before a restart toward the next snapshot, in whole segments. */
   public void countStoredLog() throws IOException {
     logBytes.set(storedLog.sizeAfter(reportedIndex()));
+    bytesAfterSnapshot.set(logBytes.get());
   }
 
   /** Records that an entry of the given size was applied. */
   public void onEntryApplied(int length) {
     logBytes.addAndGet(length);
+    bytesAfterSnapshot.addAndGet(length);
   }
 
   /** Returns the latest snapshot that Ratis knows of, or null if there is none. */
@@ -169,9 +174,19 @@ public final class Snapshotter implements AutoCloseable {
    * written less often.
    */
   private long logLimit() {
-    SingleFileSnapshotInfo snapshot = reported;
-    long snapshotBytes = snapshot == null ? 0 : snapshot.getFile().getFileSize();
-    return Longs.constrainToRange(snapshotBytes, MIN_LOG_BYTES, MAX_LOG_BYTES);
+    return Longs.constrainToRange(sizeOf(reported), MIN_LOG_BYTES, MAX_LOG_BYTES);
+  }
+
+  /**
+   * Counts the entries since the latest snapshot twice. Their rows may add to the next snapshot,
+   * and may still be in the store's write buffer, which a snapshot flushes.
+   */
+  public long nextSnapshotBytes() {
+    return sizeOf(directory.getLatestSnapshot()) + 2 * bytesAfterSnapshot.get();
+  }
+
+  private static long sizeOf(@Nullable SingleFileSnapshotInfo snapshot) {
+    return snapshot == null ? 0 : snapshot.getFile().getFileSize();
   }
 
   /**
@@ -313,8 +328,10 @@ public final class Snapshotter implements AutoCloseable {
     synchronized (snapshotLock) {
       try {
         directory.deleteOldSnapshots();
+        long covered = bytesAfterSnapshot.get();
         LogPosition position = applier.writeSnapshot(tempFile);
         directory.publish(tempFile, position);
+        bytesAfterSnapshot.addAndGet(-covered);
         return position;
       } catch (IOException e) {
         throw LogError.LOG_FAILED.fault(e, "Cannot write the snapshot: %s.", e.getMessage());

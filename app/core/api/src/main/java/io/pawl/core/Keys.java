@@ -52,14 +52,16 @@ public final class Keys {
 
   /**
    * Activates a new key, and returns its id. The leader then re-encrypts the stored rows in the
-   * background, and each member then rewrites its store under a new key of its own.
+   * background, and each member then rewrites its store under a new key of its own. Both pause
+   * while a member is short of disk space.
    */
   public CompletableFuture<Long> rotate(DataKey.Purpose purpose) {
     return Conversions.map(calls.rotate(toDomain(purpose)), key -> key.id().value());
   }
 
   /**
-   * Sets the age at which the leader rotates both keys.
+   * Sets the age at which the leader rotates both keys. While a schedule is set, the leader also
+   * retires the oldest keys that nothing needs, so that the key ring never fills up.
    *
    * @throws IllegalArgumentException unless the period is at least an hour, or zero for never
    */
@@ -105,8 +107,9 @@ public final class Keys {
    *
    * <p>The cluster keeps serving meanwhile. Every member must be running, and needs the disk space
    * for a snapshot and a copy of its store. The call continues after an election or a member's
-   * restart, and fails if a step makes no progress for 30 seconds. No row is lost if it fails, is
-   * canceled, or if this node crashes, but nothing counts as erased until another call succeeds.
+   * restart, and fails if a step makes no progress for 30 seconds, with {@code DISK_SPACE_LOW} if
+   * it has been waiting for disk space. No row is lost if it fails, is canceled, or if this node
+   * crashes, but nothing counts as erased until another call succeeds.
    *
    * @param listener receives the progress before each step, on one thread at a time. An exception
    *     from it ends the call

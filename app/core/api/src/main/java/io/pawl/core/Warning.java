@@ -37,7 +37,10 @@ public record Warning(Kind kind, String message) {
     KEY_RING_FILLING_UP,
     /** The rows take more than 90% of what this node's heap allows. */
     ROW_LIMIT_NEAR,
-    /** The data disk has less than twice its {@linkplain NodeBuilder#diskReserve reserve} free. */
+    /**
+     * The data disk has less than twice its {@linkplain NodeBuilder#diskReserve reserve} free, or
+     * too little for re-encryption or an erasure, which have paused.
+     */
     DISK_SPACE_LOW,
 
     /**

@@ -3,6 +3,7 @@ package io.pawl.core;
 
 import static io.pawl.core.DataKey.Purpose.STORAGE;
 import static io.pawl.ports.testkit.Deadline.join;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -166,28 +167,47 @@ final class ErasureTest {
         .doesNotContainAnyElementsOf(before.storeKeys());
   }
 
+  /** The rotations keep the keys from settling, which would also lead to a rewrite. */
+  @Tag("faults")
+  @Test
+  void a_node_that_resumes_its_join_after_a_rekey_rewrites_its_store_at_once() throws Exception {
+    try (Nodes nodes = new Nodes(home, 2)) {
+      nodes.expect(nodes.builderWithoutId(0).kek(KekSource.file(oldKek)).create());
+      nodes.startAll(node -> nodes.builder(node).kek(KekSource.file(oldKek)));
+      join(Ledger.put(nodes.database(1), CARD, OWNER));
+      join(nodes.database(1).compact());
+      Path store =
+          requireNonNull(TestDirectories.largestFile(nodes.data(1), "CURRENT").getParent());
+      nodes.remove(1, 0);
+      nodes.stop(1);
+      markAsJoining(nodes.data(1));
+      join(nodes.database(0).run(tx -> tx.remove(Ledger.ENTRIES, CARD)));
+      join(nodes.database(0).keys().rekey());
+      Object original = Files.getAttribute(store, "fileKey");
+
+      nodes.start(1, nodes.builder(1).kek(KekSource.file(oldKek))).awaitReady(Deadline.TIMEOUT);
+
+      Deadline.await(
+          () -> {
+            join(nodes.database(0).keys().rotate(STORAGE));
+            return hasBeenReplaced(store, original);
+          });
+    }
+    assertThat(new Thief(oldKek).steal(home.resolve("n1")).hasRead(CARD)).isFalse();
+  }
+
+  /** A manifest is also valid without the checksum on its second line. */
+  private static void markAsJoining(Path data) throws IOException {
+    Path manifest = data.resolve("pawl.internal/node");
+    String identity = Files.readAllLines(manifest).get(0);
+    Files.writeString(manifest, identity.replace("\"accepted\":true", "\"accepted\":false"));
+  }
+
   private static boolean hasBeenReplaced(Path directory, Object fileKey) {
     try {
       return !Files.getAttribute(directory, "fileKey").equals(fileKey);
     } catch (IOException betweenRenames) {
       return false;
-    }
-  }
-
-  @Test
-  void a_rekey_without_the_disk_space_changes_no_key() {
-    NodeBuilder builder =
-        Node.builder().data(home.resolve("data")).kek(KekSource.file(oldKek)).store("mvstore");
-    var unused = builder.create();
-    // Writes need only the reserve, whereas a copy must leave half as much again.
-    try (Node node = builder.diskReserve(home.toFile().getUsableSpace() * 4 / 5).start()) {
-      List<Long> before = keyIds(node.database());
-
-      assertThatThrownBy(() -> join(node.database().keys().rekey()))
-          .hasMessageContaining("n1 failed with DISK_SPACE_LOW");
-
-      assertThat(keyIds(node.database())).isEqualTo(before);
-      join(Ledger.put(node.database(), "key", "value"));
     }
   }
 

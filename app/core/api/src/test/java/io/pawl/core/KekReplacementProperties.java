@@ -83,7 +83,8 @@ final class KekReplacementProperties {
       throws Exception {
     Path directory = Files.createTempDirectory("pawl-patch");
     Path output = directory.resolve("output");
-    Path patched = Patch.of("keys/Erasure", "store.erase();", "").compile(directory);
+    Path patched =
+        Patch.of("keys/Erasure", "store.erase(cluster.maintenance());", "").compile(directory);
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

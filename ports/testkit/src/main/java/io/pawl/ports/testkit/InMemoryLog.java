@@ -374,6 +374,11 @@ public final class InMemoryLog implements RunningLog {
   }
 
   @Override
+  public long nextSnapshotBytes() {
+    return 0;
+  }
+
+  @Override
   public boolean needsKey(DekId key) {
     return disk.stored().stream().anyMatch(entry -> entry.key().equals(key));
   }

@@ -4,6 +4,7 @@ package io.pawl.core.simulation;
 import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.ports.log.LogMaintenance;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -22,12 +23,11 @@ final class SimulatedEraser implements StoreEraser {
     this.store = store;
   }
 
-  /** A simulated disk always has room. */
   @Override
   public void check() {}
 
   @Override
-  public void erase() {
+  public void erase(LogMaintenance log) {
     awaitNoRewrite();
     isRewriting = true;
     try {

@@ -314,7 +314,8 @@ final class SimulatedNode {
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        status.maintenance());
   }
 
   /** The node's name, such as {@code n1}. */

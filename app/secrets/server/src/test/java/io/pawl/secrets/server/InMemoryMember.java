@@ -228,7 +228,8 @@ public final class InMemoryMember {
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        MemberStatus.Maintenance.UNKNOWN);
   }
 
   public static Caller certificate(String name) {

@@ -22,20 +22,32 @@ final class Housekeeping {
   private final MemberMonitor monitor;
   private final AtomicBoolean hasRecordedKind = new AtomicBoolean();
 
-  Housekeeping(NodeResources node, Replica replica, MemberMonitor monitor) {
+  private final AtomicBoolean isResumingJoin;
+
+  Housekeeping(NodeResources node, Replica replica, MemberMonitor monitor, boolean resumesJoin) {
+    this.isResumingJoin = new AtomicBoolean(resumesJoin);
     this.node = node;
     this.replica = replica;
     this.monitor = monitor;
   }
 
-  List<Task> list(StoreErasure erasure, MemberBackups source) {
+  List<Task> list(StoreErasure erasure, SpaceReclaimer reclaimer, MemberBackups source) {
     return List.of(
         new Task(INTERVAL, this::recordKindOnceReady),
         new Task(INTERVAL, this::clearKekCache),
-        new Task(StoreErasure.INTERVAL, erasure::tick),
+        new Task(StoreErasure.INTERVAL, () -> erasure.tick(replica.consensus().log())),
+        new Task(INTERVAL, () -> eraseOnceJoined(erasure)),
+        new Task(INTERVAL, reclaimer::tick),
         new Task(
             ScheduledBackups.TICK_INTERVAL,
             () -> node.backups().ifPresent(backups -> backups.tick(source))));
+  }
+
+  /** A rekey does not reach a node whose join was interrupted, although it already has rows. */
+  private void eraseOnceJoined(StoreErasure erasure) {
+    if (monitor.latest().problems().isEmpty() && isResumingJoin.getAndSet(false)) {
+      erasure.rewriteSoon(replica.consensus().log());
+    }
   }
 
   /** Writes a missing kind marker, once this node has shown that it can apply its log. */

@@ -63,6 +63,7 @@ final class MemberAssembly {
   private RunningMember start(ResourceStack resources) {
     MemberStorage storage = MemberStorage.open(node, identity, failure::complete);
     resources.add(storage.store());
+    boolean resumesJoin = identity.isJoining() && storage.store().dataRows() > 0;
     KekOrderCheck kekOrder =
         new KekOrderCheck(node, identity, node.catalog().state(storage.store()), failure::complete);
     kekOrder.beforeStart();
@@ -86,13 +87,18 @@ final class MemberAssembly {
             () -> reporter.problem(replica.status()),
             () -> frontend.problem().map(Kind.FRONTEND::because).or(reporter::unconfirmed),
             node.wording());
-    MemberMonitor monitor = new MemberMonitor(readiness, tasks::latestSurvey, this::whyUnreachable);
+    SpaceReclaimer reclaimer = new SpaceReclaimer(storage.erasure(), log);
+    MemberMonitor monitor =
+        new MemberMonitor(readiness, tasks::latestSurvey, this::whyUnreachable, reclaimer::pause);
     MemberBackups backups = new MemberBackups(node, identity.clusterId(), replica);
 
     frontend.attach(replica, readiness, resources);
     node.backups().ifPresent(ScheduledBackups::recheck);
     repeat(tasks.list(), resources);
-    repeat(new Housekeeping(node, replica, monitor).list(storage.erasure(), backups), resources);
+    repeat(
+        new Housekeeping(node, replica, monitor, resumesJoin)
+            .list(storage.erasure(), reclaimer, backups),
+        resources);
     resources
         .add(new Scrubber(storage.store(), log, frontend::onScrub, failure::complete))
         .start(

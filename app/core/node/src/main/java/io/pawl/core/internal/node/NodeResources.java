@@ -105,7 +105,8 @@ record NodeResources(
             shutdownNotice
                 .get()
                 .map(ReadinessProblem::message)
-                .orElseGet(() -> member.explain(wording()))));
+                .orElseGet(() -> member.explain(wording()))),
+        MemberStatus.Maintenance.UNKNOWN);
   }
 
   /** Returns the status that this node reports for a member, running or suspended. */
@@ -117,7 +118,8 @@ record NodeResources(
       Optional<RowCount> rows,
       Optional<String> writesRefused,
       ClusterVersion clusterVersion,
-      Optional<String> notReadyReason) {
+      Optional<String> notReadyReason,
+      MemberStatus.Maintenance maintenance) {
 
     return new MemberStatus(
         settings.self(member.id()),
@@ -139,7 +141,8 @@ record NodeResources(
         writesRefused,
         warnings.latest().warnings(),
         member.origin(),
-        backups.map(ScheduledBackups::status));
+        backups.map(ScheduledBackups::status),
+        maintenance);
   }
 
   /** Measures the disk, and may read the TLS files. */

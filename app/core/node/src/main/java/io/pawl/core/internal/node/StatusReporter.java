@@ -33,7 +33,8 @@ record StatusReporter(
         Optional.of(storage.rows()),
         capacity.writesRefused(),
         replica.clusterVersion(),
-        problem(replica).map(ReadinessProblem::message));
+        problem(replica).map(ReadinessProblem::message),
+        replica.maintenance());
   }
 
   /** Returns the most important reason why this member cannot serve. */

@@ -3,10 +3,10 @@ package io.pawl.core.internal.node;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import com.google.common.math.LongMath;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.replica.jobs.SingleFlight;
 import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.keys.DiskBudget;
 import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.ClusterError;
@@ -15,12 +15,14 @@ import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.State;
-import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.log.LogMaintenance;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +37,7 @@ final class StoreErasure implements StoreEraser {
 
   private static final Logger LOG = LoggerFactory.getLogger(StoreErasure.class);
 
-  /** Long, because an attempt that runs out of disk space has written most of a copy. */
+  /** Long, because a failed attempt may have written most of a copy. */
   private static final Duration RETRY_DELAY = Duration.ofMinutes(15);
 
   private final NodeResources node;
@@ -44,7 +46,11 @@ final class StoreErasure implements StoreEraser {
   private final Consumer<Fault> onCorruption;
   private final SingleFlight<Void> background = new SingleFlight<>();
 
+  private final AtomicInteger rewrites = new AtomicInteger();
   private volatile Optional<KeyProgress> previous = Optional.empty();
+
+  /** Raises the budget after a copy has not fitted, so that the next one waits for more space. */
+  private volatile long minSnapshotBytes;
 
   /** The keys, and how far re-encryption has come. */
   private record KeyProgress(KeyRing ring, long leftToReencrypt) {}
@@ -57,21 +63,16 @@ final class StoreErasure implements StoreEraser {
     this.onCorruption = onCorruption;
   }
 
-  /**
-   * Asks for twice the size of the store. Re-encryption writes every row to the log and to the
-   * store again, and the erasure then needs a snapshot and a copy.
-   */
   @Override
   public void check() {
-    requireSpace(2 * node.directory().filesOf(member).storeBytes());
     store.requireHeapForCopy();
     requireNoOtherData();
   }
 
   @Override
-  public void erase() {
+  public void erase(LogMaintenance log) {
     try {
-      rewrite();
+      rewrite(log);
       node.directory().deleteStagedBackups();
       requireNoOtherData();
     } catch (RuntimeException e) {
@@ -90,43 +91,74 @@ final class StoreErasure implements StoreEraser {
     }
   }
 
-  private void rewrite() {
+  private void rewrite(LogMaintenance log) {
+    if (store.isOutdated()) {
+      budget(log).require();
+    }
+    rewrites.incrementAndGet();
     try {
-      store.rewriteIfOutdated(() -> requireSpace(0));
+      store.rewriteIfOutdated(() -> budget(log).requireRoomForSnapshot());
+      minSnapshotBytes = 0;
     } catch (Fault fault) {
       if (fault.sentinel() == StoreError.STORE_CORRUPTED) {
         onCorruption.accept(fault);
+      } else if (fault.sentinel() == StoreError.DISK_SPACE_LOW) {
+        minSnapshotBytes = budget(log).nextSnapshotBytes() * 5 / 4;
       }
       throw fault;
+    } finally {
+      rewrites.decrementAndGet();
     }
   }
 
-  /** Leaves a margin above the reserve, so that the cluster keeps accepting writes. */
-  private void requireSpace(long bytes) {
-    DiskSpace space = node.settings().diskSpace();
-    if (space.free() - bytes < space.margin()) {
-      throw StoreError.DISK_SPACE_LOW.fault(
-          "A copy of the store does not fit. The disk has %s bytes free, but needs at least %s.",
-          space.free(), LongMath.saturatedAdd(bytes, space.margin()));
-    }
+  /** Measures the disk. */
+  DiskBudget budget(LogMaintenance log) {
+    return new DiskBudget(
+        node.settings().name().value(),
+        node.settings().diskSpace(),
+        Math.max(log.nextSnapshotBytes(), minSnapshotBytes));
   }
 
-  /** Starts a rewrite in the background, if one is due. */
-  void tick() {
+  /** Whether rows have yet to be re-encrypted or rewritten, and no rewrite is under way. */
+  boolean hasPendingWork() {
+    return rewrites.get() == 0
+        && (KeyTable.ciphertextsUnderOldKeys(node.catalog().state(store)) > 0
+            || store.isOutdated());
+  }
+
+  /** Starts a rewrite in the background, if one is due and there is room for it. */
+  void tick(LogMaintenance log) {
+    rewriteInBackground(log, this::hasSettled);
+  }
+
+  /** Like {@link #tick}, but does not wait for the keys to settle. */
+  void rewriteSoon(LogMaintenance log) {
+    rewriteInBackground(log, store::isOutdated);
+  }
+
+  private void rewriteInBackground(LogMaintenance log, BooleanSupplier isDue) {
     var unused =
         background.run(
             () ->
                 node.scheduler()
-                    .blocking(this::rewriteOnceSettled)
+                    .blocking(() -> rewriteIf(isDue, log))
                     .thenAccept(hasRewritten -> {})
                     .exceptionallyCompose(this::postpone));
   }
 
+  private boolean rewriteIf(BooleanSupplier isDue, LogMaintenance log) {
+    boolean canStart = isDue.getAsBoolean() && budget(log).spareBytes() >= 0;
+    if (canStart) {
+      rewrite(log);
+    }
+    return canStart;
+  }
+
   /**
-   * Waits until the keys have not changed for a whole interval. A rotation is often followed by
-   * another and by re-encryption, and a single rewrite covers them all.
+   * Whether the store is outdated, and the keys have not changed for a whole interval. A rotation
+   * is often followed by another and by re-encryption, and a single rewrite covers them all.
    */
-  private boolean rewriteOnceSettled() {
+  private boolean hasSettled() {
     State state = node.catalog().state(store);
     Optional<KeyProgress> current =
         KeyTable.ring(state)
@@ -134,15 +166,14 @@ final class StoreErasure implements StoreEraser {
             .map(ring -> new KeyProgress(ring, KeyTable.ciphertextsUnderOldKeys(state)));
     boolean isDue = current.isPresent() && current.equals(previous);
     previous = current;
-    if (isDue) {
-      rewrite();
-    }
     return isDue;
   }
 
   private CompletableFuture<Void> postpone(Throwable failure) {
     Throwable cause = Threads.causeOf(failure);
-    if (cause instanceof Fault fault && fault.sentinel() == StoreError.STORE_CLOSED) {
+    // The budget decides when to retry after a lack of space.
+    if (cause instanceof Fault fault
+        && fault.sentinel().isAnyOf(StoreError.STORE_CLOSED, StoreError.DISK_SPACE_LOW)) {
       return completedFuture(null);
     }
     LOG.warn(

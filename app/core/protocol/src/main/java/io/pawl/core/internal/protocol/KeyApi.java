@@ -85,8 +85,10 @@ public final class KeyApi {
    * @param stage {@code rotating}, {@code reencrypting}, {@code retiring}, {@code erasing} or
    *     {@code done}
    * @param remaining how many keys or ciphertexts this stage has left
+   * @param examined changes while the leader searches for ciphertexts under old keys. Absent if the
+   *     member is too old to report it
    */
-  public record RekeyProgress(long since, String stage, long remaining) {
+  public record RekeyProgress(long since, String stage, long remaining, Optional<Long> examined) {
     public boolean isReencrypting() {
       return stage.equals("reencrypting");
     }

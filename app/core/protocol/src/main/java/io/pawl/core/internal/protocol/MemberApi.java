@@ -107,7 +107,8 @@ public final class MemberApi {
       Optional<String> writesRefused,
       Optional<List<MemberStatus.Warning>> warnings,
       Optional<MemberStatus.Origin> origin,
-      Optional<MemberStatus.Backups> backups) {
+      Optional<MemberStatus.Backups> backups,
+      Optional<MemberStatus.Maintenance> maintenance) {
 
     public static MemberReport of(MemberStatus status) {
       return new MemberReport(
@@ -139,7 +140,8 @@ public final class MemberApi {
           status.writesRefused(),
           Optional.of(status.warnings()),
           status.origin(),
-          status.backups());
+          status.backups(),
+          Optional.of(status.maintenance()));
     }
 
     static MemberReport down(io.pawl.ports.log.Member member) {
@@ -150,6 +152,7 @@ public final class MemberApi {
           member.address(),
           "down",
           Optional.of("Unreachable."),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -203,7 +206,8 @@ public final class MemberApi {
           writesRefused,
           warnings.orElse(List.of()),
           origin,
-          backups);
+          backups,
+          maintenance.orElse(MemberStatus.Maintenance.UNKNOWN));
     }
 
     /** Returns whether this member is the leader or a follower. */

@@ -10,7 +10,7 @@ import io.pawl.core.internal.replica.jobs.ResultExpiry;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.keys.KekRecording;
 import io.pawl.core.internal.replica.keys.KeyMaintenance;
-import io.pawl.core.internal.replica.keys.Reencryption;
+import io.pawl.core.internal.replica.keys.RingPruning;
 import io.pawl.core.internal.replica.keys.RingRotation;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.Report;
@@ -70,7 +70,9 @@ public final class BackgroundTasks {
         replica.onLeader(JOB_INTERVAL, new ResultExpiry(replica.ports().scheduler()::nanos)),
         replica.onLeader(JOB_INTERVAL, new KekRecording(keys.generator())),
         replica.onLeader(JOB_INTERVAL, new RingRotation(keys.generator())),
-        replica.onLeader(JOB_INTERVAL, new Reencryption(keys.cipher())),
+        replica.onLeader(JOB_INTERVAL, keys.reencryption()),
+        replica.onLeader(
+            JOB_INTERVAL, new RingPruning(keys.retirement(), replica.ports().scheduler()::nanos)),
         new Task(JOB_INTERVAL, replica.consensus().freshness()::observeLog));
   }
 

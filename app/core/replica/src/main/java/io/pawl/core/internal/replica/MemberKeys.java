@@ -6,6 +6,7 @@ import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
 import io.pawl.core.internal.replica.keys.KeyMaintenance;
 import io.pawl.core.internal.replica.keys.RaftCipher;
+import io.pawl.core.internal.replica.keys.Reencryption;
 import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.core.internal.replica.keys.Retirement;
 import io.pawl.core.internal.replica.keys.StorageCipher;
@@ -21,6 +22,7 @@ public record MemberKeys(
     StorageCipher cipher,
     KeyMaintenance maintenance,
     KeyLifecycle lifecycle,
+    Reencryption reencryption,
     Retirement retirement,
     Erasure erasure,
     Rekey rekey) {}

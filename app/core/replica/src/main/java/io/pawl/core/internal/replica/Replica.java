@@ -8,11 +8,13 @@ import io.pawl.core.internal.replica.cluster.Freshness;
 import io.pawl.core.internal.replica.jobs.Job;
 import io.pawl.core.internal.replica.jobs.LeaderLoop;
 import io.pawl.core.internal.replica.jobs.Task;
+import io.pawl.core.internal.replica.keys.DiskAllowance;
 import io.pawl.core.internal.replica.keys.Erasure;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
 import io.pawl.core.internal.replica.keys.KeyMaintenance;
 import io.pawl.core.internal.replica.keys.RaftCipher;
+import io.pawl.core.internal.replica.keys.Reencryption;
 import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.core.internal.replica.keys.Retirement;
 import io.pawl.core.internal.replica.keys.StorageCipher;
@@ -42,6 +44,7 @@ import io.pawl.ports.system.Entropy;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -142,8 +145,10 @@ public final class Replica implements AutoCloseable {
           Storage storage = newStorage(settings, store, stored, logKeys.unwrapped());
           resources.add(storage.transactions());
           RunningLog log = resources.add(startLog.apply(prepareLog(settings, storage, logKeys)));
-          Consensus consensus = newConsensus(settings, storage, logKeys.unwrapped(), log);
-          MemberKeys keys = completeKeys(settings, storage, logKeys, consensus);
+          // The status reports this count, and re-encryption, which raises it, needs the status.
+          AtomicLong examined = new AtomicLong();
+          Consensus consensus = newConsensus(settings, storage, logKeys.unwrapped(), log, examined);
+          MemberKeys keys = completeKeys(settings, storage, logKeys, consensus, examined);
           return new Replica(settings, storage, keys, consensus, resources);
         });
   }
@@ -190,11 +195,11 @@ public final class Replica implements AutoCloseable {
   }
 
   private static Consensus newConsensus(
-      Settings settings, Storage storage, UnwrappedKeys keys, RunningLog log) {
+      Settings settings, Storage storage, UnwrappedKeys keys, RunningLog log, AtomicLong examined) {
     Ports ports = settings.ports();
     StoreApplier applier = storage.applier();
     Supplier<MemberStatus> status =
-        () -> settings.status().apply(ReplicaStatus.of(log, applier, keys));
+        () -> settings.status().apply(ReplicaStatus.of(log, applier, keys, examined.get()));
     return new Consensus(
         log,
         applier.readableState(),
@@ -205,7 +210,7 @@ public final class Replica implements AutoCloseable {
 
   /** Adds the parts that need the log: every writer's registration, and the changes to the ring. */
   private static MemberKeys completeKeys(
-      Settings settings, Storage storage, LogKeys keys, Consensus consensus) {
+      Settings settings, Storage storage, LogKeys keys, Consensus consensus, AtomicLong examined) {
     Ports ports = settings.ports();
     State state = storage.applier().readableState();
     UnwrappedKeys unwrapped = keys.unwrapped();
@@ -213,6 +218,7 @@ public final class Replica implements AutoCloseable {
     WriterSessions sessions =
         new WriterSessions(
             settings.name(), unwrapped.keystore(), consensus.log(), state, ports.entropy());
+    StorageCipher cipher = new StorageCipher(state, unwrapped, sessions, settings.onDamage());
     Retirement retirement = new Retirement(cluster, keys.cipher()::sealsUnder);
     Erasure erasure = new Erasure(cluster, settings.storeEraser(), consensus::proposeOwn);
     return new MemberKeys(
@@ -220,9 +226,10 @@ public final class Replica implements AutoCloseable {
         keys.generator(),
         keys.cipher(),
         sessions,
-        new StorageCipher(state, unwrapped, sessions, settings.onDamage()),
+        cipher,
         new KeyMaintenance(storage.storedState(), unwrapped, keys.cipher(), sessions, consensus),
         new KeyLifecycle(keys.generator(), cluster),
+        new Reencryption(cipher, new DiskAllowance(cluster), examined),
         retirement,
         erasure,
         new Rekey(keys.generator(), retirement, erasure, ports.clock()));
@@ -246,7 +253,8 @@ public final class Replica implements AutoCloseable {
   }
 
   public ReplicaStatus status() {
-    return ReplicaStatus.of(consensus.log(), storage.applier(), keys.unwrapped());
+    return ReplicaStatus.of(
+        consensus.log(), storage.applier(), keys.unwrapped(), keys.reencryption().examined());
   }
 
   public Catalog catalog() {

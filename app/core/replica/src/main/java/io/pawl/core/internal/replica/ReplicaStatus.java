@@ -7,6 +7,7 @@ import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.peers.MemberStatus;
 import java.util.Optional;
 
 /**
@@ -22,15 +23,18 @@ public record ReplicaStatus(
     long revision,
     ClusterVersion clusterVersion,
     Optional<Fault> keyProblem,
-    Optional<String> logProblem) {
+    Optional<String> logProblem,
+    MemberStatus.Maintenance maintenance) {
 
-  static ReplicaStatus of(RunningLog log, StoreApplier applier, UnwrappedKeys keys) {
+  static ReplicaStatus of(
+      RunningLog log, StoreApplier applier, UnwrappedKeys keys, long ciphertextsExamined) {
     return new ReplicaStatus(
         log.status(),
         log.leader().map(Member::node),
         applier.revision(),
         applier.clusterVersion(),
         keys.problem(),
-        log.problem());
+        log.problem(),
+        new MemberStatus.Maintenance(log.nextSnapshotBytes(), ciphertextsExamined));
   }
 }

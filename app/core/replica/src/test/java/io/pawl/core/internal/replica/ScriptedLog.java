@@ -181,6 +181,11 @@ public class ScriptedLog implements RunningLog {
   }
 
   @Override
+  public long nextSnapshotBytes() {
+    return 0;
+  }
+
+  @Override
   public boolean needsKey(DekId key) {
     return false;
   }

@@ -37,6 +37,7 @@ public final class ScriptedPeers implements Peers {
     public ClusterVersion supported = ClusterVersion.SUPPORTED;
     public List<Kek> keks = List.of(TestStates.KEK);
     public DiskSpace disk = new DiskSpace(1, 0);
+    public MemberStatus.Maintenance maintenance = MemberStatus.Maintenance.UNKNOWN;
     public RowCount rows = new RowCount(0, 1, 0);
     public Optional<String> writesRefused = Optional.empty();
     public long revision;
@@ -71,7 +72,8 @@ public final class ScriptedPeers implements Peers {
           writesRefused,
           List.of(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          maintenance);
     }
   }
 

@@ -29,6 +29,20 @@ public record SmallDisk(Path root) implements AutoCloseable {
     }
   }
 
+  /** Grows or shrinks the disk, so that its files take this share of it. */
+  public void resizeToPercentUsed(int percent) {
+    long used = root.toFile().getTotalSpace() - root.toFile().getUsableSpace();
+    resize(used * 100 / percent);
+  }
+
+  public void grow(long mebibytes) {
+    resize(root.toFile().getTotalSpace() + (mebibytes << 20));
+  }
+
+  private void resize(long bytes) {
+    assertThat(run("mount", "-o", "remount,size=" + bytes, root.toString())).isTrue();
+  }
+
   @Override
   public void close() {
     assertThat(run("umount", "--lazy", root.toString())).isTrue();

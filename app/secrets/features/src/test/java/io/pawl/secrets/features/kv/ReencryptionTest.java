@@ -36,7 +36,7 @@ final class ReencryptionTest {
   private final ScriptedFollower follower = new ScriptedFollower(List.of(KV));
   private final ValueWrites writes = follower.member.server.require(ValueWrites.class);
   private final InMemoryMember member = follower.member;
-  private final Reencryption reencryption = new Reencryption(member.server.storageCipher());
+  private final Reencryption reencryption = member.replica.keys().reencryption();
 
   private final List<Write> batches = new ArrayList<>();
 

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.directory;
 
-import com.google.common.collect.Streams;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.core.internal.replica.store.DiskLocation;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.DurableFile;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
@@ -82,17 +80,6 @@ public final class MemberFiles {
         .filter(
             path -> String.valueOf(path.getFileName()).startsWith("store-") && !used.contains(path))
         .toList();
-  }
-
-  /**
-   * Returns the size of the store's files. It is an estimate, because the engine keeps changing
-   * them.
-   */
-  public long storeBytes() {
-    return Streams.stream(
-            com.google.common.io.Files.fileTraverser().breadthFirst(store(engine.name()).toFile()))
-        .mapToLong(File::length)
-        .sum();
   }
 
   boolean exist() {

@@ -28,9 +28,14 @@ import org.slf4j.event.Level;
  *
  * @param members empty unless this node is one of them
  * @param survey the latest status reports, which may predate a change to {@code members}
+ * @param pausedWork present while re-encryption or an erasure waits for this member's disk
  */
 public record ClusterObservation(
-    MemberStatus self, List<Member> members, List<Report> survey, Optional<KeyRing> ring) {
+    MemberStatus self,
+    List<Member> members,
+    List<Report> survey,
+    Optional<KeyRing> ring,
+    Optional<String> pausedWork) {
 
   public ClusterObservation {
     // A joining node replays old configurations, which say nothing about the cluster as it is now.

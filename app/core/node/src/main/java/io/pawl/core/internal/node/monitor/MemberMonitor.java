@@ -35,6 +35,7 @@ public final class MemberMonitor {
   private final Readiness readiness;
   private final Supplier<List<Report>> survey;
   private final Function<String, Optional<String>> whyUnreachable;
+  private final Supplier<Optional<String>> pausedWork;
   private final AtomicReference<Sample> latest;
 
   private record Sample(long startNanos, Vitals vitals) {
@@ -46,11 +47,14 @@ public final class MemberMonitor {
   /**
    * @param survey returns the latest statuses of all members
    * @param whyUnreachable returns a phrase for a member's address, if the reason is known
+   * @param pausedWork see {@link ClusterObservation#pausedWork}
    */
   public MemberMonitor(
       Readiness readiness,
       Supplier<List<Report>> survey,
-      Function<String, Optional<String>> whyUnreachable) {
+      Function<String, Optional<String>> whyUnreachable,
+      Supplier<Optional<String>> pausedWork) {
+    this.pausedWork = pausedWork;
     this.replica = readiness.replica();
     this.readiness = readiness;
     this.survey = survey;
@@ -72,7 +76,8 @@ public final class MemberMonitor {
             status,
             replica.consensus().log().members(),
             survey.get(),
-            KeyTable.ring(replica.storage().storedState()));
+            KeyTable.ring(replica.storage().storedState()),
+            pausedWork.get());
     // Until a member has first caught up, it may have only a fraction of the rows.
     boolean hasRows = problems.isEmpty() || latest().usage().isPresent();
     Vitals vitals =

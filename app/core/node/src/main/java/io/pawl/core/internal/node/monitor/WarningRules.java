@@ -105,6 +105,11 @@ record WarningRules(Instant startedAt, Wording wording) {
                 LongMath.divide(disk.reserve(), 1 << 20, RoundingMode.CEILING)));
   }
 
+  private static Warning ofPause(String shortage) {
+    return DISK_SPACE_LOW.warning(
+        "%s Grow the disk, or free space on it. The work then resumes by itself.", shortage);
+  }
+
   private static Warning ofForeignPeer(String advice) {
     return FOREIGN_PEER.warning("A peer belongs to another cluster. %s", advice);
   }
@@ -126,6 +131,7 @@ record WarningRules(Instant startedAt, Wording wording) {
     return Streams.concat(
         cluster.absentees().map(WarningRules::ofAbsentMember),
         ofSize(cluster.members().size(), node.configuredNodes()).stream(),
+        cluster.pausedWork().stream().map(WarningRules::ofPause),
         self.rows().flatMap(WarningRules::ofRows).stream(),
         cluster.ring().stream()
             .flatMap(

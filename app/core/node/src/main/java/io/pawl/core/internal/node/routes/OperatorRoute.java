@@ -2,6 +2,7 @@
 package io.pawl.core.internal.node.routes;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import com.google.common.base.Ascii;
 import io.pawl.core.internal.protocol.Api;
@@ -12,7 +13,10 @@ import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.cluster.Upgrades;
 import io.pawl.core.internal.replica.jobs.Proposer;
+import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.Rekey;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.Command;
@@ -186,7 +190,23 @@ public enum OperatorRoute {
   private static CompletableFuture<Record> thenErase(
       CompletableFuture<Record> change, Replica replica, Proposer proposer) {
     return change.thenCompose(
-        response -> replica.keys().erasure().eraseAll(proposer).thenApply(members -> response));
+        response ->
+            replica
+                .keys()
+                .erasure()
+                .eraseAll(proposer)
+                .thenApply(members -> response)
+                .exceptionallyCompose(
+                    failure -> failedFuture(afterChange(Threads.causeOf(failure)))));
+  }
+
+  /** A lack of space would otherwise look like a refusal of the change itself. */
+  private static Throwable afterChange(Throwable failure) {
+    return failure instanceof Fault fault && fault.sentinel() == StoreError.DISK_SPACE_LOW
+        ? StoreError.DISK_SPACE_LOW.fault(
+            "The key ring has been updated, but the old keys are not erased until you repeat this request. %s",
+            fault.detail())
+        : failure;
   }
 
   private static Record done(Result.Done write) {
@@ -195,6 +215,9 @@ public enum OperatorRoute {
 
   private static Record progress(Rekey.Progress progress) {
     return new KeyApi.RekeyProgress(
-        progress.since(), Ascii.toLowerCase(progress.stage().name()), progress.remaining());
+        progress.since(),
+        Ascii.toLowerCase(progress.stage().name()),
+        progress.remaining(),
+        Optional.of(progress.examined()));
   }
 }

@@ -264,7 +264,8 @@ final class SimulatedNode implements Platform {
         Optional.empty(),
         List.of(),
         member.origin(),
-        Optional.empty());
+        Optional.empty(),
+        MemberStatus.Maintenance.UNKNOWN);
   }
 
   @Override

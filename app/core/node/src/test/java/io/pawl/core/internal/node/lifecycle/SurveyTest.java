@@ -183,7 +183,8 @@ final class SurveyTest {
             state.equals("recovered")
                 ? Optional.of(new Origin(CLUSTER.toString(), last))
                 : Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            MemberStatus.Maintenance.UNKNOWN);
     return state.equals("down") ? Optional.empty() : Optional.of(status);
   }
 }

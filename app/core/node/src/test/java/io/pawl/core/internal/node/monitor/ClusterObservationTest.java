@@ -51,6 +51,7 @@ final class ClusterObservationTest {
             TestStatuses.of(self, MemberRole.JOINING, new DiskSpace(0, 0)),
             List.of(removed),
             List.of(new Report(removed, Optional.empty())),
+            Optional.empty(),
             Optional.empty());
 
     assertThat(replaying.changesSince(Optional.empty(), Wording.NONE))

@@ -35,6 +35,7 @@ final class TestStatuses {
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        MemberStatus.Maintenance.UNKNOWN);
   }
 }

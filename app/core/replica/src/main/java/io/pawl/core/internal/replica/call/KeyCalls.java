@@ -5,9 +5,12 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
+import io.pawl.core.internal.replica.keys.Reencryption;
 import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.KeyChange;
 import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.key.Purpose;
@@ -17,6 +20,7 @@ import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.registry.DekId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,16 +55,32 @@ public record KeyCalls(Calls calls) {
   /** Destroys a key. Waits for re-encryption while that makes progress. */
   public CompletableFuture<Done> retire(DekId key) {
     AtomicLong fewest = new AtomicLong(Long.MAX_VALUE);
+    AtomicLong examined = new AtomicLong();
     Call.Body<Done> body =
         (replica, attempt) -> {
           long left = KeyTable.ciphertextsUnder(attempt.state(), key);
           if (left < fewest.getAndAccumulate(left, Math::min)) {
             attempt.extendCall();
           }
-          return replica.keys().retirement().retire(key, attempt);
+          boolean isActive = KeyTable.activeStorageKey(attempt.state()).equals(Optional.of(key));
+          CompletableFuture<?> surveyed =
+              left == 0 || isActive ? completedFuture(null) : extendIfScanning(attempt, examined);
+          return surveyed.thenCompose(any -> replica.keys().retirement().retire(key, attempt));
         };
-    return Calls.sequence(
-        calls.runLong(Set.of(CoreError.KEY_IN_USE, ClusterError.KEY_IN_LOG), body), this::erase);
+    Set<Sentinel> obstacles =
+        Set.of(CoreError.KEY_IN_USE, ClusterError.KEY_IN_LOG, StoreError.DISK_SPACE_LOW);
+    return Calls.sequence(calls.runLong(obstacles, body), this::erase);
+  }
+
+  private static CompletableFuture<?> extendIfScanning(Attempt attempt, AtomicLong lastExamined) {
+    return attempt
+        .resume(Reencryption.examinedByLeader(attempt.replica().consensus().cluster()))
+        .thenAccept(
+            examined -> {
+              if (examined != lastExamined.getAndSet(examined)) {
+                attempt.extendCall();
+              }
+            });
   }
 
   /** Wraps all keys with the new KEK, and releases the old one. */
@@ -83,7 +103,7 @@ public record KeyCalls(Calls calls) {
   private <T> CompletableFuture<T> erase(T result) {
     Call.Body<List<String>> body = (replica, attempt) -> replica.keys().erasure().eraseAll(attempt);
     return calls
-        .runLong(Set.of(), body)
+        .runLong(Set.of(StoreError.DISK_SPACE_LOW), body)
         .thenApply(members -> result)
         .exceptionally(
             failure -> {

@@ -8,6 +8,7 @@ import io.pawl.core.internal.replica.clock.TrustedClock;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind.Retry;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Extension;
 import io.pawl.domain.machine.Result;
@@ -99,7 +100,11 @@ public final class LeaderLoop {
     boolean isRoutine =
         cause instanceof Fault fault
             && (ROUTINE.contains(fault.sentinel().kind().retry())
-                || fault.sentinel() == ClusterError.NODE_NOT_READY);
+
+                // The member that is short of space warns of that itself.
+                || fault
+                    .sentinel()
+                    .isAnyOf(ClusterError.NODE_NOT_READY, StoreError.DISK_SPACE_LOW));
     if (!isRoutine) {
       LOG.warn("{} failed, and will be retried.", job.getClass().getSimpleName(), failure);
     }

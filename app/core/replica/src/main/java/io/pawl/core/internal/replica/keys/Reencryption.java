@@ -3,10 +3,14 @@ package io.pawl.core.internal.replica.keys;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Streams;
+import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.core.internal.replica.jobs.Job;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Kind;
 import io.pawl.domain.key.EnvelopeOwner;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyTable;
@@ -19,30 +23,69 @@ import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.peers.MemberStatus;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Moves the envelopes of all slices from old storage keys to the active one. The table scan starts
- * only if the counts per key show that there is something to do.
+ * only if the counts per key show that there is something to do. After a failure, it continues
+ * where it has stopped.
  */
 public final class Reencryption implements Job {
   private static final Logger LOG = LoggerFactory.getLogger(Reencryption.class);
 
   private final StorageCipher cipher;
+  private final DiskAllowance allowance;
+  private final AtomicLong examined;
+
+  private volatile Optional<Pass> latest = Optional.empty();
 
   /** How many ciphertexts under each key the last complete pass could not decrypt. */
   private volatile Map<DekId, Long> unreadable = Map.of();
 
-  public Reencryption(StorageCipher cipher) {
+  public Reencryption(StorageCipher cipher, DiskAllowance allowance, AtomicLong examined) {
     this.cipher = cipher;
+    this.allowance = allowance;
+    this.examined = examined;
+  }
+
+  /** See {@link MemberStatus.Maintenance#ciphertextsExamined}. */
+  public long examined() {
+    return examined.get();
+  }
+
+  /**
+   * Asks the leader how many ciphertexts it has examined. That count shows progress even while the
+   * leader passes rows that need no work, as it does after an election.
+   *
+   * @return fails with {@code DISK_SPACE_LOW} while re-encryption is paused
+   */
+  public static CompletableFuture<Long> examinedByLeader(ClusterView cluster) {
+    return cluster
+        .memberStatuses()
+        .thenApply(
+            survey -> {
+              DiskBudget.ofAll(survey).forEach(DiskBudget::require);
+              return survey.stream()
+                  .flatMap(report -> report.status().stream())
+                  .filter(status -> status.log().role() == MemberRole.LEADER)
+                  .mapToLong(status -> status.maintenance().ciphertextsExamined())
+                  .sum();
+            });
   }
 
   @Override
@@ -53,33 +96,90 @@ public final class Reencryption implements Job {
     }
     KeyTable.activeStorageKey(state).ifPresent(backlog::remove);
     backlog.values().removeIf(count -> count == 0);
-    return backlog.isEmpty() || backlog.equals(unreadable)
-        ? Stream.empty()
-        : new Pass(state, now).steps();
+    if (backlog.isEmpty() || backlog.equals(unreadable)) {
+      latest = Optional.empty();
+      return Stream.empty();
+    }
+    // A batch that was read under another key ring may need a key that has been retired.
+    Optional<Pass> previous = latest.filter(it -> it.ring.equals(KeyTable.ring(state)));
+    boolean isRepeat = previous.filter(it -> it.backlog.equals(backlog)).isPresent();
+    Pass pass =
+        previous.filter(Pass::hasSteps).orElseGet(() -> new Pass(state, now, backlog, isRepeat));
+    latest = Optional.of(pass);
+    allowance.expire();
+    return pass.remainingSteps();
   }
 
   /** One scan of the slices' tables. A concurrent write may leave work for the next pass. */
   private final class Pass {
     private final State state;
     private final long now;
-    private final Map<DekId, Long> skipped = new HashMap<>();
+    private final Optional<KeyRing> ring;
+    private final Map<DekId, Long> backlog;
+
+    /** Whether the previous pass has achieved nothing, so that this scan is no sign of progress. */
+    private final boolean isRepeat;
+
+    private final Supplier<Iterator<Step>> unplanned = Suppliers.memoize(() -> steps().iterator());
+    private Optional<Step> retry = Optional.empty();
+    private Map<DekId, Long> skipped = new HashMap<>();
     private long reencrypted;
 
-    Pass(State state, long now) {
+    Pass(State state, long now, Map<DekId, Long> backlog, boolean isRepeat) {
       this.state = state;
       this.now = now;
+      this.ring = KeyTable.ring(state);
+      this.backlog = backlog;
+      this.isRepeat = isRepeat;
+    }
+
+    boolean hasSteps() {
+      return unplanned.get().hasNext();
+    }
+
+    Stream<Step> remainingSteps() {
+      return Stream.concat(retry.stream(), Streams.stream(unplanned.get()))
+          .map(step -> propose -> run(step, propose));
+    }
+
+    /** Keeps a failed step for the next plan, unless it would be refused again. */
+    private CompletableFuture<?> run(
+        Step step, Function<Command, CompletableFuture<Result>> propose) {
+      Map<DekId, Long> skippedBefore = new HashMap<>(skipped);
+      long reencryptedBefore = reencrypted;
+      retry = Optional.empty();
+      return step.run(
+              command -> allowance.admit(command).thenCompose(room -> propose.apply(command)))
+          .whenComplete(
+              (done, failure) -> {
+                if (isTransient(failure)) {
+                  retry = Optional.of(step);
+                  skipped = skippedBefore;
+                  reencrypted = reencryptedBefore;
+                }
+              });
+    }
+
+    private static boolean isTransient(@Nullable Throwable failure) {
+      return failure != null
+          && Threads.causeOf(failure) instanceof Fault fault
+          && fault.sentinel().kind().retry() != Kind.Retry.NEVER;
     }
 
     /** Concatenates, because the iterator of a {@code flatMap} would read a whole table at once. */
-    Stream<Step> steps() {
+    private Stream<Step> steps() {
       Stream<Step> steps = Stream.empty();
       for (EnvelopeOwner slice : state.slices().implementing(EnvelopeOwner.class)) {
-        steps = Stream.concat(steps, slice.outdated(state, this::isOld, now).map(this::step));
+        steps = Stream.concat(steps, slice.outdated(state, this::examine, now).map(this::step));
       }
       return Stream.concat(steps, Stream.of(propose -> finish()));
     }
 
-    private boolean isOld(DekId key) {
+    /** Counts a ciphertext under this key, and returns whether it must be re-encrypted. */
+    private boolean examine(DekId key) {
+      if (!isRepeat) {
+        examined.incrementAndGet();
+      }
       return !KeyTable.activeStorageKey(state).equals(Optional.of(key));
     }
 

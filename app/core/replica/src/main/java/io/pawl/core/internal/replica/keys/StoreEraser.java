@@ -2,6 +2,7 @@
 package io.pawl.core.internal.replica.keys;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.ports.log.LogMaintenance;
 
 /** Erases old keys from one member's files, other than its log and its snapshots. Methods block. */
 public interface StoreEraser {
@@ -12,11 +13,11 @@ public interface StoreEraser {
         public void check() {}
 
         @Override
-        public void erase() {}
+        public void erase(LogMaintenance log) {}
       };
 
   /**
-   * Checks that the member has room to re-encrypt its rows, and could then erase its files.
+   * Checks that the member could erase its files, if it had the disk space.
    *
    * @throws Fault that says what is missing
    */
@@ -25,7 +26,8 @@ public interface StoreEraser {
   /**
    * Returns once those files hold no earlier key ring than the current one.
    *
+   * @param log whose next snapshot must still fit on the disk
    * @throws Fault if that is impossible
    */
-  void erase();
+  void erase(LogMaintenance log);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.keys;
 
+import com.google.common.collect.ImmutableSet;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.KeyRing;
@@ -12,6 +13,7 @@ import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.kek.Kek;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The cluster's keys on this node, unwrapped in memory.
@@ -54,8 +56,9 @@ public final class UnwrappedKeys implements AutoCloseable {
       return;
     }
     try {
+      Set<RingKey> known = ImmutableSet.copyOf(unwrapped);
       for (RingKey key : ring.keys()) {
-        if (!unwrapped.contains(key)) {
+        if (!known.contains(key)) {
           try (SecretBytes dek = unwrap(key)) {
             keystore.add(binding(key), dek);
           }

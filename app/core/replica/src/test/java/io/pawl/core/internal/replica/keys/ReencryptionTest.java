@@ -9,6 +9,7 @@ import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.jobs.Job;
 import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.key.Purpose;
@@ -17,6 +18,8 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.MemberStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,10 +62,61 @@ final class ReencryptionTest {
   }
 
   @Test
+  void a_failed_batch_does_not_restart_the_scan() {
+    put("a");
+    DekId old = member.rotate(Purpose.STORAGE);
+    put("b");
+    member.log.script.add(proposal -> new Result.Refused(LogError.NO_LEADER, ""));
+
+    runJobsAndRetry();
+
+    assertThat(ciphertextsUnder(old)).isZero();
+    assertThat(member.replica.status().maintenance().ciphertextsExamined()).isEqualTo(2);
+  }
+
+  @Test
+  void scans_that_achieve_nothing_do_not_count_as_progress() {
+    put("a");
+    DekId old = member.rotate(Purpose.STORAGE);
+    put("b");
+    for (int i = 0; i < 3; i++) {
+      member.log.script.add(proposal -> new Result.Refused(CoreError.INPUT_MALFORMED, ""));
+      runJobsAndRetry();
+    }
+
+    assertThat(ciphertextsUnder(old)).isOne();
+    assertThat(member.replica.status().maintenance().ciphertextsExamined()).isEqualTo(2);
+  }
+
+  @Test
+  void it_pauses_while_a_follower_lacks_room_even_if_that_follower_stops_responding() {
+    put("a");
+    DekId old = member.rotate(Purpose.STORAGE);
+    member.peers.n3.maintenance = new MemberStatus.Maintenance(1000, 0);
+    member.peers.n3.disk = new DiskSpace(2649, 100);
+
+    runJobsAndRetry();
+    member.peers.n3.isUp = false;
+    runJobsAndRetry();
+    assertThat(ciphertextsUnder(old)).isOne();
+
+    member.peers.n3.isUp = true;
+    member.peers.n3.disk = new DiskSpace(2650, 100);
+    runJobsAndRetry();
+    assertThat(ciphertextsUnder(old)).isZero();
+  }
+
+  private void runJobsAndRetry() {
+    member.runJobs();
+    member.advance(Duration.ofSeconds(5));
+    member.runJobs();
+  }
+
+  @Test
   void a_damaged_row_is_left_as_it_is_and_causes_no_further_scan() {
     put("a");
     put("b");
-    Reencryption job = new Reencryption(member.replica.keys().cipher());
+    Reencryption job = member.replica.keys().reencryption();
     assertThat(job.plan(member.state(), 0)).isEmpty();
     DekId old = member.rotate(Purpose.STORAGE);
     copyRow("b", "a");

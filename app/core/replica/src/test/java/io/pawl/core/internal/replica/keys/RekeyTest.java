@@ -15,12 +15,16 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.ports.kek.KekReplacement;
+import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The steps of a rekey, in virtual time. */
 final class RekeyTest {
@@ -56,14 +60,14 @@ final class RekeyTest {
   }
 
   @Test
-  void nothing_changes_while_a_member_lacks_the_disk_space() {
+  void nothing_changes_while_a_member_lacks_the_heap() {
     member.peers.n2.onErasureCheck =
         () -> {
-          throw StoreError.DISK_SPACE_LOW.fault("No room.");
+          throw StoreError.ROW_LIMIT_REACHED.fault("No room.");
         };
 
     assertThatThrownBy(() -> member.await(rekey()))
-        .hasMessageContaining("n2 failed with DISK_SPACE_LOW");
+        .hasMessageContaining("n2 failed with ROW_LIMIT_REACHED");
 
     assertThat(member.ring().keys()).hasSize(2);
   }
@@ -163,6 +167,34 @@ final class RekeyTest {
 
     assertThatThrownBy(() -> member.await(rekey()))
         .hasMessageContainingAll("KEY_IN_USE", "1 ciphertexts left");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void it_names_the_disk_that_it_has_waited_for(boolean hasRowsToReencrypt) {
+    if (hasRowsToReencrypt) {
+      member.await(RawLedger.put(member.calls, "key", "value"));
+    }
+    member.peers.n2.maintenance = new MemberStatus.Maintenance(2 << 20, 0);
+
+    assertThatThrownBy(() -> awaitWithJobs(rekey()))
+        .hasMessageContainingAll("DISK_SPACE_LOW", "n2 needs at least 5 MiB more");
+  }
+
+  @Test
+  void a_rekey_and_a_retirement_wait_while_a_new_leader_passes_the_finished_rows() {
+    member.await(RawLedger.put(member.calls, "key", "value"));
+    CompletableFuture<?> retirement = member.keys.retire(member.rotate(Purpose.STORAGE));
+    CompletableFuture<Void> rekey = rekey();
+    member.peers.n2.role = MemberRole.LEADER;
+
+    for (int examined = 1; examined < 10; examined++) {
+      member.peers.n2.maintenance = new MemberStatus.Maintenance(0, examined);
+      member.advance(Duration.ofSeconds(10));
+    }
+
+    assertThat(retirement).isNotDone();
+    assertThat(rekey).isNotDone();
   }
 
   @Test

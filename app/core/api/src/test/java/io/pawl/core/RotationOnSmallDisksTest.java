@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static io.pawl.ports.testkit.Deadline.join;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Lists;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.internal.replica.SmallDisk;
+import io.pawl.ports.testkit.Deadline;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * On a disk of any size, a rotation or a rekey either completes, or pauses until the disk has grown
+ * as its warning advises. Meanwhile, every write succeeds. In a cluster, the small disk is that of
+ * the last member to join.
+ */
+final class RotationOnSmallDisksTest {
+  private static final Table<Integer, byte[]> DOCUMENTS =
+      Table.of("document", Codec.INTEGER, Codec.BYTES);
+  private static final int DOCUMENT_BYTES = 4 << 10;
+  private static final int DOCUMENTS_PER_TRANSACTION = 128;
+  private static final int TRANSACTIONS = 32;
+  private static final long RESERVE = 1 << 20;
+  private static final Duration WRITE_INTERVAL = Duration.ofMillis(50);
+
+  @TempDir Path home;
+
+  enum Operation {
+    ROTATION,
+    REKEY
+  }
+
+  @Tag("faults")
+  @ParameterizedTest
+  @CsvSource({"rocksdb, 1, 60, ROTATION", "mvstore, 1, 90, REKEY"})
+  void the_application_never_suffers(
+      String engine, int members, int percentUsed, Operation operation) throws IOException {
+    int last = members - 1;
+    try (SmallDisk disk = SmallDisk.mount(home.resolve("n" + last), 1024);
+        Nodes nodes = new Nodes(home, members)) {
+      nodes.startAll(node -> nodes.builder(node).store(engine).diskReserve(RESERVE));
+      Database database = nodes.database(0);
+      load(database);
+      disk.resizeToPercentUsed(percentUsed);
+
+      CompletableFuture<?> call =
+          switch (operation) {
+            case ROTATION -> database.keys().rotate(DataKey.Purpose.STORAGE);
+            case REKEY -> database.keys().rekey().thenCompose(first -> database.keys().rekey());
+          };
+      BooleanSupplier isDone = () -> call.isDone() && isReencrypted(database);
+      writeUntil(
+          database, () -> isDone.getAsBoolean() || advisedMebibytes(nodes, last).isPresent());
+      advisedMebibytes(nodes, last).ifPresent(disk::grow);
+      writeUntil(database, isDone);
+
+      join(call);
+      assertThat(join(nodes.database(last).tables()))
+          .containsEntry(DOCUMENTS.name(), (long) TRANSACTIONS * DOCUMENTS_PER_TRANSACTION);
+    }
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("allCases")
+  void the_same_holds_in_every_case(
+      String engine, int members, int percentUsed, Operation operation) throws IOException {
+    the_application_never_suffers(engine, members, percentUsed, operation);
+  }
+
+  static Stream<Object[]> allCases() {
+    return Lists.<Object>cartesianProduct(
+            List.of("rocksdb", "mvstore"),
+            List.of(1, 3),
+            List.of(30, 45, 60, 90),
+            List.of(Operation.values()))
+        .stream()
+        .map(List::toArray);
+  }
+
+  private static void load(Database database) {
+    for (int i = 0; i < TRANSACTIONS; i++) {
+      int first = i * DOCUMENTS_PER_TRANSACTION;
+      join(
+          database.run(
+              tx ->
+                  IntStream.range(first, first + DOCUMENTS_PER_TRANSACTION)
+                      .forEach(id -> tx.put(DOCUMENTS, id, new byte[DOCUMENT_BYTES]))));
+    }
+    join(database.compact());
+  }
+
+  /** Writes slowly enough that these writes alone do not fill the disk. */
+  private static void writeUntil(Database database, BooleanSupplier condition) {
+    Deadline.await(
+        () -> {
+          Uninterruptibles.sleepUninterruptibly(WRITE_INTERVAL);
+          boolean holds = condition.getAsBoolean();
+          join(Ledger.put(database, "key", "value"));
+          return holds;
+        });
+  }
+
+  private static boolean isReencrypted(Database database) {
+    return join(database.keys().list()).stream().allMatch(key -> key.isActive() || key.rows() == 0);
+  }
+
+  /** Present while a node warns that the work is paused. */
+  private static Optional<Long> advisedMebibytes(Nodes nodes, int node) {
+    return Pattern.compile("paused, because n" + node + " needs .* about (\\d+) MiB")
+        .matcher(nodes.get(node).health().warnings().toString())
+        .results()
+        .map(match -> Long.valueOf(match.group(1)))
+        .findFirst();
+  }
+}

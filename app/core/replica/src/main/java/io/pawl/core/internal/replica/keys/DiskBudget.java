@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import com.google.common.math.LongMath;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.StoreError;
+import io.pawl.ports.peers.DiskSpace;
+import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The one rule for the disk space that re-encryption and erasure may use on a member (ADR 0123).
+ * They work only while it has room for the application's writes, its next snapshot, and a copy of
+ * its store. An erasure makes such a copy, and an engine's own compaction may make one at any time.
+ */
+public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
+  static DiskBudget of(MemberStatus status) {
+    return new DiskBudget(
+        status.member().node(), status.disk(), status.maintenance().nextSnapshotBytes());
+  }
+
+  /** Returns the budgets of the members that have responded to a survey. */
+  static Stream<DiskBudget> ofAll(List<Report> survey) {
+    return survey.stream().flatMap(report -> report.status().stream()).map(DiskBudget::of);
+  }
+
+  /** The space that background work may take. It is negative if that work must pause. */
+  public long spareBytes() {
+    // A store encrypts and indexes each row separately, so it is larger than its snapshot.
+    return spareAfterSnapshot() - nextSnapshotBytes * 3 / 2;
+  }
+
+  /** Whether a snapshot fits. It may then free enough of the log for the work to continue. */
+  public boolean fitsSnapshot() {
+    return spareAfterSnapshot() >= 0;
+  }
+
+  private long spareAfterSnapshot() {
+    return disk.free() - disk.margin() - nextSnapshotBytes;
+  }
+
+  /** Throws {@code DISK_SPACE_LOW} unless background work may run. */
+  public void require() {
+    if (spareBytes() < 0) {
+      throw shortage();
+    }
+  }
+
+  /** Like {@link #require}, for a compaction, and for a copy that has already begun. */
+  public void requireRoomForSnapshot() {
+    if (!fitsSnapshot()) {
+      throw shortage();
+    }
+  }
+
+  private Fault shortage() {
+    return StoreError.DISK_SPACE_LOW.fault(describeShortage());
+  }
+
+  /**
+   * Says how much space lets the work resume. Finishing takes more, for the rows that re-encryption
+   * leaves in the log and in the engine's files.
+   */
+  public String describeShortage() {
+    long missing = -spareBytes();
+    return "The work on old keys is paused, because %s needs at least %s MiB more free disk space, and about %s MiB more to finish."
+        .formatted(node, mebibytes(missing), mebibytes(missing + 3 * nextSnapshotBytes));
+  }
+
+  /** Rounds up, so that a warning does not change with every write. */
+  private static long mebibytes(long bytes) {
+    return LongMath.divide(bytes, 1 << 20, RoundingMode.CEILING);
+  }
+}

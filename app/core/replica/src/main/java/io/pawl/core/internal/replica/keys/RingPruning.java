@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import io.pawl.core.internal.replica.jobs.Job;
+import io.pawl.domain.key.KeyChange;
+import io.pawl.domain.key.KeyTable;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.machine.State;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Retires the oldest unused keys while rotation is scheduled, so that the key ring never fills up
+ * (ADR 0123). It retires many at a time, because every member must first compact its log.
+ */
+public final class RingPruning implements Job {
+  /**
+   * Far shorter than any schedule, yet long enough that a failing compaction is rarely repeated.
+   */
+  private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
+
+  /** The newest unused keys stay, in case anything that is under way has just read a ciphertext. */
+  static final int KEYS_KEPT = 32;
+
+  private static final Logger LOG = LoggerFactory.getLogger(RingPruning.class);
+
+  private final Retirement retirement;
+  private final LongSupplier nanoClock;
+  private volatile long notBeforeNanos;
+
+  public RingPruning(Retirement retirement, LongSupplier nanoClock) {
+    this.retirement = retirement;
+    this.nanoClock = nanoClock;
+    this.notBeforeNanos = nanoClock.getAsLong();
+  }
+
+  @Override
+  public Stream<Step> plan(State state, long now) {
+    if (KeyTable.rotationPeriod(state) == 0 || nanoClock.getAsLong() - notBeforeNanos < 0) {
+      return Stream.empty();
+    }
+    List<RingKey> unused = Retirement.unusedKeys(state);
+    if (unused.size() < 2 * KEYS_KEPT) {
+      return Stream.empty();
+    }
+    notBeforeNanos = nanoClock.getAsLong() + RETRY_DELAY.toNanos();
+    // Compact even if no log needs the keys, because a member rejects a snapshot under a retired
+    // key.
+    Step compaction = propose -> retirement.compactAll();
+    return Stream.concat(
+        Stream.of(compaction), unused.stream().limit(unused.size() - KEYS_KEPT).map(this::retire));
+  }
+
+  private Step retire(RingKey key) {
+    return propose ->
+        retirement
+            .requireInNoLog(key.id())
+            .thenCompose(confirmed -> propose.apply(new KeyChange.Retire(key.id())))
+            .thenApply(Result::orThrow)
+            .thenRun(() -> LOG.info("Retired the unused {}, to keep room in the key ring.", key));
+  }
+}
