@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
@@ -92,7 +93,8 @@ final class RowCache {
   }
 
   private void cache(Bytes key, Optional<Bytes> row) {
-    if (weight(row) <= MAX_ROW_BYTES) {
+    // The key ring is read for each row that is written, so it must be cached at any size.
+    if (weight(row) <= MAX_ROW_BYTES || key.equals(KeyRingCodec.KEY)) {
       rows.put(key, row);
     }
   }

@@ -3,6 +3,7 @@ package io.pawl.core.internal.replica.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.ArrayDeque;
@@ -72,6 +73,17 @@ final class RowCacheTest {
 
     assertThat(get(A)).contains(B);
     assertThat(reads).isOne();
+  }
+
+  @Test
+  void the_key_ring_is_the_only_large_row_that_is_cached() {
+    Optional<Bytes> large = Optional.of(Bytes.wrap(new byte[1 << 20]));
+    commit(Map.of(A, large, KeyRingCodec.KEY, large));
+
+    assertThat(get(A)).isEqualTo(get(KeyRingCodec.KEY));
+
+    assertThat(cache.getIfCached(A)).isEmpty();
+    assertThat(cache.getIfCached(KeyRingCodec.KEY)).isPresent();
   }
 
   @Test
