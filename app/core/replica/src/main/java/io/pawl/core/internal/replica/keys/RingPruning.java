@@ -62,6 +62,12 @@ public final class RingPruning implements Job {
             .requireInNoLog(key.id())
             .thenCompose(confirmed -> propose.apply(new KeyChange.Retire(key.id())))
             .thenApply(Result::orThrow)
-            .thenRun(() -> LOG.info("Retired the unused {}, to keep room in the key ring.", key));
+            .thenRun(() -> onRetired(key));
+  }
+
+  /** An attempt that has made progress may be followed by another at once. */
+  private void onRetired(RingKey key) {
+    notBeforeNanos = nanoClock.getAsLong();
+    LOG.info("Retired the unused {}, to keep room in the key ring.", key);
   }
 }

@@ -103,6 +103,20 @@ final class RingPruningTest {
     assertThat(Purpose.values()).allMatch(it -> full.find(member.ring().active(it).id()).isEmpty());
   }
 
+  @Test
+  void pruning_that_was_interrupted_continues_without_a_long_delay() {
+    fillRingTo(100);
+    member.await(member.keys.scheduleRotation(PERIOD));
+    member.peers.n3.needsKey = key -> member.ring().keys().size() < 95;
+    member.runJobs();
+
+    member.peers.n3.needsKey = key -> false;
+    member.advance(Duration.ofSeconds(5));
+    member.runJobs();
+
+    assertThat(member.ring().keys()).hasSize(RingPruning.KEYS_KEPT + 2);
+  }
+
   /** Writes the ring directly, because thousands of rotations would take long. */
   private void fillRingTo(int size) {
     KeyRing ring = member.ring();
