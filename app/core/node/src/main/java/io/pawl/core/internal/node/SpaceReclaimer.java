@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node;
 
+import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.keys.DiskBudget;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.LogMaintenance;
@@ -24,8 +25,9 @@ final class SpaceReclaimer {
   private volatile Optional<String> pause = Optional.empty();
 
   /**
-   * Present from a compaction until the log has grown enough to be worth another. Compacting for
-   * every small gain would keep the disk busy, and hide that the work hardly advances.
+   * Present from a compaction until the log has grown enough to be worth another, or the data has
+   * shrunk. Compacting for every small gain would keep the disk busy, and hide that the work hardly
+   * advances.
    */
   private OptionalLong snapshotBytesWhenCompacted = OptionalLong.empty();
 
@@ -41,7 +43,7 @@ final class SpaceReclaimer {
     ticksUntilRetry = Math.max(0, ticksUntilRetry - 1);
     DiskBudget budget = erasure.budget(log);
     if (snapshotBytesWhenCompacted.stream()
-        .anyMatch(then -> budget.nextSnapshotBytes() > then * 3 / 2)) {
+        .anyMatch(then -> !Range.closed(then, then * 3 / 2).contains(budget.nextSnapshotBytes()))) {
       snapshotBytesWhenCompacted = OptionalLong.empty();
     }
     if (budget.spareBytes() >= 0 || !erasure.hasPendingWork()) {
