@@ -15,12 +15,14 @@ final class SimulatedEraser implements StoreEraser {
 
   private final World world;
   private final LocalStore store;
+  private final Runnable proposeAnything;
   private boolean isRewriting;
   private boolean isStopped;
 
-  SimulatedEraser(World world, LocalStore store) {
+  SimulatedEraser(World world, LocalStore store, Runnable proposeAnything) {
     this.world = world;
     this.store = store;
+    this.proposeAnything = proposeAnything;
   }
 
   @Override
@@ -42,7 +44,11 @@ final class SimulatedEraser implements StoreEraser {
     }
   }
 
+  /** Often adds a commit, because the application's own rarely coincide with a rewrite. */
   private void pause() {
+    if (world.random().nextBoolean()) {
+      proposeAnything.run();
+    }
     CompletableFuture<Void> elapsed = world.time().after(world.upTo(MAX_PAUSE));
     world.time().runUntil(() -> isStopped || elapsed.isDone());
     if (isStopped) {

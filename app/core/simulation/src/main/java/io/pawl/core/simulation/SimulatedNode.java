@@ -20,6 +20,7 @@ import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
 import io.pawl.ports.log.Member;
@@ -86,7 +87,7 @@ final class SimulatedNode {
     this.system = new SimulatedSystem(world);
     this.store = openStore(catalog, disk, system);
     world.closeAtEnd(store);
-    this.eraser = new SimulatedEraser(world, store);
+    this.eraser = new SimulatedEraser(world, store, this::proposeNoop);
     TrustedClock clock = new TrustedClock(system);
     Replica.Ports ports =
         new Replica.Ports(
@@ -148,6 +149,10 @@ final class SimulatedNode {
     } catch (ReflectiveOperationException e) {
       throw new LinkageError("Use the same version of pawl-simulation and pawl-core.", e);
     }
+  }
+
+  private void proposeNoop() {
+    var unused = replica.consensus().proposeOwn(new Noop());
   }
 
   /** Throws in a task of its own, because the job's future would swallow the exception. */
