@@ -17,6 +17,7 @@ import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.jobs.Failures;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -77,8 +78,11 @@ public final class BankRoutes {
       if (e.getCause() instanceof Bank.Declined) {
         respond(exchange, Bank.Declined.STATUS, "declined");
       } else {
-        Problem problem = Problem.of(Failures.faultOf(e));
-        respond(exchange, problem.status(), problem);
+        Fault fault = Failures.faultOf(e);
+        Problem problem = Problem.of(fault);
+        // A node whose disk is full halts, and fails its calls just before the process exits.
+        respond(
+            exchange, fault.sentinel() == LogError.LOG_FAILED ? 503 : problem.status(), problem);
       }
     }
   }
