@@ -49,8 +49,8 @@ final class StoreErasure implements StoreEraser {
   private final AtomicInteger rewrites = new AtomicInteger();
   private volatile Optional<KeyProgress> previous = Optional.empty();
 
-  /** Raises the budget after a copy has not fitted, so that the next one waits for more space. */
-  private volatile long minSnapshotBytes;
+  /** Each raises the budget by a quarter, so that the next copy waits for more space. */
+  private final AtomicInteger copiesThatDidNotFit = new AtomicInteger();
 
   /** The keys, and how far re-encryption has come. */
   private record KeyProgress(KeyRing ring, long leftToReencrypt) {}
@@ -98,12 +98,12 @@ final class StoreErasure implements StoreEraser {
     rewrites.incrementAndGet();
     try {
       store.rewriteIfOutdated(() -> budget(log).requireRoomForSnapshot());
-      minSnapshotBytes = 0;
+      copiesThatDidNotFit.set(0);
     } catch (Fault fault) {
       if (fault.sentinel() == StoreError.STORE_CORRUPTED) {
         onCorruption.accept(fault);
       } else if (fault.sentinel() == StoreError.DISK_SPACE_LOW) {
-        minSnapshotBytes = budget(log).nextSnapshotBytes() * 5 / 4;
+        copiesThatDidNotFit.incrementAndGet();
       }
       throw fault;
     } finally {
@@ -116,7 +116,7 @@ final class StoreErasure implements StoreEraser {
     return new DiskBudget(
         node.settings().name().value(),
         node.settings().diskSpace(),
-        Math.max(log.nextSnapshotBytes(), minSnapshotBytes));
+        log.nextSnapshotBytes() * (4 + copiesThatDidNotFit.get()) / 4);
   }
 
   /** Whether rows have yet to be re-encrypted or rewritten, and no rewrite is under way. */
