@@ -4,8 +4,6 @@ package io.pawl.core.simulation;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.VirtualTime;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +14,7 @@ final class World {
   private final SimulatedThreads threads = new SimulatedThreads();
   private final VirtualTime time = threads.time();
   private final CompletableFuture<Void> endOfSetUp = new CompletableFuture<>();
-  private final List<Runnable> applicationStops = new ArrayList<>();
+  private final ResourceStack applications = new ResourceStack();
   private final ResourceStack resources = new ResourceStack();
   private final RandomGenerator random;
   private final Timeline timeline;
@@ -30,15 +28,14 @@ final class World {
   Optional<Throwable> failureOf(Runnable run) {
     Optional<Throwable> failure = threads.failureOf(run);
     // An application or an engine may hang while it closes, so these get a watchdog too.
-    Optional<Throwable> ofStops =
-        new SimulatedThreads().failureOf(() -> applicationStops.forEach(Runnable::run));
+    Optional<Throwable> ofStops = new SimulatedThreads().failureOf(applications::close);
     Optional<Throwable> ofResources = new SimulatedThreads().failureOf(resources::close);
     return failure.or(() -> ofStops).or(() -> ofResources);
   }
 
   /** Stops an application after the run, however that ends, and before any resource is closed. */
-  void stopAtEnd(Runnable stop) {
-    applicationStops.add(stop);
+  void stopAtEnd(AutoCloseable stop) {
+    applications.add(stop);
   }
 
   CompletableFuture<Void> endOfSetUp() {
