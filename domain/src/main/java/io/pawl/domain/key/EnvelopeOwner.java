@@ -7,8 +7,6 @@ import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -46,23 +44,10 @@ public interface EnvelopeOwner {
   /** A group of envelopes that is small enough to re-encrypt in one command. */
   interface Batch {
     /**
-     * Returns the command that replaces these envelopes, or empty if all are gone or damaged. Has
-     * no side effects.
+     * Returns the command that replaces these envelopes, or empty if all are gone or damaged.
      *
      * @param reseal encrypts an envelope under the active key, or returns empty if it is damaged
      */
     Optional<Command> replace(Function<BoundEnvelope, Optional<Bytes>> reseal);
-
-    /** The envelopes that {@link #replace} would now ask to reseal. */
-    default List<BoundEnvelope> envelopes() {
-      List<BoundEnvelope> envelopes = new ArrayList<>();
-      var unused =
-          replace(
-              old -> {
-                envelopes.add(old);
-                return Optional.empty();
-              });
-      return envelopes;
-    }
   }
 }

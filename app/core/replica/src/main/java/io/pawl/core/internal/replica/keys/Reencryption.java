@@ -188,7 +188,7 @@ public final class Reencryption implements Job {
           cipher
               .loadAll(Threads.DIRECT)
               .thenCompose(loaded -> cipher.sealer(Threads.DIRECT))
-              .thenApply(sealer -> reseal(batch, sealer))
+              .thenApply(sealer -> batch.replace(old -> reseal(old, sealer)))
               .thenCompose(
                   command ->
                       command.isEmpty()
@@ -196,31 +196,13 @@ public final class Reencryption implements Job {
                           : propose.apply(command.get()).thenAccept(Result::orThrow));
     }
 
-    /**
-     * Opens all envelopes before it seals any, because alternating between two storage keys would
-     * repeat the AES key expansion for each envelope.
-     */
-    private Optional<Command> reseal(EnvelopeOwner.Batch batch, Sealer sealer) {
-      Map<BoundEnvelope, byte[]> plaintexts = new HashMap<>();
-      try {
-        for (BoundEnvelope old : batch.envelopes()) {
-          open(old).ifPresent(plaintext -> plaintexts.put(old, plaintext));
-        }
-        return batch.replace(
-            old ->
-                Optional.ofNullable(plaintexts.get(old))
-                    .map(plaintext -> Bytes.wrap(sealer.seal(plaintext, old.context().toArray()))));
-      } finally {
-        plaintexts.values().forEach(plaintext -> Arrays.fill(plaintext, (byte) 0));
-      }
-    }
-
     /** Returns empty if the envelope is damaged. */
-    private Optional<byte[]> open(BoundEnvelope old) {
+    private Optional<Bytes> reseal(BoundEnvelope old, Sealer sealer) {
+      byte[] plaintext = {};
       try {
-        byte[] plaintext = cipher.open(old);
+        plaintext = cipher.open(old);
         reencrypted++;
-        return Optional.of(plaintext);
+        return Optional.of(Bytes.wrap(sealer.seal(plaintext, old.context().toArray())));
       } catch (Fault fault) {
         if (fault.sentinel() != CoreError.INTEGRITY) {
           throw fault;
@@ -231,6 +213,8 @@ public final class Reencryption implements Job {
             old.owner(),
             fault.detail());
         return Optional.empty();
+      } finally {
+        Arrays.fill(plaintext, (byte) 0);
       }
     }
 
