@@ -184,6 +184,7 @@ final class CurrentFiles {
   private void mirrorTo(Optional<StoreCopy> next) {
     commits.lock();
     try {
+      next.ifPresent(StoreCopy::copyKeyRing);
       copy = next;
     } finally {
       commits.unlock();

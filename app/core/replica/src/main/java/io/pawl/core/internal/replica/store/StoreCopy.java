@@ -6,6 +6,7 @@ import com.google.common.collect.Multimap;
 import com.google.common.collect.MultimapBuilder;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,13 +58,19 @@ final class StoreCopy {
   }
 
   /**
+   * Copies the key ring, before any commit is mirrored. A change of the ring makes the copy
+   * outdated only once the copy has a ring, so an earlier row could otherwise escape an erasure.
+   */
+  void copyKeyRing() {
+    copy(List.of(KeyRingCodec.KEY), () -> {});
+  }
+
+  /**
    * Copies all rows. Commits must already be mirrored.
    *
    * @param betweenBatches runs while commits can proceed, and may throw to end the copy
    */
   void copyAll(Runnable betweenBatches) {
-    // The readable keys come first, because they include the key ring. A change of the ring makes
-    // the copy outdated only once the copy has a ring.
     List<Bytes> readable = readableKeysAfter(RowCipher.READABLE_KEYS_START);
     while (!readable.isEmpty()) {
       copy(readable, betweenBatches);

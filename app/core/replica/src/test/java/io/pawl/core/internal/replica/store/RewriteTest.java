@@ -126,6 +126,25 @@ final class RewriteTest {
     assertThat(store.isOutdated()).isTrue();
   }
 
+  /** The copy's files may hold a row that was removed before that change. */
+  @Test
+  void a_change_of_the_keys_after_the_first_batch_needs_another_rewrite() {
+    for (int i = 0; i < 300; i++) {
+      put("!a-table-before-the-ring|" + i, Optional.of("row"));
+    }
+    putRing(3, TestStates.KEK);
+    AtomicInteger checks = new AtomicInteger();
+
+    store.rewriteIfOutdated(
+        () -> {
+          if (checks.incrementAndGet() == 2) {
+            putRing(5, TestStates.KEK);
+          }
+        });
+
+    assertThat(store.isOutdated()).isTrue();
+  }
+
   @Test
   void the_new_key_is_wrapped_with_the_kek_that_the_ring_names() throws IOException {
     store = open(new KekReplacement(NEXT, TestStates.KEK));
