@@ -44,7 +44,7 @@ public enum StoreError implements Sentinel {
   DISK_SPACE_LOW(
       Kind.NO_SPACE,
       "A member is low on disk space.",
-      "Free up disk space on that member, or remove data and compact the log. If the"
+      "Grow that member's disk, free up space on it, or remove data and compact the log. If the"
           + " snapshot does not fit, remove more data and try again."),
   ROW_LIMIT_REACHED(
       Kind.NO_SPACE,

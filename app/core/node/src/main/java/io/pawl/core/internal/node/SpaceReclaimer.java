@@ -2,6 +2,7 @@
 package io.pawl.core.internal.node;
 
 import com.google.common.collect.Range;
+import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.DiskBudget;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.LogMaintenance;
@@ -63,7 +64,9 @@ final class SpaceReclaimer {
       log.compact();
       snapshotBytesWhenCompacted = OptionalLong.of(erasure.budget(log).nextSnapshotBytes());
     } catch (Fault | CompletionException e) {
-      LOG.warn("Cannot compact the log to make room. The node will retry.", e);
+      LOG.warn(
+          "Cannot compact the log to make room. The node will retry. {}",
+          Threads.causeOf(e).toString());
       ticksUntilRetry = TICKS_BETWEEN_RETRIES;
     }
   }
