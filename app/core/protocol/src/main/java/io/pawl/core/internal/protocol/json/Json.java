@@ -16,7 +16,6 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * Invalid input throws a {@link Fault} with {@code INPUT_MALFORMED}, whose message locates the
  * error but never quotes the input, which may be secret.
  *
- * <p>Parsing and generating use Jackson's streaming API. Records are bound by {@link JsonRecord},
+ * <p>Parsing and generating use Jackson's streaming API. Records are bound by {@link Bindings},
  * because loading Jackson Databind would slow down a short-lived client.
  */
 public final class Json {
@@ -56,7 +55,19 @@ public final class Json {
   /** Memory per control character, whose escape sequence is six characters long. */
   private static final long BYTES_PER_ESCAPE = 6 * BYTES_PER_CHARACTER;
 
+  private static final ClassValue<RecordBinding> REQUESTS = bindings(MessageMismatches.REQUEST);
+  private static final ClassValue<RecordBinding> RESPONSES = bindings(MessageMismatches.RESPONSE);
+
   private Json() {}
+
+  private static ClassValue<RecordBinding> bindings(Mismatches mismatches) {
+    return new ClassValue<>() {
+      @Override
+      protected RecordBinding computeValue(Class<?> type) {
+        return Bindings.of(type, mismatches);
+      }
+    };
+  }
 
   /**
    * Checks the version of Jackson, which an application may have overridden. An older one can write
@@ -99,20 +110,17 @@ public final class Json {
 
   /** Parses a record. Rejects unknown fields, so that a misspelled condition is not ignored. */
   public static <T extends Record> T read(String json, Class<T> type) {
-    return type.cast(JsonRecord.of(type).read(read(json), true));
+    return type.cast(REQUESTS.get(type).fromDocument(read(json)));
   }
 
   public static <T extends Record> T read(byte[] utf8, Class<T> type) {
-    return read(decodeUtf8(utf8), type);
+    return read(JsonReader.decodeUtf8(utf8), type);
   }
 
   /** Parses a server's output. Ignores unknown fields, which a newer server may add. */
   public static <T extends Record> T readResponse(byte[] utf8, Class<T> type) {
-    return type.cast(JsonRecord.of(type).read(JsonReader.readResponse(decodeUtf8(utf8)), false));
-  }
-
-  private static String decodeUtf8(byte[] utf8) {
-    return Bytes.wrap(utf8).decodeUtf8().orElseThrow(() -> JsonReader.malformed("Invalid UTF-8."));
+    Object document = JsonReader.readResponse(JsonReader.decodeUtf8(utf8));
+    return type.cast(RESPONSES.get(type).fromDocument(document));
   }
 
   /** The fields of a record, by their JSON names. */
@@ -122,7 +130,7 @@ public final class Json {
 
   /** The string that represents an enum constant. */
   public static String name(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
+    return ScalarBinding.nameOf(constant);
   }
 
   public static String write(@Nullable Object value) {

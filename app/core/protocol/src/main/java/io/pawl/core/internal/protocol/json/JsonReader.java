@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.google.common.base.Utf8;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -55,6 +56,10 @@ final class JsonReader {
         .streamReadConstraints(
             limits.maxNestingDepth(MAX_DEPTH).maxNumberLength(MAX_DIGITS).build())
         .build();
+  }
+
+  static String decodeUtf8(byte[] utf8) {
+    return Bytes.wrap(utf8).decodeUtf8().orElseThrow(() -> malformed("Invalid UTF-8."));
   }
 
   static @Nullable Object read(String json) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * JSON binding for the client and the server. Start with {@link
+ * JSON binding for the client, the server and the records of applications. Start with {@link
  * io.pawl.core.internal.protocol.json.Json}.
  */
 @NullMarked

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol.json;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts between the values of one Java type and the maps, lists and scalars of parsed JSON.
+ *
+ * <p>Both methods throw {@link IllegalArgumentException} if their argument does not fit the type.
+ * Its message may quote a value, so the enclosing record replaces it with one of {@link
+ * Mismatches}.
+ */
+interface Binding {
+  Object toJson(@Nullable Object value);
+
+  Object fromJson(@Nullable Object json);
+
+  /** Like a cast, but rejects null, and fails as a binding must. */
+  static <T> T expect(Class<T> type, @Nullable Object value) {
+    checkArgument(value != null && type.isInstance(value), "Type mismatch.");
+    return type.cast(value);
+  }
+}

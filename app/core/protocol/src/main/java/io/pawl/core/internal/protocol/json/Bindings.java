@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol.json;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import io.pawl.core.internal.protocol.json.JsonRecord.Component;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the binding of a record, and of every type that the record can contain. */
+final class Bindings {
+  private final Mismatches mismatches;
+
+  /** Includes the records that are still being bound, so that a recursive type is bound once. */
+  private final Map<Class<?>, RecordBinding> records = new HashMap<>();
+
+  private Bindings(Mismatches mismatches) {
+    this.mismatches = mismatches;
+  }
+
+  /**
+   * Returns a thread-safe binding.
+   *
+   * @throws IllegalArgumentException if any component has an unsupported type
+   */
+  static RecordBinding of(Class<?> type, Mismatches mismatches) {
+    checkArgument(type.isRecord(), "%s is not a record.", type.getName());
+    return new Bindings(mismatches).ofRecord(type);
+  }
+
+  private RecordBinding ofRecord(Class<?> type) {
+    RecordBinding known = records.get(type);
+    if (known != null) {
+      return known;
+    }
+    RecordBinding binding = new RecordBinding(JsonRecord.of(type), mismatches);
+    records.put(type, binding);
+    for (Component component : JsonRecord.of(type).components()) {
+      boolean isOptional = isGeneric(component.type(), Optional.class);
+      Type content = isOptional ? argumentOf(component.type(), 0) : component.type();
+      binding.add(component, ofType(content, component), isOptional);
+    }
+    return binding;
+  }
+
+  private Binding ofType(Type type, Component owner) {
+    if (isGeneric(type, List.class)) {
+      return new ListBinding(ofType(argumentOf(type, 0), owner));
+    }
+    if (isGeneric(type, Set.class)) {
+      return new SetBinding(new ListBinding(ofType(argumentOf(type, 0), owner)));
+    }
+    if (isGeneric(type, Map.class)) {
+      return new MapBinding(ofKey(argumentOf(type, 0), owner), ofType(argumentOf(type, 1), owner));
+    }
+    if (!(type instanceof Class<?> plain)) {
+      throw unsupported(type, owner);
+    }
+    return plain.isRecord()
+        ? ofRecord(plain)
+        : ScalarBinding.of(plain).orElseThrow(() -> unsupported(type, owner));
+  }
+
+  /** Refuses arrays, because a map compares them by identity. */
+  private ScalarBinding ofKey(Type type, Component owner) {
+    if (type != byte[].class && ofType(type, owner) instanceof ScalarBinding scalar) {
+      return scalar;
+    }
+    throw new IllegalArgumentException(
+        "%s has a map whose keys are of type %s. Use strings, numbers, enums, UUIDs or times as keys."
+            .formatted(owner, type.getTypeName()));
+  }
+
+  private static IllegalArgumentException unsupported(Type type, Component owner) {
+    return new IllegalArgumentException(
+        "%s uses the unsupported type %s. Use a primitive, String, byte[], UUID, BigDecimal, a time such as Instant, an enum, a record without type parameters, or a List, Set or Map of those. Only a component itself can be Optional."
+            .formatted(owner, type.getTypeName()));
+  }
+
+  private static boolean isGeneric(Type type, Class<?> rawType) {
+    return type instanceof ParameterizedType generic && generic.getRawType() == rawType;
+  }
+
+  private static Type argumentOf(Type generic, int index) {
+    return ((ParameterizedType) generic).getActualTypeArguments()[index];
+  }
+
+  private record ListBinding(Binding elements) implements Binding {
+    @Override
+    public Object toJson(@Nullable Object value) {
+      Collection<?> collection = Binding.expect(Collection.class, value);
+      return collection.stream().map(elements::toJson).toList();
+    }
+
+    @Override
+    public List<Object> fromJson(@Nullable Object json) {
+      List<?> array = Binding.expect(List.class, json);
+      return array.stream().map(elements::fromJson).toList();
+    }
+  }
+
+  private record SetBinding(ListBinding list) implements Binding {
+    @Override
+    public Object toJson(@Nullable Object value) {
+      return list.toJson(value);
+    }
+
+    @Override
+    public Object fromJson(@Nullable Object json) {
+      List<Object> elements = list.fromJson(json);
+      Set<Object> set = ImmutableSet.copyOf(elements);
+      checkArgument(set.size() == elements.size(), "Duplicate element.");
+      return set;
+    }
+  }
+
+  /** The builders keep the order of the entries, and reject duplicate keys. */
+  private record MapBinding(ScalarBinding keys, Binding values) implements Binding {
+    @Override
+    public Object toJson(@Nullable Object value) {
+      Map<?, ?> map = Binding.expect(Map.class, value);
+      ImmutableMap.Builder<String, Object> object = ImmutableMap.builder();
+      map.forEach((key, content) -> object.put(keys.print(key), values.toJson(content)));
+      return object.buildOrThrow();
+    }
+
+    @Override
+    public Object fromJson(@Nullable Object json) {
+      Map<?, ?> object = Binding.expect(Map.class, json);
+      ImmutableMap.Builder<Object, Object> map = ImmutableMap.builder();
+      object.forEach(
+          (name, content) -> map.put(keys.parse((String) name), values.fromJson(content)));
+      return map.buildOrThrow();
+    }
+  }
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol.json;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.core.internal.protocol.json.JsonRecord.Component;
+import java.lang.reflect.InvocationTargetException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Binds a record to an object, with a field for each component that is not an empty optional. */
+final class RecordBinding implements Binding {
+  private final JsonRecord type;
+  private final Mismatches mismatches;
+  private final Map<String, Field> fields = new LinkedHashMap<>();
+
+  /** For an optional component, the binding is that of its content. */
+  private record Field(Component component, Binding binding, boolean isOptional) {}
+
+  RecordBinding(JsonRecord type, Mismatches mismatches) {
+    this.type = type;
+    this.mismatches = mismatches;
+  }
+
+  /**
+   * Adds the next component, before this binding is used. The constructor cannot do that, because a
+   * record may contain its own type.
+   */
+  void add(Component component, Binding binding, boolean isOptional) {
+    checkArgument(
+        fields.put(component.field(), new Field(component, binding, isOptional)) == null,
+        "%s has the same name in JSON as another component. Rename one of them.",
+        component);
+  }
+
+  @Override
+  public Object toJson(@Nullable Object instance) {
+    Record source = Binding.expect(Record.class, instance);
+    Map<String, Object> object = new LinkedHashMap<>();
+    fields.forEach((name, field) -> write(field, source).ifPresent(json -> object.put(name, json)));
+    return object;
+  }
+
+  private Optional<Object> write(Field field, Record source) {
+    Object value = field.component().valueIn(source);
+    if (value == null) {
+      throw mismatches.missing(field.component());
+    }
+    Optional<?> content = field.isOptional() ? (Optional<?>) value : Optional.of(value);
+    try {
+      return content.map(field.binding()::toJson);
+    } catch (IllegalArgumentException e) {
+      throw mismatches.invalid(field.component());
+    }
+  }
+
+  /** Like {@link #fromJson}, for a whole document, which has no enclosing record. */
+  Object fromDocument(@Nullable Object json) {
+    if (!(json instanceof Map)) {
+      throw mismatches.notAnObject(type);
+    }
+    return fromJson(json);
+  }
+
+  @Override
+  public Object fromJson(@Nullable Object json) {
+    Map<?, ?> object = Binding.expect(Map.class, json);
+    if (!fields.keySet().containsAll(object.keySet())) {
+      mismatches.onUnknownField(type);
+    }
+    try {
+      return type.create(fields.values().stream().map(field -> read(field, object)).toArray());
+    } catch (InvocationTargetException e) {
+      throw mismatches.rejectedByConstructor(type, e.getTargetException());
+    }
+  }
+
+  private Object read(Field field, Map<?, ?> object) {
+    Optional<Object> value;
+    try {
+      value =
+          Optional.ofNullable(object.get(field.component().field())).map(field.binding()::fromJson);
+    } catch (IllegalArgumentException e) {
+      throw mismatches.invalid(field.component());
+    }
+    return field.isOptional()
+        ? value
+        : value.orElseThrow(() -> mismatches.missing(field.component()));
+  }
+}

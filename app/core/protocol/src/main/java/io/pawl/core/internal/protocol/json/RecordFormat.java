@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol.json;
+
+import com.google.common.base.Throwables;
+import com.google.errorprone.annotations.FormatMethod;
+import io.pawl.domain.fault.Fault;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores an application's records as JSON (ADR 0124). Rows outlive releases, so nothing in them is
+ * ever ignored. Thread-safe.
+ */
+public final class RecordFormat<T extends Record> {
+  private final Class<T> type;
+  private final RecordBinding binding;
+
+  /** Says why a record or its bytes were rejected. It has no cause, and never quotes a value. */
+  public static final class MismatchException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    @FormatMethod
+    private MismatchException(String format, Object... arguments) {
+      super(format.formatted(arguments));
+    }
+  }
+
+  /**
+   * @throws IllegalArgumentException if any component has an unsupported type
+   */
+  public RecordFormat(Class<T> type) {
+    this.type = type;
+    this.binding = Bindings.of(type, new RowMismatches());
+  }
+
+  public byte[] encode(T value) {
+    return Json.write(binding.toJson(value)).getBytes(StandardCharsets.UTF_8);
+  }
+
+  public T decode(byte[] bytes) {
+    return type.cast(binding.fromDocument(parse(bytes)));
+  }
+
+  private @Nullable Object parse(byte[] bytes) {
+    try {
+      return JsonReader.read(JsonReader.decodeUtf8(bytes));
+    } catch (Fault fault) {
+      throw new MismatchException("%s is not readable as %s", type.getSimpleName(), fault.detail());
+    }
+  }
+
+  private static final class RowMismatches implements Mismatches {
+    @Override
+    public RuntimeException notAnObject(JsonRecord expected) {
+      return new MismatchException("%s is not stored as a JSON object.", expected);
+    }
+
+    @Override
+    public RuntimeException missing(JsonRecord.Component component) {
+      return new MismatchException(
+          "%s is null or missing. A component that can be absent, such as a new one, must be an Optional that is never null.",
+          component);
+    }
+
+    @Override
+    public RuntimeException invalid(JsonRecord.Component component) {
+      return new MismatchException(
+          "%s contains null, or is not a valid %s.", component, component.type().getTypeName());
+    }
+
+    /** Withholds the message, in which the application may have quoted a value. */
+    @Override
+    public RuntimeException rejectedByConstructor(JsonRecord target, Throwable thrown) {
+      Throwables.throwIfInstanceOf(thrown, Error.class);
+      RuntimeException mismatch =
+          new MismatchException(
+              "the constructor of %s threw %s.", target, thrown.getClass().getName());
+      mismatch.setStackTrace(thrown.getStackTrace());
+      return mismatch;
+    }
+
+    @Override
+    public void onUnknownField(JsonRecord target) {
+      throw new MismatchException(
+          "a stored %s has a field other than %s. Another release may have written it. Deploy a release that declares the field, as an Optional if you no longer need it.",
+          target, target.fieldNames());
+    }
+  }
+}
