@@ -51,7 +51,9 @@ public record Warning(Kind kind, String message) {
     /**
      * This node's clock has jumped, or disagrees with the others'. It rotates no keys meanwhile.
      */
-    CLOCK_UNTRUSTED
+    CLOCK_UNTRUSTED,
+    /** A {@link Watch} on this node has failed, and the application has not closed it yet. */
+    WATCH_FAILED
   }
 
   static Warning of(MemberStatus.Warning warning) {
@@ -74,6 +76,7 @@ public record Warning(Kind kind, String message) {
       case DISK_SPACE_LOW -> Kind.DISK_SPACE_LOW;
       case TOO_FEW_MEMBERS -> Kind.TOO_FEW_MEMBERS;
       case CLOCK_UNTRUSTED -> Kind.CLOCK_UNTRUSTED;
+      case WATCH_FAILED -> Kind.WATCH_FAILED;
     };
   }
 }

@@ -76,7 +76,10 @@ public final class Watch implements AutoCloseable {
     return watch.failure();
   }
 
-  /** Ends the watch, without waiting for a call of the listener that is already under way. */
+  /**
+   * Ends the watch, without waiting for a call of the listener that is already under way. After a
+   * failure, this ends the node's {@linkplain Warning.Kind#WATCH_FAILED warning}.
+   */
   @Override
   public void close() {
     watch.close();

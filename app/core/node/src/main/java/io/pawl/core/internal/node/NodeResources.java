@@ -146,7 +146,7 @@ record NodeResources(
   }
 
   /** Measures the disk, and may read the TLS files. */
-  NodeCondition condition(Optional<String> foreignPeer) {
+  NodeCondition condition(Optional<String> foreignPeer, List<String> watchFailures) {
     return new NodeCondition(
         Instant.ofEpochMilli(scheduler().millis()),
         certificate(),
@@ -156,6 +156,7 @@ record NodeResources(
         newDatabase(),
         foreignPeer,
         clockWarning(),
+        watchFailures,
         configuredNodes());
   }
 

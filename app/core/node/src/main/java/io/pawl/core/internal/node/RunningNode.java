@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.node.frontend.Frontend;
 import io.pawl.core.internal.node.lifecycle.NodeState;
+import io.pawl.core.internal.node.monitor.NodeCondition;
 import io.pawl.core.internal.node.monitor.NodeObserver;
 import io.pawl.core.internal.node.monitor.Vitals;
 import io.pawl.core.internal.node.monitor.WarningReport;
@@ -120,7 +121,9 @@ public final class RunningNode implements AutoCloseable {
     if (credentials != null) {
       resources.add(scheduler.repeat(credentials::refresh, TLS_CHECK_INTERVAL));
     }
-    node.warnings().update(node.condition(/* foreignPeer= */ Optional.empty()), Optional.empty());
+    NodeCondition initial =
+        node.condition(/* foreignPeer= */ Optional.empty(), calls.watchFailures());
+    node.warnings().update(initial, Optional.empty());
     Frontend frontend = resources.add(node.build().frontend().create(frontendContext()));
 
     resources.add(supervisor).start(frontend);
@@ -153,7 +156,8 @@ public final class RunningNode implements AutoCloseable {
 
   private NodeObserver.Observation observe() {
     NodeObserver.Observation observation = supervisor.observe();
-    node.warnings().update(node.condition(membership.foreignPeerAdvice()), observation.cluster());
+    NodeCondition condition = node.condition(membership.foreignPeerAdvice(), calls.watchFailures());
+    node.warnings().update(condition, observation.cluster());
     return observation;
   }
 

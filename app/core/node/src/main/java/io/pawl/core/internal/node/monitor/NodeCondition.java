@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param newDatabase the database's ID, if the node was started with another
  * @param foreignPeer what to do about a peer that runs in another cluster, if there is one
  * @param suspectClock what is wrong with the clock, unless that already makes the node unready
+ * @param watchFailures the causes of the failed watches that the application has not closed
  * @param configuredNodes the number of configured peers, including this node
  */
 public record NodeCondition(
@@ -28,4 +29,5 @@ public record NodeCondition(
     Optional<DatabaseId> newDatabase,
     Optional<String> foreignPeer,
     Optional<String> suspectClock,
+    List<String> watchFailures,
     int configuredNodes) {}

@@ -20,7 +20,8 @@ public enum WarningKind {
   ROW_LIMIT_NEAR,
   DISK_SPACE_LOW,
   TOO_FEW_MEMBERS,
-  CLOCK_UNTRUSTED;
+  CLOCK_UNTRUSTED,
+  WATCH_FAILED;
 
   public static WarningKind of(MemberStatus.Warning warning) {
     return valueOf(Ascii.toUpperCase(warning.kind()));

@@ -15,6 +15,7 @@ import static io.pawl.core.internal.node.monitor.WarningKind.MEMBER_UNREACHABLE;
 import static io.pawl.core.internal.node.monitor.WarningKind.ROW_LIMIT_NEAR;
 import static io.pawl.core.internal.node.monitor.WarningKind.TOO_FEW_MEMBERS;
 import static io.pawl.core.internal.node.monitor.WarningKind.UPGRADE_UNFINISHED;
+import static io.pawl.core.internal.node.monitor.WarningKind.WATCH_FAILED;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
 import com.google.common.collect.Streams;
@@ -60,6 +61,7 @@ record WarningRules(Instant startedAt, Wording wording) {
             node.foreignPeer().stream().map(WarningRules::ofForeignPeer),
             node.suspectClock().stream().map(WarningRules::ofClock),
             node.newDatabase().stream().map(WarningRules::ofNewDatabase),
+            node.watchFailures().stream().map(WarningRules::ofFailedWatch),
             // A node that is joining replays old entries, which say nothing about the present.
             cluster.filter(it -> !it.members().isEmpty()).stream()
                 .flatMap(it -> ofCluster(it, node)))
@@ -124,6 +126,12 @@ record WarningRules(Instant startedAt, Wording wording) {
     return DATABASE_ID_OUTDATED.warning(
         "The database's ID is now %s. Configure that ID and restart this node, which no longer starts with the old one.",
         id);
+  }
+
+  private static Warning ofFailedWatch(String cause) {
+    return WATCH_FAILED.warning(
+        "A watch has ended with %s, so whatever it kept up to date is now stale. Fix the cause, and then restart the application, or have it close the watch and open another.",
+        cause);
   }
 
   private Stream<Warning> ofCluster(ClusterObservation cluster, NodeCondition node) {

@@ -96,6 +96,7 @@ final class NodeWarningsTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            List.of(),
             1),
         Optional.empty());
     return warnings.latest().warnings().stream().map(MemberStatus.Warning::message).toList();

@@ -176,6 +176,11 @@ public final class Calls {
     return watches.open(function, observer.onWatch(listener));
   }
 
+  /** The distinct causes of the watches that have failed, and have not been closed yet. */
+  public List<String> watchFailures() {
+    return watches.failures();
+  }
+
   public void observe(CallObserver observer) {
     this.observer = observer;
   }

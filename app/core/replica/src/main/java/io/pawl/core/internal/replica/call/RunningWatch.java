@@ -31,6 +31,9 @@ public final class RunningWatch<T> {
   /** Completes once the watch has ended, with the reason unless it was closed. */
   private final CompletableFuture<Optional<Throwable>> end = new CompletableFuture<>();
 
+  /** Completes once the application has closed the watch, even after a failure. */
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
   /** What the loop is waiting for. Failing this future ends the wait. */
   private volatile CompletableFuture<?> awaited = completedFuture(null);
 
@@ -151,6 +154,7 @@ public final class RunningWatch<T> {
       }
     } catch (Throwable thrown) {
       if (end(thrown)) {
+        watches.rememberFailure(thrown, closed);
         watches.reportFailure(thrown);
       }
     }
@@ -178,6 +182,7 @@ public final class RunningWatch<T> {
 
   public void close() {
     end.complete(Optional.empty());
+    closed.complete(null);
   }
 
   private void cleanUp() {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.call;
 
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.transaction.Run;
@@ -49,6 +51,10 @@ public final class Watches {
   /** What each stale watch waits for. */
   @GuardedBy("this")
   private final Map<RunningWatch<?>, CompletableFuture<Void>> recoveries = new LinkedHashMap<>();
+
+  /** The causes of the failed watches that the application has not closed yet. */
+  @GuardedBy("this")
+  private final Multiset<String> failures = TreeMultiset.create();
 
   @GuardedBy("this")
   private boolean isProbing;
@@ -141,14 +147,31 @@ public final class Watches {
     return List.copyOf(open);
   }
 
-  /**
-   * Logs only the class, because the message of an application's exception may contain a secret.
-   */
   void reportFailure(Throwable failure) {
     LOG.warn(
         "A watch has ended with {}. Its listener's onFailure method gets the details.",
-        failure instanceof Fault fault ? fault.sentinel() : failure.getClass().getName());
+        nameOf(failure));
     failureObserver.accept(failure);
+  }
+
+  /** Lists a watch's failure among the {@link #failures} until that watch is closed. */
+  synchronized void rememberFailure(Throwable failure, CompletableFuture<Void> closed) {
+    String cause = nameOf(failure);
+    failures.add(cause);
+    var unused = closed.thenRun(() -> forgetFailure(cause));
+  }
+
+  private synchronized void forgetFailure(String cause) {
+    failures.remove(cause);
+  }
+
+  synchronized List<String> failures() {
+    return List.copyOf(failures.elementSet());
+  }
+
+  /** Leaves out the message, because that of an application's exception may contain a secret. */
+  private static String nameOf(Throwable failure) {
+    return failure instanceof Fault fault ? fault.sentinel().name() : failure.getClass().getName();
   }
 
   /** Ends all watches, and refuses new ones. */

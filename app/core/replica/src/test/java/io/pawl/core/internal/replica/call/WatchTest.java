@@ -181,6 +181,23 @@ final class WatchTest {
   }
 
   @Test
+  void a_failure_is_listed_without_its_message_until_every_watch_that_it_has_ended_is_closed() {
+    Run.Function<String> failing =
+        run -> {
+          throw new IllegalStateException("A secret.");
+        };
+    RunningWatch<String> first = watch(failing);
+    RunningWatch<String> second = watch(failing);
+
+    first.close();
+    first.close();
+    assertThat(rows.calls.watchFailures()).containsExactly("java.lang.IllegalStateException");
+
+    second.close();
+    assertThat(rows.calls.watchFailures()).isEmpty();
+  }
+
+  @Test
   void each_result_is_delivered_before_its_thread_computes_another() {
     for (String name : List.of("first", "second")) {
       var unused =
