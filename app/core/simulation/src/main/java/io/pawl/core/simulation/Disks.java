@@ -2,8 +2,6 @@
 package io.pawl.core.simulation;
 
 import com.google.common.collect.Iterables;
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.core.internal.replica.store.DiskLocation;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.io.IOException;
@@ -42,11 +40,10 @@ record Disks(World world, List<Engine> engines) {
 
   /** The store gets a parent of its own, because a rewrite creates directories next to it. */
   private Path newStoreDirectory() {
+    TemporaryDirectory parent = TemporaryDirectory.create();
+    world.closeAtEnd(parent);
     try {
-      Path parent = Files.createTempDirectory("pawl-simulation-");
-      world.closeAtEnd(
-          () -> MoreFiles.deleteRecursively(parent, RecursiveDeleteOption.ALLOW_INSECURE));
-      return Files.createDirectory(parent.resolve("store"));
+      return Files.createDirectory(parent.path().resolve("store"));
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot create a store. Check java.io.tmpdir.", e);
     }

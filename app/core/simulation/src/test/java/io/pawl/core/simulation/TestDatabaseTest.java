@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.core.Codec;
+import io.pawl.core.Table;
+import io.pawl.ports.testkit.Deadline;
+import org.junit.jupiter.api.Test;
+
+final class TestDatabaseTest {
+  private static final Table<String, String> NOTES = Table.of("note", Codec.UTF_8, Codec.UTF_8);
+
+  @Test
+  void each_database_starts_empty_and_leaves_no_files() {
+    TemporaryDirectory home = TemporaryDirectory.create();
+
+    try (TestDatabase first = TestDatabase.startIn(home);
+        TestDatabase second = TestDatabase.start()) {
+      first.database().blocking().run(tx -> tx.put(NOTES, "title", "text"));
+
+      assertThat(Deadline.join(first.database().tables())).containsOnlyKeys("note");
+      assertThat(Deadline.join(second.database().tables())).isEmpty();
+      assertThat(first.node().health().isReady()).isTrue();
+      assertThat(home.path()).isNotEmptyDirectory();
+    }
+
+    assertThat(home.path()).doesNotExist();
+  }
+}
