@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Utf8;
 import com.google.common.primitives.Longs;
+import io.pawl.core.internal.protocol.json.RecordFormat;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.Bytes;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoField;
+import java.util.UUID;
 
 /**
  * Converts the keys or the values of a {@link Table} to bytes and back. Thread-safe if its
@@ -35,8 +41,21 @@ public sealed class Codec<T> permits PairCodec {
   /** Stored like {@link #LONG}, so that a later release can widen the type. */
   public static final Codec<Integer> INTEGER = LONG.map(Integer::longValue, Math::toIntExact);
 
+  /**
+   * UUIDs as 36 lowercase characters, the same bytes as those of {@code UTF_8.map(UUID::toString,
+   * UUID::fromString)}. They sort as unsigned numbers, so those of version 7 sort by time. Note
+   * that {@code UUID.compareTo} compares signed numbers.
+   */
+  public static final Codec<UUID> UUID = UTF_8.map(Object::toString, Codec::parseUuid);
+
+  /** Instants in chronological order, to the nanosecond. */
+  public static final Codec<Instant> INSTANT = of(Codec::encodeInstant, Codec::decodeInstant);
+
+  private static final int INSTANT_BYTES = Long.BYTES + Integer.BYTES;
+
   private final Conversion<T, byte[]> encoder;
   private final Conversion<byte[], T> decoder;
+  private final boolean suitsKeys;
 
   /** A function that may throw any exception to reject its input. */
   @FunctionalInterface
@@ -44,14 +63,36 @@ public sealed class Codec<T> permits PairCodec {
     B apply(A input) throws Exception;
   }
 
-  Codec(Conversion<T, byte[]> encoder, Conversion<byte[], T> decoder) {
+  Codec(Conversion<T, byte[]> encoder, Conversion<byte[], T> decoder, boolean suitsKeys) {
     this.encoder = requireNonNull(encoder);
     this.decoder = requireNonNull(decoder);
+    this.suitsKeys = suitsKeys;
   }
 
   /** Adapts a serializer, as in {@code Codec.of(Card::toByteArray, Card::parseFrom)}. */
   public static <T> Codec<T> of(Conversion<T, byte[]> encoder, Conversion<byte[], T> decoder) {
-    return new Codec<>(encoder, decoder);
+    return new Codec<>(encoder, decoder, /* suitsKeys= */ true);
+  }
+
+  /**
+   * Stores a record as JSON. This codec is only for values: for a key of several parts, use {@link
+   * #pair}.
+   *
+   * <p>A component may be a primitive or its wrapper, a {@code String}, a {@code byte[]}, a {@code
+   * UUID}, a {@code BigDecimal}, a time such as an {@code Instant}, an enum, another record, or a
+   * {@code List}, {@code Set} or {@code Map} of those. It may be {@code Optional}, but never null.
+   * {@code docs/reference/record-format.md} lists all types.
+   *
+   * <p>A later release can add an {@code Optional} component, which is empty in existing rows. <b>A
+   * row with a field that the record lacks fails with {@code CODEC_FAILED},</b> so that an earlier
+   * release neither ignores nor drops the field. Leave a new component empty until every node has
+   * it.
+   *
+   * @throws IllegalArgumentException if any component has an unsupported type
+   */
+  public static <T extends Record> Codec<T> record(Class<T> type) {
+    RecordFormat<T> format = new RecordFormat<>(type);
+    return new Codec<>(format::encode, format::decode, /* suitsKeys= */ false);
   }
 
   /**
@@ -65,11 +106,18 @@ public sealed class Codec<T> permits PairCodec {
   }
 
   /**
-   * Stores another type as this one, as in {@code Codec.UTF_8.map(UUID::toString,
-   * UUID::fromString)}.
+   * Stores another type as this one, as in {@code Codec.LONG.map(LocalDate::toEpochDay,
+   * LocalDate::ofEpochDay)}. Keys sort as the stored type does.
    */
   public <U> Codec<U> map(Conversion<U, T> toStored, Conversion<T, U> fromStored) {
-    return of(value -> encode(toStored.apply(value)), bytes -> fromStored.apply(decode(bytes)));
+    return new Codec<>(
+        value -> encode(toStored.apply(value)),
+        bytes -> fromStored.apply(decode(bytes)),
+        suitsKeys);
+  }
+
+  boolean suitsKeys() {
+    return suitsKeys;
   }
 
   byte[] encode(T value) throws Exception {
@@ -86,5 +134,26 @@ public sealed class Codec<T> permits PairCodec {
   private static byte[] encodeUtf8(String string) {
     var unused = Utf8.encodedLength(string);
     return string.getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Rejects other spellings of a UUID, whose rows a lookup would not find. */
+  private static UUID parseUuid(String text) {
+    UUID id = java.util.UUID.fromString(text);
+    checkArgument(id.toString().equals(text), "Not a UUID in canonical form.");
+    return id;
+  }
+
+  private static byte[] encodeInstant(Instant instant) {
+    return ByteBuffer.allocate(INSTANT_BYTES)
+        .putLong(instant.getEpochSecond() ^ Long.MIN_VALUE)
+        .putInt(instant.getNano())
+        .array();
+  }
+
+  private static Instant decodeInstant(byte[] bytes) {
+    checkArgument(bytes.length == INSTANT_BYTES, "Not an instant.");
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    long seconds = in.getLong() ^ Long.MIN_VALUE;
+    return Instant.ofEpochSecond(seconds, ChronoField.NANO_OF_SECOND.checkValidValue(in.getInt()));
   }
 }

@@ -96,10 +96,10 @@ public final class Database {
 
   /**
    * Runs a function on one unchanging state, which includes every write that was acknowledged
-   * before this call. The function can page through tables of any size. It neither conflicts with
-   * writes nor delays them, but fails with {@code READ_EXPIRED} once the rows that they have
-   * replaced exceed 32 MiB. Each row that is put or removed in any table counts as its key, its old
-   * value and about 400 bytes.
+   * before this call. The function can {@linkplain View#stream stream} tables of any size. It
+   * neither conflicts with writes nor delays them, but fails with {@code READ_EXPIRED} once the
+   * rows that they have replaced exceed 32 MiB. Each row that is put or removed in any table counts
+   * as its key, its old value and about 400 bytes.
    *
    * <p>The function rarely runs more than once. It does if its member installs a snapshot, is
    * repaired, is short of memory, or meets an encryption key that has just been added or retired.
@@ -146,7 +146,7 @@ public final class Database {
    *
    * <p>The watch continues through elections, repairs and outages, until it is closed, its function
    * or its listener throws, or the node stops. The listener and {@link Watch#failure} report a
-   * failure.
+   * failure, and so does {@link Node#health} until the watch is closed.
    *
    * @throws Fault if the node has stopped, or has 10,000 open watches
    * @throws IllegalStateException if called from the function of another call

@@ -25,7 +25,8 @@ final class PairCodec<A, B> extends Codec<Pair<A, B>> {
   PairCodec(Codec<A> first, Codec<B> second) {
     super(
         pair -> join(first.encode(pair.first()), second.encode(pair.second())),
-        bytes -> split(bytes, first, second));
+        bytes -> split(bytes, first, second),
+        first.suitsKeys() && second.suitsKeys());
     this.first = requireNonNull(first);
     this.second = requireNonNull(second);
   }

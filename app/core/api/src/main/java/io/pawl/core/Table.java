@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Range;
+import io.pawl.core.internal.protocol.json.RecordFormat;
 import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.fault.CoreError;
@@ -44,8 +46,14 @@ public final class Table<K, V> {
    * Returns a table. Tables with the same name have the same rows.
    *
    * @param name 1 to 32 lowercase letters, digits and hyphens
+   * @throws IllegalArgumentException if the name is invalid, or the keys use {@link Codec#record}
    */
   public static <K, V> Table<K, V> of(String name, Codec<K> keys, Codec<V> values) {
+    checkArgument(
+        keys.suitsKeys(),
+        "Table %s cannot use Codec.record for its keys, because JSON sorts 10 before 2, and changes with the record."
+            + " Combine the parts with Codec.pair, or convert a record of one component with map, as in Codec.UUID.map(Id::value, Id::new).",
+        name);
     return new Table<>(name, keys, values);
   }
 
@@ -108,16 +116,21 @@ public final class Table<K, V> {
         prefix, new KeyRange.Bounds(rest.lowerEndpoint(), rest.upperEndpoint()), direction);
   }
 
-  /** Reports where a codec has failed, but not its message: parsers quote their input. */
+  /**
+   * Reports where a codec has failed, but only the record codec's message, because other parsers
+   * quote their input.
+   */
   private <T> T convert(String action, Callable<T> conversion) {
     try {
       return conversion.call();
     } catch (KeyRange.PairCodecRequiredException e) {
       throw e;
     } catch (Exception e) {
-      Fault fault =
-          CoreError.CODEC_FAILED.fault(
-              "Table %s cannot %s: its codec threw %s.", name, action, e.getClass().getName());
+      String reason =
+          e instanceof RecordFormat.MismatchException
+              ? String.valueOf(e.getMessage())
+              : "its codec threw %s.".formatted(e.getClass().getName());
+      Fault fault = CoreError.CODEC_FAILED.fault("Table %s cannot %s: %s", name, action, reason);
       fault.setStackTrace(e.getStackTrace());
       throw fault;
     }

@@ -3,6 +3,8 @@ package io.pawl.core;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * One unchanging state of the database, as a function reads it. It must not be used after the
@@ -32,9 +34,25 @@ public interface View {
    */
   <K, V> Page<K, V> scan(Table<K, V> table, KeyRange<K> range, int limit);
 
-  /** Reads all rows of a range, which must fit in {@link Transaction#MAX_READ_BYTES}. */
+  /**
+   * Reads all rows of a range, which must fit in {@link Transaction#MAX_READ_BYTES}. For a range
+   * that can grow, use {@link #stream}.
+   */
   default <K, V> List<Row<K, V>> scan(Table<K, V> table, KeyRange<K> range) {
     return scan(table, range, Integer.MAX_VALUE).rows();
+  }
+
+  /**
+   * Reads a range lazily, in the range's order. The stream loads one row at a time, so in a read or
+   * a watch, the range can have any size. Consume the stream before the function returns. It need
+   * not be closed.
+   *
+   * <p>In a transaction, the rows that the stream has loaded count toward the limits. The function
+   * may write meanwhile, and the stream sees the writes that lie ahead of it.
+   */
+  default <K, V> Stream<Row<K, V>> stream(Table<K, V> table, KeyRange<K> range) {
+    return StreamSupport.stream(
+        new RowCursor<>(range, rest -> scan(table, rest, 1)), /* parallel= */ false);
   }
 
   /**

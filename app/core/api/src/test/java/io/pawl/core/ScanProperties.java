@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Lists;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.domain.commit.CommitSlice;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
@@ -64,6 +67,7 @@ final class ScanProperties {
               removed.forEach(key -> tx.remove(TABLE, key));
               assertThat(pages(tx, TABLE, range, limit))
                   .isEqualTo(Lists.partition(expected, limit));
+              assertThat(tx.stream(TABLE, range)).isEqualTo(expected);
               assertThat(tx.count(TABLE, range)).isEqualTo(expected.size());
             }));
 
@@ -72,6 +76,7 @@ final class ScanProperties {
             view -> {
               assertThat(pages(view, TABLE, range, limit))
                   .isEqualTo(Lists.partition(expected, limit));
+              assertThat(view.stream(TABLE, range)).isEqualTo(expected);
               return assertThat(view.count(TABLE, range)).isEqualTo(expected.size());
             }));
   }
@@ -113,6 +118,27 @@ final class ScanProperties {
     assertThat(pages).map(List::size).containsExactly(2000, 500);
   }
 
+  @Example
+  void a_stream_loads_one_row_at_a_time_even_if_it_is_parallel_and_exceeds_any_page() {
+    BlockingDatabase database =
+        new Database(ScriptedReplica.bootstrapped(CommitSlice.CATALOG).calls).blocking();
+    AtomicInteger decoded = new AtomicInteger();
+    Codec<Integer> counting =
+        Codec.of(any -> new byte[Table.MAX_VALUE_BYTES], bytes -> decoded.incrementAndGet());
+    Table<Integer, Integer> blobs = Table.of("blob", Codec.INTEGER, counting);
+    IntStream.range(0, 9).forEach(key -> database.run(tx -> tx.put(blobs, key, 0)));
+
+    List<Integer> rowsReadAhead =
+        database.read(
+            view ->
+                view.stream(blobs, KeyRange.all())
+                    .parallel()
+                    .map(row -> decoded.get() - row.value())
+                    .toList());
+
+    assertThat(rowsReadAhead).hasSize(9).containsOnly(0);
+  }
+
   /** Stored keys must keep their meaning in every release. */
   @Example
   void the_encodings_are_fixed() throws Exception {
@@ -120,6 +146,11 @@ final class ScanProperties {
         .asHexString()
         .isEqualTo("6100FF00007FFFFFFFFFFFFFFF");
     assertThat(Codec.INTEGER.encode(1)).asHexString().isEqualTo("8000000000000001");
+    assertThat(Codec.INSTANT.encode(Instant.ofEpochSecond(-1, 2)))
+        .asHexString()
+        .isEqualTo("7FFFFFFFFFFFFFFF00000002");
+    assertThat(Codec.UUID.encode(new UUID(1, -1)))
+        .isEqualTo(Codec.UTF_8.encode("00000000-0000-0001-ffff-ffffffffffff"));
   }
 
   private static <K, V> List<List<Row<K, V>>> pages(

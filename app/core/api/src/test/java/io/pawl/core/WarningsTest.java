@@ -9,6 +9,7 @@ import static io.pawl.core.Warning.Kind.DISK_SPACE_LOW;
 import static io.pawl.core.Warning.Kind.KEK_REPLACEMENT_UNFINISHED;
 import static io.pawl.core.Warning.Kind.MEMBER_UNREACHABLE;
 import static io.pawl.core.Warning.Kind.ROW_LIMIT_NEAR;
+import static io.pawl.core.Warning.Kind.WATCH_FAILED;
 import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +76,29 @@ final class WarningsTest {
 
       ca.reissue(Duration.ofDays(8));
       awaitWarnings(node);
+    }
+  }
+
+  @Test
+  void a_growing_table_ends_a_watch_that_scans_it_but_not_one_that_streams_it() {
+    Table<Integer, byte[]> blobs = Table.of("blob", Codec.INTEGER, Codec.BYTES);
+    try (Nodes nodes = new Nodes(home, 1)) {
+      nodes.startAll(n -> builder(nodes, n));
+      Database database = nodes.database(0);
+      AtomicLong streamed = new AtomicLong();
+      Watch scanning = database.watch(view -> view.scan(blobs, KeyRange.all()), rows -> {});
+      Watch streaming =
+          database.watch(view -> view.stream(blobs, KeyRange.all()).count(), streamed::set);
+
+      IntStream.range(0, 9)
+          .forEach(
+              key -> join(database.run(tx -> tx.put(blobs, key, new byte[Table.MAX_VALUE_BYTES]))));
+      awaitMessage(nodes.get(0), WATCH_FAILED, "TRANSACTION_TOO_LARGE");
+      Deadline.await(() -> streamed.get() == 9);
+
+      scanning.close();
+      awaitWarnings(nodes.get(0));
+      assertThat(streaming.failure()).isEmpty();
     }
   }
 

@@ -193,7 +193,7 @@ public final class Run {
     }
     if (bytes > TransactionLimits.MAX_READ_BYTES) {
       throw CoreError.TRANSACTION_TOO_LARGE.fault(
-          "The rows of one scan exceed %s bytes. Scan the range in smaller pages.",
+          "The rows of one scan exceed %s bytes. Use View.stream, or scan the range in smaller pages.",
           TransactionLimits.MAX_READ_BYTES);
     }
     reserve(0, (int) bytes);

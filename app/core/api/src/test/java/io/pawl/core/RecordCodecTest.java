@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.google.common.base.Throwables;
+import io.pawl.domain.wire.Bytes;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How records can change between releases, and what a mistake tells the programmer. */
+final class RecordCodecTest {
+  private static final String SECRET = "4111-1111";
+
+  record Before(String number) {}
+
+  record After(String number, Optional<String> issuer) {}
+
+  record Required(String number, String issuer) {}
+
+  record Wallet(List<Before> cards, Set<Integer> pins) {
+    Wallet {
+      checkArgument(cards.size() < 2, "Too many cards: %s", cards);
+    }
+  }
+
+  @Test
+  void an_optional_component_can_be_added_and_removed_while_it_is_empty() {
+    Before before = new Before(SECRET);
+    After after = new After(SECRET, Optional.empty());
+
+    assertThat(table(After.class).decodeValue(table(Before.class).encodeValue(before)))
+        .isEqualTo(after);
+    assertThat(table(Before.class).decodeValue(table(After.class).encodeValue(after)))
+        .isEqualTo(before);
+  }
+
+  @Test
+  void a_component_can_become_optional() {
+    assertThat(table(Required.class).encodeValue(new Required(SECRET, "bank")))
+        .isEqualTo(table(After.class).encodeValue(new After(SECRET, Optional.of("bank"))));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"cards":[],"pins":[],"4111-1111":1}              | Wallet has a field other than [cards, pins]
+          {"cards":[{"number":"4111-1111","issuer":"a"}]}   | Before has a field other than [number]
+          {"cards":[{"number":"4111-1111"}]}                | Wallet.pins is null or missing
+          {"cards":[{"number":["4111-1111"]}]}              | Before.number contains null, or is not a valid
+          {"cards":["4111-1111"]}                           | Wallet.cards
+          {"cards":[],"pins":["4111-1111"]}                 | Wallet.pins
+          {"cards":[],"pins":[4294967296]}                  | Wallet.pins
+          {"cards":[],"pins":[1,1]}                         | Wallet.pins
+          "4111-1111"                                       | Wallet is not stored as a JSON object
+          {"cards":4111-1111}                               | Wallet is not readable as JSON
+          """)
+  void a_row_that_does_not_fit_is_rejected(String stored, String reason) {
+    assertRejected(() -> table(Wallet.class).decodeValue(Bytes.utf8(stored)), reason);
+  }
+
+  @Test
+  void the_message_of_a_constructor_is_withheld() {
+    Bytes stored =
+        Bytes.utf8("{\"cards\":[{\"number\":\"4111-1111\"},{\"number\":\"\"}],\"pins\":[]}");
+
+    assertRejected(
+        () -> table(Wallet.class).decodeValue(stored), "the constructor of Wallet threw");
+  }
+
+  @Test
+  @SuppressWarnings({"NullAway", "NullOptional"})
+  void a_value_that_json_cannot_keep_is_rejected() {
+    Wallet withNull = new Wallet(Collections.singletonList(null), Set.of());
+
+    assertRejected(
+        () -> table(After.class).encodeValue(new After(SECRET, null)), "After.issuer is null");
+    assertRejected(() -> table(Wallet.class).encodeValue(withNull), "Wallet.cards contains null");
+    assertRejected(
+        () -> table(Before.class).encodeValue(new Before(SECRET + "\ud800")), "Before.number");
+  }
+
+  @Test
+  void an_unsupported_type_fails_when_the_codec_is_created() {
+    record Any(Object part) {}
+    record Nested(Optional<Map<String, List<Any>>> parts) {}
+    record Generic<T>(T part) {}
+    record Twice(Optional<Optional<String>> part) {}
+    record ArrayKeys(Map<byte[], String> part) {}
+    record Ambiguous(int part, int part_) {}
+
+    Map.<Class<? extends Record>, String>of(
+            Nested.class, "Any.part uses the unsupported type java.lang.Object",
+            Generic.class, "Generic.part uses the unsupported type T",
+            Twice.class, "Twice.part uses the unsupported type",
+            ArrayKeys.class, "ArrayKeys.part has a map whose keys are of type byte[]",
+            Ambiguous.class, "Ambiguous.part_ has the same name")
+        .forEach(
+            (type, reason) ->
+                assertThatIllegalArgumentException()
+                    .isThrownBy(() -> Codec.record(type))
+                    .withMessageContaining(reason));
+  }
+
+  @Test
+  void no_part_of_a_key_can_be_a_record() {
+    Codec<Before> json = Codec.record(Before.class);
+
+    assertThat(
+            List.<Codec<?>>of(
+                json,
+                Codec.pair(json, Codec.LONG),
+                Codec.pair(Codec.LONG, json),
+                json.map(Before::new, Before::number)))
+        .allSatisfy(
+            keys ->
+                assertThatThrownBy(() -> Table.of("card", keys, json))
+                    .hasMessageContainingAll("Table card", "Codec.pair"));
+  }
+
+  private static <T extends Record> Table<String, T> table(Class<T> type) {
+    return Table.of("card", Codec.UTF_8, Codec.record(type));
+  }
+
+  private static void assertRejected(ThrowingCallable mistake, String reason) {
+    Throwable failure = catchThrowable(mistake);
+
+    assertThat(failure).hasMessageContainingAll("CODEC_FAILED: Table card", reason);
+    assertThat(Throwables.getStackTraceAsString(failure)).doesNotContain(SECRET);
+  }
+}
