@@ -7,6 +7,7 @@ import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.Progress;
 import io.pawl.app.cli.offline.BackupCheck;
+import io.pawl.app.cli.offline.BackupExport;
 import io.pawl.app.cli.offline.BackupTables;
 import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
@@ -30,7 +31,8 @@ import picocli.CommandLine.Parameters;
     subcommands = {
       BackupCommand.Create.class,
       BackupCommand.Check.class,
-      BackupCommand.ListContents.class
+      BackupCommand.ListContents.class,
+      BackupCommand.Export.class
     })
 public final class BackupCommand extends PawlCommand {
 
@@ -152,6 +154,51 @@ public final class BackupCommand extends PawlCommand {
         SnapshotFile backup, Kek kek, String prefix, Console console) {
       backup.forEachRow((key, row) -> CommitSlice.CATALOG.slices().requireTableOf(key));
       return Stream.of(new Tables(List.of()));
+    }
+  }
+
+  /** Prints the rows of an application's backup. */
+  @Command(
+      name = "export",
+      description = {
+        "Print the rows of an application's backup offline, as JSON lines.",
+        "The output is plaintext. Text and records are readable, and other bytes are in hex."
+      },
+      footer = "pawl backup export pawl.backup card --kek kek")
+  public static final class Export extends OfflineCommand {
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "TABLE",
+        description = "Table to print. Default: all.")
+    private Optional<String> table = Optional.empty();
+
+    @Override
+    protected Stream<? extends Record> read(Path file, Kek kek, Console console) {
+      SnapshotFile backup = authenticate(file, kek);
+      List<String> selected = selectTables(file, backup);
+      BackupExport.forEachRow(backup, kek, selected::contains, row -> print(console, row));
+      return Stream.empty();
+    }
+
+    /**
+     * Fails if there is nothing to print, so that a typo or a wrong file does not pass for an
+     * export.
+     */
+    private List<String> selectTables(Path file, SnapshotFile backup) {
+      List<String> names =
+          BackupTables.of(backup).orElse(List.of()).stream().map(BackupTables.Size::table).toList();
+      if (names.isEmpty()) {
+        throw usageError(
+            "%s has no rows of an application. See what it contains with `pawl backup list`."
+                .formatted(file));
+      }
+      if (table.isPresent() && !names.contains(table.get())) {
+        throw usageError(
+            "%s has no rows in table '%s'. Choose one of: %s."
+                .formatted(file, table.get(), String.join(", ", names)));
+      }
+      return table.map(List::of).orElse(names);
     }
   }
 }

@@ -35,7 +35,8 @@ import picocli.CommandLine.Parameters;
       SecretBackupCommand.Create.class,
       SecretBackupCommand.Check.class,
       SecretBackupCommand.ListVersions.class,
-      SecretBackupCommand.Get.class
+      SecretBackupCommand.Get.class,
+      BackupCommand.Export.class
     })
 final class SecretBackupCommand extends PawlCommand {
 

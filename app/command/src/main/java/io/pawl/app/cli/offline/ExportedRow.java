@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.offline;
+
+import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.wire.Bytes;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/**
+ * One line of an export. It has either the readable or the hexadecimal form of the key, and
+ * likewise of the value. Each form determines the stored bytes exactly.
+ *
+ * @param key present if the key is valid UTF-8
+ * @param value present if the value is valid UTF-8: an object for a record, and otherwise a string
+ */
+public record ExportedRow(
+    String table,
+    Optional<String> key,
+    Optional<String> keyHex,
+    Optional<Object> value,
+    Optional<String> valueHex) {
+
+  static ExportedRow of(String table, Bytes key, Bytes value) {
+    Optional<String> keyText = key.decodeUtf8();
+    Optional<String> valueText = value.decodeUtf8();
+    return new ExportedRow(
+        table,
+        keyText,
+        keyText.isPresent() ? Optional.empty() : Optional.of(hex(key)),
+        valueText.map(ExportedRow::objectOrText),
+        valueText.isPresent() ? Optional.empty() : Optional.of(hex(value)));
+  }
+
+  private static String hex(Bytes bytes) {
+    return HexFormat.of().formatHex(bytes.toArray());
+  }
+
+  /** Returns an object only if it prints as exactly this text, as those of the record codec do. */
+  private static Object objectOrText(String text) {
+    try {
+      Object json = text.startsWith("{") ? Json.read(text) : null;
+      return json != null && Json.write(json).equals(text) ? json : text;
+    } catch (Fault notJson) {
+      return text;
+    }
+  }
+
+  /** The line of JSON, which contains plaintext. */
+  @Override
+  public String toString() {
+    return Json.write(this);
+  }
+}
