@@ -635,6 +635,7 @@
               <include>app/secrets/console/*/src/*/java/**/*.java</include>
               <include>docs/core/notebook/src/*/java/**/*.java</include>
               <include>docs/core/card-service/src/*/java/**/*.java</include>
+              <include>docs/core/reminders/src/*/java/**/*.java</include>
               <include>docs/core/sqlite-engine/src/*/java/**/*.java</include>
               <include>ports/*/src/*/java/**/*.java</include>
             </includes>

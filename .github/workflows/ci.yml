@@ -41,7 +41,7 @@ jobs:
       fail-fast: false
       matrix:
         # The default steps, and those that a release also requires.
-        arguments: ["", core_alone, long_tests, cards runbook javadoc calls example property engine campaign kills release jdk_25]
+        arguments: ["", core_alone, long_tests, getting_started cards runbook javadoc calls example property engine campaign kills release jdk_25]
     steps:
       - uses: actions/checkout@v5
         with:

@@ -54,6 +54,8 @@ final class ApiTest {
     "docs/core/notebook/src/test, TESTS",
     "docs/core/card-service/src/main, APPLICATIONS",
     "docs/core/card-service/src/test, TESTS",
+    "docs/core/reminders/src/main, APPLICATIONS",
+    "docs/core/reminders/src/test, TESTS",
     "docs/core/sqlite-engine/src/main, ADAPTERS",
     "docs/core/sqlite-engine/src/test, TESTS"
   })

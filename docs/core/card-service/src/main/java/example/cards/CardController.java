@@ -93,7 +93,7 @@ record CardController(Cards cards, PageSize pageSize) {
 
   @GetMapping("/report")
   Report report() {
-    return Report.read(cards.database(), /* pageSize= */ 1000).join();
+    return Report.read(cards.database()).join();
   }
 
   @PutMapping("/settings/page-size")

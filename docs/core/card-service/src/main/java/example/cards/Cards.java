@@ -27,27 +27,26 @@ import java.util.concurrent.CompletableFuture;
  * @param batchSize how many cards one transaction of a sweep removes
  */
 record Cards(Database database, int batchSize) {
-  private static final Codec<UUID> ID = Codec.UTF_8.map(UUID::toString, UUID::fromString);
   private static final Codec<CardNumber> NUMBER =
       Codec.UTF_8.map(CardNumber::digits, CardNumber::new);
 
   /** The merchants that can use the service. Only the keys matter. */
-  static final Table<UUID, String> MERCHANTS = Table.of("merchant", ID, Codec.UTF_8);
+  static final Table<UUID, String> MERCHANTS = Table.of("merchant", Codec.UUID, Codec.UTF_8);
 
   /** The deleted merchants whose cards have yet to be removed. Only the keys matter. */
-  static final Table<UUID, String> DELETED = Table.of("deleted-merchant", ID, Codec.UTF_8);
+  static final Table<UUID, String> DELETED = Table.of("deleted-merchant", Codec.UUID, Codec.UTF_8);
 
   /** By merchant and token. */
   static final Table<Pair<UUID, UUID>, Card> CARDS =
-      Table.of("card", Codec.pair(ID, ID), Card.CODEC);
+      Table.of("card", Codec.pair(Codec.UUID, Codec.UUID), Codec.record(Card.class));
 
   /** The unique index: each card's token, by merchant and number. Pawl encrypts keys too. */
   static final Table<Pair<UUID, CardNumber>, UUID> BY_NUMBER =
-      Table.of("card-by-number", Codec.pair(ID, NUMBER), ID);
+      Table.of("card-by-number", Codec.pair(Codec.UUID, NUMBER), Codec.UUID);
 
-  /** Each card's merchant, by the epoch second of its expiry and its token. */
-  static final Table<Pair<Long, UUID>, UUID> BY_EXPIRY =
-      Table.of("card-by-expiry", Codec.pair(Codec.LONG, ID), ID);
+  /** Each card's merchant, by its expiry and its token. */
+  static final Table<Pair<Instant, UUID>, UUID> BY_EXPIRY =
+      Table.of("card-by-expiry", Codec.pair(Codec.INSTANT, Codec.UUID), Codec.UUID);
 
   CompletableFuture<Void> addMerchant(UUID merchant) {
     return database.run(
@@ -140,12 +139,13 @@ record Cards(Database database, int batchSize) {
 
   /** Removes some expired cards, and returns whether there may be more. */
   CompletableFuture<Boolean> expireBatch(Instant now) {
-    Pair<Long, UUID> firstUnexpired = Pair.of(now.getEpochSecond(), new UUID(0, 0));
-    KeyRange<Pair<Long, UUID>> expired = KeyRange.<Pair<Long, UUID>>all().before(firstUnexpired);
+    Pair<Instant, UUID> firstUnexpired = Pair.of(now, new UUID(0, 0));
+    KeyRange<Pair<Instant, UUID>> expired =
+        KeyRange.<Pair<Instant, UUID>>all().before(firstUnexpired);
     return database.transact(
         tx -> {
-          Page<Pair<Long, UUID>, UUID> page = tx.scan(BY_EXPIRY, expired, batchSize);
-          for (Row<Pair<Long, UUID>, UUID> row : page.rows()) {
+          Page<Pair<Instant, UUID>, UUID> page = tx.scan(BY_EXPIRY, expired, batchSize);
+          for (Row<Pair<Instant, UUID>, UUID> row : page.rows()) {
             UUID merchant = row.value();
             remove(tx, merchant, find(tx, merchant, row.key().second()));
           }
@@ -166,12 +166,12 @@ record Cards(Database database, int batchSize) {
   private static void put(Transaction tx, UUID merchant, Card card) {
     tx.put(CARDS, Pair.of(merchant, card.token()), card);
     tx.put(BY_NUMBER, Pair.of(merchant, card.number()), card.token());
-    tx.put(BY_EXPIRY, Pair.of(card.expiresAt().getEpochSecond(), card.token()), merchant);
+    tx.put(BY_EXPIRY, Pair.of(card.expiresAt(), card.token()), merchant);
   }
 
   private static void remove(Transaction tx, UUID merchant, Card card) {
     tx.remove(CARDS, Pair.of(merchant, card.token()));
     tx.remove(BY_NUMBER, Pair.of(merchant, card.number()));
-    tx.remove(BY_EXPIRY, Pair.of(card.expiresAt().getEpochSecond(), card.token()));
+    tx.remove(BY_EXPIRY, Pair.of(card.expiresAt(), card.token()));
   }
 }

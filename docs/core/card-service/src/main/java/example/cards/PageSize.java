@@ -9,12 +9,12 @@ import io.pawl.core.Database;
 import io.pawl.core.Table;
 import io.pawl.core.Watch;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * The default length of a listing: a setting that is stored once, and that every instance keeps in
  * memory. An instance uses the default until its node has first caught up. During an outage, it
- * keeps the last value that it has seen. Neither does harm for this setting.
+ * keeps the last value that it has seen. Neither does harm for this setting. If the watch fails,
+ * the node's health has a warning.
  */
 final class PageSize implements AutoCloseable {
   private static final Table<String, Integer> SETTINGS =
@@ -32,11 +32,7 @@ final class PageSize implements AutoCloseable {
         database.watch(view -> view.get(SETTINGS, NAME).orElse(DEFAULT), size -> current = size);
   }
 
-  /** Fails once the watch has ended, because the value would then never change again. */
   int get() {
-    if (watch.failure().isPresent()) {
-      throw new CompletionException(watch.failure().get());
-    }
     return current;
   }
 

@@ -66,7 +66,7 @@ class CardsTest {
               assertIndexesMatchCards(cluster);
               assertAcknowledgedCardsAreKept(cluster, attempts);
               assertOneRenewalWinsEachVersion(attempts);
-              assertThat(cluster.call(db -> Report.read(db, BATCH_SIZE)).cards())
+              assertThat(cluster.call(Report::read).cards())
                   .isEqualTo(rows(cluster, Cards.CARDS).size());
             });
   }
@@ -147,9 +147,7 @@ class CardsTest {
         .map(row -> new Row<>(Pair.of(row.key().first(), row.value().number()), row.key().second()))
         .containsExactlyInAnyOrderElementsOf(rows(cluster, Cards.BY_NUMBER));
     assertThat(cards)
-        .map(
-            row ->
-                new Row<>(Pair.of(FUTURE.getEpochSecond(), row.key().second()), row.key().first()))
+        .map(row -> new Row<>(Pair.of(FUTURE, row.key().second()), row.key().first()))
         .containsExactlyInAnyOrderElementsOf(rows(cluster, Cards.BY_EXPIRY));
   }
 

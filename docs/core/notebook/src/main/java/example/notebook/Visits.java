@@ -2,16 +2,27 @@
 package example.notebook;
 
 import io.pawl.core.Codec;
+import io.pawl.core.Database;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
 import io.pawl.core.Table;
-import io.pawl.core.Transaction;
 import java.nio.file.Path;
 import java.util.List;
 
 public final class Visits {
   static final Table<String, Long> VISITS = Table.of("visit", Codec.UTF_8, Codec.LONG);
+
+  static long visit(Database database, String page) {
+    return database
+        .blocking()
+        .transact(
+            tx -> {
+              long count = tx.get(VISITS, page).orElse(0L) + 1;
+              tx.put(VISITS, page, count);
+              return count;
+            });
+  }
 
   public static void main(String[] args) {
     Path kek = Path.of("kek"); // The data is unreadable without this key.
@@ -22,13 +33,7 @@ public final class Visits {
       builder.create();
     }
     try (Node node = builder.start()) {
-      System.out.println("Visit " + node.database().transact(Visits::increment).join());
+      System.out.println("Visit " + visit(node.database(), "home"));
     }
-  }
-
-  static long increment(Transaction tx) {
-    long count = tx.get(VISITS, "home").orElse(0L) + 1;
-    tx.put(VISITS, "home", count);
-    return count;
   }
 }

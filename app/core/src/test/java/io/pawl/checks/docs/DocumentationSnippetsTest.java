@@ -17,12 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The code snippets in the documentation are quoted verbatim from programs that are tested. */
 final class DocumentationSnippetsTest {
-  private static final Path NOTEBOOK =
-      ROOT.resolve("docs/core/notebook/src/main/java/example/notebook");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```(?:java|xml)\\n(.*?)```");
 
   @ParameterizedTest
   @CsvSource({
+    "docs/core/getting-started.md, docs/core/reminders/src/main/java/example/reminders/Reminders.java docs/core/reminders/src/main/java/example/reminders/Main.java docs/core/reminders/src/test/java/example/reminders/RemindersTest.java",
     "docs/core/card-service.md, docs/core/card-service/pom.xml docs/core/card-service/src/main/java/example/cards/Cards.java",
     "docs/core/property-test-an-application.md, docs/core/notebook/pom.xml docs/core/notebook/src/test/java/example/notebook/NotebookTest.java app/core/simulation/src/test/java/io/pawl/core/simulation/ApiKeysCheck.java",
     "docs/core/add-a-storage-engine.md, app/core/simulation/src/test/java/io/pawl/core/simulation/EngineSwapTest.java",
@@ -49,19 +48,10 @@ final class DocumentationSnippetsTest {
         .allSatisfy(layout -> assertThat(page.text()).contains("```\n" + layout + "\n```"));
   }
 
-  /** The tutorial compiles and runs this program. */
-  @Test
-  void the_readme_shows_a_whole_program() throws IOException {
-    String program = Files.readString(NOTEBOOK.resolve("Visits.java"));
-
-    assertThat(ROOT.resolve("README.md"))
-        .content()
-        .contains("```java\n" + program.substring(program.indexOf("import ")) + "```");
-  }
-
   @ParameterizedTest
   @CsvSource({
-    "build-on-the-core, Shop",
+    "model-data, Shop",
+    "transactions, Shop",
     "read-and-watch, Shop",
     "run-a-job-on-one-instance, JobLease"
   })

@@ -4,9 +4,6 @@ package io.pawl.core.simulation;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import com.google.common.io.ByteArrayDataInput;
-import com.google.common.io.ByteArrayDataOutput;
-import com.google.common.io.ByteStreams;
 import io.pawl.core.Codec;
 import io.pawl.core.Database;
 import io.pawl.core.KeyRange;
@@ -23,40 +20,23 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
-/** The application that docs/core/build-on-the-core.md and read-and-watch.md quote. */
+/** The application that the guides in docs/core quote. */
 record Shop(Database database) {
-  static final Codec<UUID> ID = Codec.UTF_8.map(UUID::toString, UUID::fromString);
-  static final Table<UUID, Long> BALANCES = Table.of("balance", ID, Codec.LONG);
+  static final Table<UUID, Long> BALANCES = Table.of("balance", Codec.UUID, Codec.LONG);
   static final Table<UUID, Customer> CUSTOMERS =
-      Table.of("customer", ID, Codec.of(Customer::toBytes, Customer::parse));
+      Table.of("customer", Codec.UUID, Codec.record(Customer.class));
 
-  static final Table<String, UUID> BY_EMAIL = Table.of("customer-by-email", Codec.UTF_8, ID);
+  static final Table<String, UUID> BY_EMAIL =
+      Table.of("customer-by-email", Codec.UTF_8, Codec.UUID);
 
   /** By customer and order number. */
   static final Table<Pair<UUID, Long>, String> ORDERS =
-      Table.of("order", Codec.pair(ID, Codec.LONG), Codec.UTF_8);
+      Table.of("order", Codec.pair(Codec.UUID, Codec.LONG), Codec.UTF_8);
 
   /** The balance after each deposit, by the id of its payment. */
-  static final Table<UUID, Long> RECEIPTS = Table.of("receipt", ID, Codec.LONG);
+  static final Table<UUID, Long> RECEIPTS = Table.of("receipt", Codec.UUID, Codec.LONG);
 
-  record Customer(String email, String language) {
-    byte[] toBytes() {
-      ByteArrayDataOutput out = ByteStreams.newDataOutput();
-      out.writeByte(2);
-      out.writeUTF(email);
-      out.writeUTF(language);
-      return out.toByteArray();
-    }
-
-    static Customer parse(byte[] bytes) {
-      ByteArrayDataInput in = ByteStreams.newDataInput(bytes);
-      return switch (in.readByte()) {
-        case 1 -> new Customer(in.readUTF(), "en");
-        case 2 -> new Customer(in.readUTF(), in.readUTF());
-        default -> throw new IllegalArgumentException("Unknown format.");
-      };
-    }
-  }
+  record Customer(String email, Optional<String> language) {}
 
   CompletableFuture<Long> withdraw(UUID customer, long amount) {
     return database.transact(
@@ -105,16 +85,7 @@ record Shop(Database database) {
   CompletableFuture<Long> totalBalance() {
     return database.read(
         Duration.ofMinutes(5),
-        view -> {
-          long total = 0;
-          Optional<KeyRange<UUID>> rest = Optional.of(KeyRange.all());
-          while (rest.isPresent()) {
-            Page<UUID, Long> page = view.scan(BALANCES, rest.get(), 1000);
-            total += page.rows().stream().mapToLong(Row::value).sum();
-            rest = page.next();
-          }
-          return total;
-        });
+        view -> view.stream(BALANCES, KeyRange.all()).mapToLong(Row::value).sum());
   }
 
   Watch watchBalance(UUID customer, LongConsumer display) {

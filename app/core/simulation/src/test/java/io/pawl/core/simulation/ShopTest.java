@@ -4,10 +4,8 @@ package io.pawl.core.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.core.Codec;
 import io.pawl.core.KeyRange;
 import io.pawl.core.Pair;
-import io.pawl.core.Table;
 import io.pawl.core.Transaction;
 import io.pawl.core.Watch;
 import io.pawl.core.simulation.Shop.Customer;
@@ -40,7 +38,7 @@ final class ShopTest {
 
   @Test
   void an_address_is_taken_until_its_owner_changes_it() {
-    Customer customer = new Customer("first@example.com", "en");
+    Customer customer = new Customer("first@example.com", Optional.of("en"));
     simulate(
         (cluster, shop) -> {
           cluster.await(shop.save(ALICE, customer));
@@ -48,21 +46,8 @@ final class ShopTest {
           assertThatThrownBy(() -> cluster.await(shop.save(BOB, customer)))
               .hasRootCauseMessage("The address is taken.");
 
-          cluster.await(shop.save(ALICE, new Customer("second@example.com", "en")));
+          cluster.await(shop.save(ALICE, new Customer("second@example.com", Optional.of("en"))));
           cluster.await(shop.save(BOB, customer));
-        });
-  }
-
-  @Test
-  void a_row_in_the_old_format_is_still_read() {
-    Table<UUID, byte[]> stored = Table.of("customer", Shop.ID, Codec.BYTES);
-    simulate(
-        (cluster, shop) -> {
-          cluster.await(shop.database().run(tx -> tx.put(stored, BOB, new byte[] {1, 0, 1, 'b'})));
-
-          Optional<Customer> read =
-              cluster.call(db -> db.transact(tx -> tx.get(Shop.CUSTOMERS, BOB)));
-          assertThat(read).contains(new Customer("b", "en"));
         });
   }
 
