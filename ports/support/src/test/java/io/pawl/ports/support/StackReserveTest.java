@@ -10,31 +10,36 @@ final class StackReserveTest {
   /** The JVM walks the whole stack at each overflow, so a small one saves time. */
   private static final int STACK_BYTES = 224 << 10;
 
+  private int refusedBySmall;
+  private int refusedOnlyByLarge;
+
+  /** Compares both on one stack, because the sizes of frames change whenever the JIT compiles. */
   @Test
   void a_larger_reserve_overflows_further_from_the_end_of_the_stack() {
-    int small = framesRefusedBy(StackReserve.SMALL);
-    int large = framesRefusedBy(StackReserve.LARGE);
+    StackReserve.LARGE.require(); // Links the code while there is enough stack.
 
-    assertThat(small).isGreaterThan(10).isLessThan(large);
-  }
-
-  private static int framesRefusedBy(StackReserve reserve) {
-    reserve.require(); // Links the code while there is enough stack.
-    int[] refusals = {0};
     CompletableFuture.runAsync(
-            () -> recurse(reserve, refusals),
-            task -> new Thread(null, task, "small-stack", STACK_BYTES).start())
+            this::recurse, task -> new Thread(null, task, "small-stack", STACK_BYTES).start())
         .join();
-    return refusals[0];
+
+    assertThat(refusedBySmall).isGreaterThan(10);
+    assertThat(refusedOnlyByLarge).isGreaterThan(10);
   }
 
+  /** Overflows the stack, and then unwinds it until both reserves fit. */
   @SuppressWarnings("InfiniteRecursion")
-  private static void recurse(StackReserve reserve, int[] refusals) {
+  private void recurse() {
     try {
-      recurse(reserve, refusals);
+      recurse();
     } catch (StackOverflowError e) {
-      refusals[0]++;
-      reserve.require();
+      try {
+        StackReserve.SMALL.require();
+      } catch (StackOverflowError refusal) {
+        refusedBySmall++;
+        throw refusal;
+      }
+      refusedOnlyByLarge++;
+      StackReserve.LARGE.require();
     }
   }
 }
