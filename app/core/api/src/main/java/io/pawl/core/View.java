@@ -48,7 +48,12 @@ public interface View {
    * not be closed.
    *
    * <p>In a transaction, the rows that the stream has loaded count toward the limits. The function
-   * may write meanwhile, and the stream sees the writes that lie ahead of it.
+   * may replace or remove rows as it goes. If the stream reaches a row that was put after the
+   * stream was created, it throws {@link IllegalStateException}, because a row that has moved would
+   * be processed twice.
+   *
+   * <p>The JDK buffers rows for some operations, such as {@code sorted}, or {@code iterator} after
+   * {@code flatMap}.
    */
   default <K, V> Stream<Row<K, V>> stream(Table<K, V> table, KeyRange<K> range) {
     return StreamSupport.stream(

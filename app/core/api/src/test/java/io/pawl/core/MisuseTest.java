@@ -147,6 +147,20 @@ final class MisuseTest {
   }
 
   @Test
+  void a_stream_that_would_process_a_moved_row_again() {
+    KeyRange<String> range = KeyRange.between("key", "key++");
+
+    assertRejected(
+        tx -> tx.stream(ENTRIES, range).forEach(row -> tx.put(ENTRIES, row.key() + "+", "")),
+        "Collect the rows with toList()");
+    run(
+        tx -> {
+          tx.stream(ENTRIES, range).forEach(row -> tx.put(ENTRIES, row.key(), "in place"));
+          assertThat(tx.stream(ENTRIES, range)).containsExactly(new Row<>("key", "in place"));
+        });
+  }
+
+  @Test
   void use_after_the_function_has_returned() {
     Transaction leaked = member.await(database.transact(tx -> tx));
 
