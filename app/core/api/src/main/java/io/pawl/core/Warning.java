@@ -52,7 +52,10 @@ public record Warning(Kind kind, String message) {
      * This node's clock has jumped, or disagrees with the others'. It rotates no keys meanwhile.
      */
     CLOCK_UNTRUSTED,
-    /** A {@link Watch} on this node has failed, and the application has not closed it yet. */
+    /**
+     * A {@link Watch} on this node has failed, and the application has not closed it yet. Like any
+     * warning, it appears and ends with the node's next {@linkplain Node#health check}.
+     */
     WATCH_FAILED
   }
 

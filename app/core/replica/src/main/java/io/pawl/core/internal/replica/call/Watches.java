@@ -148,9 +148,12 @@ public final class Watches {
   }
 
   void reportFailure(Throwable failure) {
+    Throwable location = new Throwable("The message is withheld.");
+    location.setStackTrace(failure.getStackTrace());
     LOG.warn(
-        "A watch has ended with {}. Its listener's onFailure method gets the details.",
-        nameOf(failure));
+        "A watch has ended with {}. Watch.failure and the listener's onFailure have the details.",
+        nameOf(failure),
+        location);
     failureObserver.accept(failure);
   }
 
