@@ -85,8 +85,8 @@ public sealed class Codec<T> permits PairCodec {
    *
    * <p>A later release can add an {@code Optional} component, which is empty in existing rows. <b>A
    * row with a field that the record lacks fails with {@code CODEC_FAILED},</b> so that an earlier
-   * release neither ignores nor drops the field. Leave a new component empty until every node has
-   * it.
+   * release cannot read the row and write it back without that field. Do not start to set a new
+   * component until every node has it.
    *
    * @throws IllegalArgumentException if any component has an unsupported type
    */

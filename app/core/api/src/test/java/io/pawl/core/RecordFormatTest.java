@@ -49,7 +49,7 @@ final class RecordFormatTest {
       BigInteger huge) {}
 
   @SuppressWarnings("ArrayRecordComponent")
-  record Texts(String text, char letter, UUID id, URI homePage, byte[] bytes, Status default_) {}
+  record Texts(String text, char letter, UUID id, URI homePageURL, byte[] bytes, Status default_) {}
 
   record Times(
       Instant instant,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol.json;
 
-import com.google.common.base.CaseFormat;
+import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the instances of one record class apart, and puts them together, using reflection. */
@@ -24,6 +25,11 @@ final class JsonRecord {
           return new JsonRecord(type);
         }
       };
+
+  /**
+   * A run of capitals starts one word, so {@code ownerID} and {@code ownerId} are the same field.
+   */
+  private static final Pattern WORD_START = Pattern.compile("(?<=[^A-Z])(?=[A-Z])");
 
   private final List<Component> components;
   private final Constructor<?> constructor;
@@ -38,7 +44,7 @@ final class JsonRecord {
       component.getAccessor().setAccessible(true);
       String name = CharMatcher.is('_').trimTrailingFrom(component.getName());
       return new Component(
-          CaseFormat.LOWER_CAMEL.to(CaseFormat.LOWER_UNDERSCORE, name),
+          Ascii.toLowerCase(WORD_START.matcher(name).replaceAll("_")),
           component.getGenericType(),
           component.getAccessor());
     }

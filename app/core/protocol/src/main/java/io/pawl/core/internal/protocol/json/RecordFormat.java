@@ -65,7 +65,8 @@ public final class RecordFormat<T extends Record> {
     @Override
     public RuntimeException invalid(JsonRecord.Component component) {
       return new MismatchException(
-          "%s contains null, or is not a valid %s.", component, component.type().getTypeName());
+          "%s contains null, or is not a valid %s. If the row is stored, another release may have written it, for example with a new enum constant.",
+          component, component.type().getTypeName());
     }
 
     /** Withholds the message, in which the application may have quoted a value. */
