@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Converts between the values of one Java type and the maps, lists and scalars of parsed JSON.
  *
  * <p>Both methods throw {@link IllegalArgumentException} if their argument does not fit the type.
- * Its message may quote a value, so the enclosing record replaces it with one of {@link
- * Mismatches}.
+ * Its message may quote a value, so the enclosing record replaces it with one from its {@link
+ * Dialect}.
  */
 interface Binding {
   Object toJson(@Nullable Object value);

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the binding of a record, and of every type that the record can contain. */
 final class Bindings {
-  private final Mismatches mismatches;
+  private final Dialect dialect;
 
   /** Includes the records that are still being bound, so that a recursive type is bound once. */
   private final Map<Class<?>, RecordBinding> records = new HashMap<>();
 
-  private Bindings(Mismatches mismatches) {
-    this.mismatches = mismatches;
+  private Bindings(Dialect dialect) {
+    this.dialect = dialect;
   }
 
   /**
@@ -32,9 +32,9 @@ final class Bindings {
    *
    * @throws IllegalArgumentException if any component has an unsupported type
    */
-  static RecordBinding of(Class<?> type, Mismatches mismatches) {
+  static RecordBinding of(Class<?> type, Dialect dialect) {
     checkArgument(type.isRecord(), "%s is not a record.", type.getName());
-    return new Bindings(mismatches).ofRecord(type);
+    return new Bindings(dialect).ofRecord(type);
   }
 
   private RecordBinding ofRecord(Class<?> type) {
@@ -42,7 +42,7 @@ final class Bindings {
     if (known != null) {
       return known;
     }
-    RecordBinding binding = new RecordBinding(JsonRecord.of(type), mismatches);
+    RecordBinding binding = new RecordBinding(JsonRecord.of(type), dialect);
     records.put(type, binding);
     for (Component component : JsonRecord.of(type).components()) {
       boolean isOptional = isGeneric(component.type(), Optional.class);
@@ -53,6 +53,9 @@ final class Bindings {
   }
 
   private Binding ofType(Type type, Component owner) {
+    if (type == Object.class && dialect.allowsUntypedValues()) {
+      return new UntypedBinding();
+    }
     if (isGeneric(type, List.class)) {
       return new ListBinding(ofType(argumentOf(type, 0), owner));
     }
@@ -92,6 +95,18 @@ final class Bindings {
 
   private static Type argumentOf(Type generic, int index) {
     return ((ParameterizedType) generic).getActualTypeArguments()[index];
+  }
+
+  private record UntypedBinding() implements Binding {
+    @Override
+    public Object toJson(@Nullable Object value) {
+      return Binding.expect(Object.class, value);
+    }
+
+    @Override
+    public Object fromJson(@Nullable Object json) {
+      return Binding.expect(Object.class, json);
+    }
   }
 
   private record ListBinding(Binding elements) implements Binding {

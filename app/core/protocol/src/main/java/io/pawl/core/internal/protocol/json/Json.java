@@ -55,16 +55,16 @@ public final class Json {
   /** Memory per control character, whose escape sequence is six characters long. */
   private static final long BYTES_PER_ESCAPE = 6 * BYTES_PER_CHARACTER;
 
-  private static final ClassValue<RecordBinding> REQUESTS = bindings(MessageMismatches.REQUEST);
-  private static final ClassValue<RecordBinding> RESPONSES = bindings(MessageMismatches.RESPONSE);
+  private static final ClassValue<RecordBinding> REQUESTS = bindings(MessageDialect.REQUEST);
+  private static final ClassValue<RecordBinding> RESPONSES = bindings(MessageDialect.RESPONSE);
 
   private Json() {}
 
-  private static ClassValue<RecordBinding> bindings(Mismatches mismatches) {
+  private static ClassValue<RecordBinding> bindings(Dialect dialect) {
     return new ClassValue<>() {
       @Override
       protected RecordBinding computeValue(Class<?> type) {
-        return Bindings.of(type, mismatches);
+        return Bindings.of(type, dialect);
       }
     };
   }

@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 /** Binds a record to an object, with a field for each component that is not an empty optional. */
 final class RecordBinding implements Binding {
   private final JsonRecord type;
-  private final Mismatches mismatches;
+  private final Dialect dialect;
   private final Map<String, Field> fields = new LinkedHashMap<>();
 
   /** For an optional component, the binding is that of its content. */
   private record Field(Component component, Binding binding, boolean isOptional) {}
 
-  RecordBinding(JsonRecord type, Mismatches mismatches) {
+  RecordBinding(JsonRecord type, Dialect dialect) {
     this.type = type;
-    this.mismatches = mismatches;
+    this.dialect = dialect;
   }
 
   /**
@@ -46,20 +46,20 @@ final class RecordBinding implements Binding {
   private Optional<Object> write(Field field, Record source) {
     Object value = field.component().valueIn(source);
     if (value == null) {
-      throw mismatches.missing(field.component());
+      throw dialect.missing(field.component());
     }
     Optional<?> content = field.isOptional() ? (Optional<?>) value : Optional.of(value);
     try {
       return content.map(field.binding()::toJson);
     } catch (IllegalArgumentException e) {
-      throw mismatches.invalid(field.component());
+      throw dialect.invalid(field.component());
     }
   }
 
   /** Like {@link #fromJson}, for a whole document, which has no enclosing record. */
   Object fromDocument(@Nullable Object json) {
     if (!(json instanceof Map)) {
-      throw mismatches.notAnObject(type);
+      throw dialect.notAnObject(type);
     }
     return fromJson(json);
   }
@@ -68,12 +68,12 @@ final class RecordBinding implements Binding {
   public Object fromJson(@Nullable Object json) {
     Map<?, ?> object = Binding.expect(Map.class, json);
     if (!fields.keySet().containsAll(object.keySet())) {
-      mismatches.onUnknownField(type);
+      dialect.onUnknownField(type);
     }
     try {
       return type.create(fields.values().stream().map(field -> read(field, object)).toArray());
     } catch (InvocationTargetException e) {
-      throw mismatches.rejectedByConstructor(type, e.getTargetException());
+      throw dialect.rejectedByConstructor(type, e.getTargetException());
     }
   }
 
@@ -83,10 +83,8 @@ final class RecordBinding implements Binding {
       value =
           Optional.ofNullable(object.get(field.component().field())).map(field.binding()::fromJson);
     } catch (IllegalArgumentException e) {
-      throw mismatches.invalid(field.component());
+      throw dialect.invalid(field.component());
     }
-    return field.isOptional()
-        ? value
-        : value.orElseThrow(() -> mismatches.missing(field.component()));
+    return field.isOptional() ? value : value.orElseThrow(() -> dialect.missing(field.component()));
   }
 }

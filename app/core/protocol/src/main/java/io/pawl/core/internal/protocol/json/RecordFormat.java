@@ -30,7 +30,7 @@ public final class RecordFormat<T extends Record> {
    */
   public RecordFormat(Class<T> type) {
     this.type = type;
-    this.binding = Bindings.of(type, new RowMismatches());
+    this.binding = Bindings.of(type, new RowDialect());
   }
 
   public byte[] encode(T value) {
@@ -49,7 +49,13 @@ public final class RecordFormat<T extends Record> {
     }
   }
 
-  private static final class RowMismatches implements Mismatches {
+  private static final class RowDialect implements Dialect {
+    /** An untyped value would not come back as the type that it was put as. */
+    @Override
+    public boolean allowsUntypedValues() {
+      return false;
+    }
+
     @Override
     public RuntimeException notAnObject(JsonRecord expected) {
       return new MismatchException("%s is not stored as a JSON object.", expected);

@@ -2,11 +2,14 @@
 package io.pawl.core.internal.protocol.json;
 
 /**
- * Says how JSON differs from a record, in words for whoever can correct that: the sender of a
- * request, or the programmer of an application. The exceptions pass through the enclosing records,
- * so none may be an {@link IllegalArgumentException}.
+ * What differs between messages and stored rows: how strict a binding is, and whether its errors
+ * address the sender of a request or the programmer of an application. The exceptions pass through
+ * the enclosing records, so none may be an {@link IllegalArgumentException}.
  */
-interface Mismatches {
+interface Dialect {
+  /** Whether a component of type {@code Object} may hold any JSON. */
+  boolean allowsUntypedValues();
+
   RuntimeException notAnObject(JsonRecord expected);
 
   RuntimeException missing(JsonRecord.Component component);

@@ -2,11 +2,16 @@
 package io.pawl.core.internal.protocol.json;
 
 /** Reports mismatches to the other side of a connection, which knows only the names in JSON. */
-enum MessageMismatches implements Mismatches {
+enum MessageDialect implements Dialect {
   /** Rejects unknown fields, so that a misspelled condition is not ignored. */
   REQUEST,
   /** Ignores unknown fields, which a newer server may add. */
   RESPONSE;
+
+  @Override
+  public boolean allowsUntypedValues() {
+    return true;
+  }
 
   @Override
   public RuntimeException notAnObject(JsonRecord expected) {
