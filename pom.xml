@@ -8,7 +8,7 @@
   <packaging>pom</packaging>
 
   <name>Pawl</name>
-  <description>A reference implementation of encryption at rest in a replicated system. Its writer registry prevents AES-GCM nonce reuse across crashes, restores and clones.</description>
+  <description>A reference implementation of encryption at rest in a replicated system. Its writer registry makes AES-GCM nonces unique as long as a majority of the members keeps its history.</description>
 
   <licenses>
     <license>

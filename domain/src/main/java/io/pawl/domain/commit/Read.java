@@ -15,8 +15,8 @@ import java.util.SortedMap;
 /**
  * Something that a transaction has observed, and that must still be true when it commits.
  *
- * <p>A row's <em>version</em> is the header of its envelope. The header contains the key id and the
- * nonce, which the writer registry makes unique, so every write gives its row a new version.
+ * <p>A row's <em>version</em> is the whole header of its envelope: the key id, the salt and the
+ * nonce. Even if a nonce repeats, the salt gives different contents different versions.
  *
  * <pre>
  * read          row 1     key_len u32 | key | exists u8 | [version 30]

@@ -13,7 +13,8 @@ import java.util.Optional;
  * The registry dispatch: decides whether a writer may use an epoch under a key.
  *
  * <p>A nonce is {@code slot | epoch | counter}. Under one key, a slot never changes owner and each
- * of its epochs is granted to one process, which never repeats a counter. So no nonce is reused.
+ * of its epochs is granted to one process, which never repeats a counter. So no nonce is reused,
+ * unless the registry itself is rolled back or cloned.
  *
  * <p>A registration also carries an <em>incarnation</em>, a random number that the process has
  * chosen. It tells a process that retries its registration from a clone that requests the same

@@ -10,7 +10,7 @@ const MAX_EPOCH = 0xffff;
 const EPOCHS_SHOWN = 8;
 
 const INTRODUCTION =
-  "Every nonce starts with its writer's slot and epoch. No two writers share a slot, and an epoch only moves forward, so no nonce repeats.";
+  "Every nonce starts with its writer's slot and epoch. No two writers share a slot, and an epoch only moves forward, so no nonce repeats as long as a majority of the members keeps its history.";
 
 export function registry(api, key) {
   async function render() {

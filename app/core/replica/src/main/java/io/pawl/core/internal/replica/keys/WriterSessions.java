@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
  * The encryption sessions of this process, one per key. A session is a registered epoch and the
  * {@link Sealer} that encrypts with its nonces. Thread-safe.
  *
- * <p>Each session has an epoch that no other process has used, so nonces never repeat, even if this
- * machine is cloned or restored from a backup. The process persists no epoch itself: it reads the
- * last one from the writer registry and registers the next. Sessions open on first use, so starting
- * a process does not consume an epoch.
+ * <p>As long as a majority of the members keeps its history, each session has an epoch that no
+ * other process has used, even if this machine's disk is cloned or restored. The process persists
+ * no epoch itself: it reads the last one from the writer registry and registers the next. Sessions
+ * open on first use, so starting a process does not consume an epoch.
  */
 public final class WriterSessions {
   /** How many times to retry after losing a registration race to another process. */
