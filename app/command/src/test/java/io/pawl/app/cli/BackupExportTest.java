@@ -118,6 +118,14 @@ final class BackupExportTest {
     assertFails(Output.of("backup", "export", damaged.toString(), kek), "SNAPSHOT_MALFORMED");
   }
 
+  @Test
+  void it_prints_nothing_with_another_kek() {
+    Path other = home.resolve("other-kek");
+    KekSource.generate(other);
+
+    assertFails(Output.of("backup", "export", backup.toString(), "--kek=" + other), "KEK_MISMATCH");
+  }
+
   private static void assertFails(Output output, String reason) {
     assertThat(output.code()).isNotZero();
     assertThat(output.out()).isEmpty();

@@ -81,7 +81,7 @@ public record Console(
 
   /** Prints a record as a one-line JSON object whose first field is {@code schema}. */
   public void print(String schema, Record fields) {
-    print("{\"schema\":\"%s/1\",%s".formatted(schema, Json.write(fields).substring(1)));
+    print("{\"schema\":\"%s/1\",%s".formatted(schema, Json.writeLine(fields).substring(1)));
   }
 
   /** Prints a message to standard error, collapsed to a single line. */

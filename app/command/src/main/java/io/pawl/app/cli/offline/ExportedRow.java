@@ -49,6 +49,6 @@ public record ExportedRow(
   /** The line of JSON, which contains plaintext. */
   @Override
   public String toString() {
-    return Json.write(this);
+    return Json.writeLine(this);
   }
 }

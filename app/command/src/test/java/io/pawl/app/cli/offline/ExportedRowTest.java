@@ -20,7 +20,7 @@ final class ExportedRowTest {
     String line = ExportedRow.of("table", key, value).toString();
 
     Map<?, ?> fields = (Map<?, ?>) requireNonNull(Json.read(line));
-    assertThat(line).hasLineCount(1);
+    assertThat(line).doesNotContainPattern("\\p{Cc}|\\R");
     assertThat(fields).hasSize(3);
     assertThat(bytesOf(fields, "key")).isEqualTo(key);
     assertThat(bytesOf(fields, "value")).isEqualTo(value);
@@ -34,7 +34,7 @@ final class ExportedRowTest {
         fields.get(name) instanceof String text ? text : Json.write(fields.get(name)));
   }
 
-  /** Includes JSON that a parser would not reproduce. */
+  /** Includes JSON that a parser would not reproduce, or that would control a terminal. */
   @Provide
   Arbitrary<Bytes> bytes() {
     return Arbitraries.oneOf(
@@ -45,6 +45,7 @@ final class ExportedRowTest {
                 "{\"a\":\n1}",
                 "{\"a\":-0}",
                 "{\"a\":1,\"a\":2}",
+                "{\"\u009b\":\"\u2028\"}",
                 "{",
                 "\"a\"",
                 "null")

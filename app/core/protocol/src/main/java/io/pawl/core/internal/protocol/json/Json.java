@@ -2,6 +2,7 @@
 package io.pawl.core.internal.protocol.json;
 
 import static com.google.common.base.Preconditions.checkState;
+import static java.util.regex.Matcher.quoteReplacement;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +56,9 @@ public final class Json {
 
   /** Memory per control character, whose escape sequence is six characters long. */
   private static final long BYTES_PER_ESCAPE = 6 * BYTES_PER_CHARACTER;
+
+  /** Includes Unicode's separators of lines and paragraphs. */
+  private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
 
   private static final ClassValue<RecordBinding> REQUESTS = bindings(MessageDialect.REQUEST);
   private static final ClassValue<RecordBinding> RESPONSES = bindings(MessageDialect.RESPONSE);
@@ -141,6 +146,16 @@ public final class Json {
       throw new UncheckedIOException("Writing to a string cannot fail.", e);
     }
     return out.toString();
+  }
+
+  /**
+   * Like {@link #write}, but also escapes the control characters that JSON allows in a string. A
+   * terminal might obey those, and some tools would split the line at them.
+   */
+  public static String writeLine(Record value) {
+    return CONTROL_CHARACTER
+        .matcher(write(value))
+        .replaceAll(it -> quoteReplacement("\\u%04x".formatted((int) it.group().charAt(0))));
   }
 
   private static void write(JsonGenerator json, @Nullable Object value) throws IOException {
