@@ -9,8 +9,8 @@ public enum CliError implements Sentinel {
   OUTPUT_FAILED(
       Kind.ENVIRONMENT,
       "The command's output could not be written completely.",
-      "Free up disk space or redirect the output. The command's changes remain in effect, so check"
-          + " `pawl keys list` before you retry a rotation."),
+      "Free up disk space or redirect the output. If the command has changed anything, that"
+          + " change remains in effect, so check `pawl keys list` before you retry a rotation."),
   CLUSTER_UNREACHABLE(
       Kind.ENVIRONMENT,
       "No member could report the cluster's state.",
