@@ -6,18 +6,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.google.common.base.Throwables;
 import io.pawl.domain.wire.Bytes;
+import java.math.BigInteger;
+import java.time.DayOfWeek;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** How records can change between releases, and what a mistake tells the programmer. */
 final class RecordCodecTest {
@@ -91,6 +98,45 @@ final class RecordCodecTest {
     assertRejected(() -> table(Wallet.class).encodeValue(withNull), "Wallet.cards contains null");
     assertRejected(
         () -> table(Before.class).encodeValue(new Before(SECRET + "\ud800")), "Before.number");
+  }
+
+  record Limited(
+      Optional<Limited> next,
+      List<Integer> tokens,
+      Map<String, Integer> names,
+      Optional<BigInteger> number,
+      Optional<DayOfWeek> day) {}
+
+  @ParameterizedTest
+  @MethodSource("documentsOfSize")
+  void each_documented_limit_is_exact(int limit, IntFunction<String> document) {
+    Table<String, Limited> table = table(Limited.class);
+
+    assertThat(table.decodeValue(Bytes.utf8(document.apply(limit)))).isNotNull();
+    assertRejected(() -> table.decodeValue(Bytes.utf8(document.apply(limit + 1))), "Limited");
+  }
+
+  static Stream<Arguments> documentsOfSize() {
+    String required = "\"tokens\":[],\"names\":{}";
+    // The innermost record has one more level in its collections.
+    IntFunction<String> levels =
+        n -> ("{" + required + ",\"next\":").repeat(n - 1) + "null" + "}".repeat(n - 1);
+    // The document has eight tokens besides the elements.
+    IntFunction<String> tokens = n -> "{\"tokens\":[" + "1,".repeat(n - 9) + "1],\"names\":{}}";
+    IntFunction<String> name = n -> "{\"tokens\":[],\"names\":{\"" + "x".repeat(n) + "\":1}}";
+    IntFunction<String> digits = n -> "{" + required + ",\"number\":\"" + "1".repeat(n) + "\"}";
+    return Stream.of(
+        arguments(32, levels),
+        arguments(250_000, tokens),
+        arguments(50_000, name),
+        arguments(10_000, digits));
+  }
+
+  @Test
+  void an_unknown_enum_constant_is_rejected() {
+    Bytes stored = Bytes.utf8("{\"tokens\":[],\"names\":{},\"day\":\"4111-1111\"}");
+
+    assertRejected(() -> table(Limited.class).decodeValue(stored), "Limited.day");
   }
 
   @Test

@@ -71,7 +71,7 @@ public final class RecordFormat<T extends Record> {
     @Override
     public RuntimeException invalid(JsonRecord.Component component) {
       return new MismatchException(
-          "%s contains null, or is not a valid %s. If the row is stored, another release may have written it, for example with a new enum constant.",
+          "%s contains null, or is not a valid %s. Check it against the limits in docs/reference/record-format.md. A stored row may be from another release, such as one with a new enum constant.",
           component, component.type().getTypeName());
     }
 

@@ -37,6 +37,9 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
   /** JSON has no number for the first three, and many parsers drop the sign of a zero. */
   private static final Set<String> SPECIAL_FLOATS = Set.of("NaN", "Infinity", "-Infinity", "-0.0");
 
+  /** The time to parse a number grows with the square of its length. */
+  private static final int MAX_NUMBER_LENGTH = 10_000;
+
   /** How the text appears in JSON. */
   enum Token {
     STRING,
@@ -63,8 +66,8 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
       case "double" -> number(Double::valueOf);
       case "char" -> string(ScalarBinding::parseCharacter);
       case "java.lang.String" -> string(text -> text);
-      case "java.math.BigDecimal" -> string(BigDecimal::new);
-      case "java.math.BigInteger" -> string(BigInteger::new);
+      case "java.math.BigDecimal" -> longNumber(BigDecimal::new);
+      case "java.math.BigInteger" -> longNumber(BigInteger::new);
       case "java.net.URI" -> string(URI::create);
       case "java.util.UUID" -> string(UUID::fromString);
       case "java.time.Duration" -> string(Duration::parse);
@@ -86,6 +89,15 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
 
   private static ScalarBinding number(Function<String, ?> parser) {
     return new ScalarBinding(Token.NUMBER, Object::toString, parser);
+  }
+
+  /** Binds a number to a string, because many parsers would round it. */
+  private static ScalarBinding longNumber(Function<String, ?> parser) {
+    return string(
+        text -> {
+          checkArgument(text.length() <= MAX_NUMBER_LENGTH, "Number too long.");
+          return parser.apply(text);
+        });
   }
 
   private static ScalarBinding string(Function<String, ?> parser) {
