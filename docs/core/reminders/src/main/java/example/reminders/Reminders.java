@@ -39,8 +39,8 @@ record Reminders(Database database) {
   }
 
   private static List<String> dueBefore(View view, Instant time) {
-    return view.stream(BY_DUE, KeyRange.all())
-        .takeWhile(row -> row.key().first().isBefore(time))
+    UUID lowest = new UUID(0, 0);
+    return view.stream(BY_DUE, KeyRange.<Pair<Instant, UUID>>all().before(Pair.of(time, lowest)))
         .map(row -> view.get(REMINDERS, row.key().second()).orElseThrow().text())
         .toList();
   }

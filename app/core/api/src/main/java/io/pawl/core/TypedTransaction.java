@@ -11,10 +11,14 @@ import java.util.stream.Stream;
 
 /** Adds the writes to a {@link TypedView}. Thread-safe. */
 final class TypedTransaction extends TypedView implements Transaction {
-  /** For each key, the number of streams that existed at its last put. Omits the zeros. */
-  private final Map<Bytes, Integer> streamsBeforePut = new HashMap<>();
-
+  /** How many streams the function has created. They are numbered from 1. */
   private int streams;
+
+  /**
+   * For each key that was put after a stream had been created, the number of the latest stream at
+   * that time. That stream and all earlier ones are older than the row.
+   */
+  private final Map<Bytes, Integer> latestStreamAtPut = new HashMap<>();
 
   TypedTransaction(Run run) {
     super(run);
@@ -27,20 +31,20 @@ final class TypedTransaction extends TypedView implements Transaction {
     // Check that the new row decodes, so that an unreadable row never replaces a readable one.
     run.put(storedKey, plaintext, () -> table.decode(storedKey, plaintext));
     if (streams > 0) {
-      streamsBeforePut.put(storedKey, streams);
+      latestStreamAtPut.put(storedKey, streams);
     }
   }
 
   @Override
   public synchronized <K, V> Stream<Row<K, V>> stream(Table<K, V> table, KeyRange<K> range) {
     int stream = ++streams;
-    return super.stream(table, range).peek(row -> requireOlderThan(stream, table, row.key()));
+    return super.stream(table, range).peek(row -> requireRowPredates(stream, table, row.key()));
   }
 
-  private synchronized <K> void requireOlderThan(int stream, Table<K, ?> table, K key) {
+  private synchronized <K> void requireRowPredates(int stream, Table<K, ?> table, K key) {
     checkState(
-        streamsBeforePut.getOrDefault(table.encodeKey(key), 0) < stream,
-        "A stream of table %s has reached a row that was put while it was open. Collect the rows with toList() before you move or add any.",
+        latestStreamAtPut.getOrDefault(table.encodeKey(key), 0) < stream,
+        "A stream of table %s has reached a row that was put while it was open. Collect the rows with toList() before you put any, or end the KeyRange before the rows that you put.",
         table);
   }
 

@@ -48,9 +48,10 @@ public interface View {
    * not be closed.
    *
    * <p>In a transaction, the rows that the stream has loaded count toward the limits. The function
-   * may replace or remove rows as it goes. If the stream reaches a row that was put after the
-   * stream was created, it throws {@link IllegalStateException}, because a row that has moved would
-   * be processed twice.
+   * may replace the current row, and remove any row. If the stream reaches a row that was put after
+   * the stream was created, it throws {@link IllegalStateException}, because a row that has moved
+   * would be processed twice. That happens before {@code takeWhile} or {@code filter} sees the row,
+   * so give the range an end instead.
    *
    * <p>The JDK buffers rows for some operations, such as {@code sorted}, or {@code iterator} after
    * {@code flatMap}.
