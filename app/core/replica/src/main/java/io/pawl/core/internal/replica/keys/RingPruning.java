@@ -24,7 +24,10 @@ public final class RingPruning implements Job {
    */
   private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
 
-  /** The newest unused keys stay, in case anything that is under way has just read a ciphertext. */
+  /**
+   * How many of the most recently created unused keys stay. Normally, those are the keys of any
+   * ciphertext that a call under way has just read.
+   */
   static final int KEYS_KEPT = 32;
 
   private static final Logger LOG = LoggerFactory.getLogger(RingPruning.class);
