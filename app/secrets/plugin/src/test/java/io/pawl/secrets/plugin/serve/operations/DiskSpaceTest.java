@@ -206,6 +206,33 @@ final class DiskSpaceTest {
   }
 
   @Test
+  @Tag("long")
+  void a_rekey_pauses_on_a_tight_disk_and_completes_once_it_has_grown() throws IOException {
+    try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 200);
+        TestNode node = new TestNode(directory)) {
+      node.data = disk.root().resolve("data");
+      node.limits = new Limits(1000, 1 << 20);
+      TestHttpClient http = node.start().http();
+      for (int i = 0; i < 16; i++) {
+        succeed(http, "PUT", "/v1/values/v/" + i, "x".repeat(1 << 20));
+      }
+      succeed(http, "POST", "/v1/snapshot", "");
+      disk.resizeToPercentUsed(60);
+      String address = "--addr=" + http.url();
+
+      Output paused = Output.of("rekey", address);
+
+      assertThat(paused.err()).contains("DISK_SPACE_LOW", "n1 needs at least");
+      assertThat(Output.of("status", address).out()).contains("paused");
+      succeed(http, "PUT", "/v1/values/a", "The application does not suffer.");
+
+      disk.grow(200);
+      Output resumed = Output.of("rekey", address, Output.UNTIL_DEADLINE);
+      assertThat(resumed.code()).as(resumed.err()).isZero();
+    }
+  }
+
+  @Test
   void an_uploaded_backup_cannot_fill_the_disk() throws IOException {
     try (TestNode node = new TestNode(directory)) {
       node.limits = new Limits(1000, Long.MAX_VALUE);
