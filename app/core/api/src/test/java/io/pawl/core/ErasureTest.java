@@ -157,9 +157,9 @@ final class ErasureTest {
 
     try (Node node = builder.start()) {
       Path store = data.resolve(join(node.database().members()).get(0).id() + "/store-mvstore");
-      Object original = Files.getAttribute(store, "fileKey");
+      StoreIdentity original = StoreIdentity.now(store);
       join(node.database().keys().rotate(STORAGE));
-      Deadline.await(() -> hasBeenReplaced(store, original));
+      Deadline.await(original::hasBeenReplaced);
     }
 
     assertThat(new Thief(oldKek).steal(data).storeKeys())
@@ -183,14 +183,14 @@ final class ErasureTest {
       markAsJoining(nodes.data(1));
       join(nodes.database(0).run(tx -> tx.remove(Ledger.ENTRIES, CARD)));
       join(nodes.database(0).keys().rekey());
-      Object original = Files.getAttribute(store, "fileKey");
+      StoreIdentity original = StoreIdentity.now(store);
 
       nodes.start(1, nodes.builder(1).kek(KekSource.file(oldKek))).awaitReady(Deadline.TIMEOUT);
 
       Deadline.await(
           () -> {
             join(nodes.database(0).keys().rotate(STORAGE));
-            return hasBeenReplaced(store, original);
+            return original.hasBeenReplaced();
           });
     }
     assertThat(new Thief(oldKek).steal(home.resolve("n1")).hasRead(CARD)).isFalse();
@@ -201,14 +201,6 @@ final class ErasureTest {
     Path manifest = data.resolve("pawl.internal/node");
     String identity = Files.readAllLines(manifest).get(0);
     Files.writeString(manifest, identity.replace("\"accepted\":true", "\"accepted\":false"));
-  }
-
-  private static boolean hasBeenReplaced(Path directory, Object fileKey) {
-    try {
-      return !Files.getAttribute(directory, "fileKey").equals(fileKey);
-    } catch (IOException betweenRenames) {
-      return false;
-    }
   }
 
   /** Enough rows that MVStore does not reuse all of its file at the next commit. */

@@ -2,6 +2,7 @@
 package io.pawl.core;
 
 import static io.pawl.ports.testkit.Deadline.join;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
@@ -19,7 +20,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,7 +32,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * On a disk of any size, a rotation or a rekey either completes, or pauses until the disk has grown
  * as its warning advises. Meanwhile, every write succeeds. In a cluster, the small disk is that of
  * the last member to join.
+ *
+ * <p>A rotation is complete once that member has rewritten its store in the background. The cases
+ * run concurrently, because a member waits for up to a minute before it does so.
  */
+@Execution(ExecutionMode.CONCURRENT)
 final class RotationOnSmallDisksTest {
   private static final Table<Integer, byte[]> DOCUMENTS =
       Table.of("document", Codec.INTEGER, Codec.BYTES);
@@ -57,17 +65,23 @@ final class RotationOnSmallDisksTest {
       Database database = nodes.database(0);
       load(database);
       disk.resizeToPercentUsed(percentUsed);
+      StoreIdentity original = StoreIdentity.now(storeOf(nodes, last, engine));
 
       CompletableFuture<?> call =
           switch (operation) {
             case ROTATION -> database.keys().rotate(DataKey.Purpose.STORAGE);
             case REKEY -> database.keys().rekey().thenCompose(first -> database.keys().rekey());
           };
-      BooleanSupplier isDone = () -> call.isDone() && isReencrypted(database);
-      writeUntil(
-          database, () -> isDone.getAsBoolean() || advisedMebibytes(nodes, last).isPresent());
+      List<BooleanSupplier> stages =
+          List.of(() -> call.isDone() && isReencrypted(database), original::hasBeenReplaced);
+      for (BooleanSupplier isDone : stages) {
+        writeUntil(
+            database, () -> isDone.getAsBoolean() || advisedMebibytes(nodes, last).isPresent());
+      }
       advisedMebibytes(nodes, last).ifPresent(disk::grow);
-      writeUntil(database, isDone);
+      for (BooleanSupplier isDone : stages) {
+        writeUntil(database, isDone);
+      }
 
       join(call);
       assertThat(join(nodes.database(last).tables()))
@@ -83,6 +97,26 @@ final class RotationOnSmallDisksTest {
     the_application_never_suffers(engine, members, percentUsed, operation);
   }
 
+  /** The log leaves room for a snapshot, but not for a copy of the store as well. */
+  @Tag("faults")
+  @Test
+  void a_member_makes_room_by_compacting_its_log() throws IOException {
+    try (SmallDisk disk = SmallDisk.mount(home.resolve("n0"), 100);
+        Nodes nodes = new Nodes(home, 1)) {
+      nodes.startAll(node -> nodes.builder(node).diskReserve(RESERVE));
+      Database database = nodes.database(0);
+      int logMebibytes = 8;
+      for (int i = 0; i < logMebibytes; i++) {
+        join(database.run(tx -> tx.put(DOCUMENTS, 0, new byte[1 << 20])));
+      }
+      disk.fillLeaving(3 * logMebibytes);
+
+      join(database.keys().rotate(DataKey.Purpose.STORAGE));
+
+      writeUntil(database, () -> isReencrypted(database));
+    }
+  }
+
   static Stream<Object[]> allCases() {
     return Lists.<Object>cartesianProduct(
             List.of("rocksdb", "mvstore"),
@@ -91,6 +125,11 @@ final class RotationOnSmallDisksTest {
             List.of(Operation.values()))
         .stream()
         .map(List::toArray);
+  }
+
+  private static Path storeOf(Nodes nodes, int node, String engine) throws IOException {
+    return requireNonNull(Nodes.logIn(nodes.data(node)).getParent())
+        .resolveSibling("store-" + engine);
   }
 
   private static void load(Database database) {
