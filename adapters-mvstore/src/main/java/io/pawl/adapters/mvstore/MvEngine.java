@@ -18,7 +18,12 @@ import org.h2.mvstore.MVStoreException;
 public final class MvEngine implements WriterRegistryStore.Engine {
   private static final String LOCK = "pawl.lock";
   private static final String FILE = "rows.mv";
-  private static final int CACHE_MEGABYTES = 64;
+
+  /**
+   * Small, because this cache is on the heap, and a member has two stores open while it rewrites
+   * one. The operating system caches the file as well.
+   */
+  private static final int CACHE_MEGABYTES = 16;
 
   /**
    * A quarter of MVStore's default. Encrypted keys are in random order, so nearly every changed row
