@@ -84,7 +84,8 @@ final class KekCommand extends PawlCommand {
 
   @Command(
       name = "status",
-      description = "Show which KEK the cluster needs, and whether a replaced one can go.",
+      description =
+          "Show which KEK the cluster needs, and whether a replaced one can be destroyed.",
       footer = "pawl kek status")
   static final class Status extends ClusterCommand {
 

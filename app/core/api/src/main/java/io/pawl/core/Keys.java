@@ -120,9 +120,9 @@ public final class Keys {
   }
 
   /**
-   * Says which KEK the cluster needs, and whether a replaced one can go. Empty until the cluster
-   * has recorded its KEK, which it does within seconds of {@linkplain Database#upgrade reaching}
-   * cluster version 6.
+   * Says which KEK the cluster needs, and whether a replaced one can be destroyed. Empty until the
+   * cluster has recorded its KEK, which it does within seconds of {@linkplain Database#upgrade
+   * reaching} cluster version 6.
    */
   public CompletableFuture<Optional<KekStatus>> kekStatus() {
     return Conversions.map(calls.list(), ring -> ring.kek().map(Keys::describe));
