@@ -22,8 +22,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,10 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * as its warning advises. Meanwhile, every write succeeds. In a cluster, the small disk is that of
  * the last member to join.
  *
- * <p>A rotation is complete once that member has rewritten its store in the background. The cases
- * run concurrently, because a member waits for up to a minute before it does so.
+ * <p>A rotation is complete once that member has rewritten its store in the background.
  */
-@Execution(ExecutionMode.CONCURRENT)
 final class RotationOnSmallDisksTest {
   private static final Table<Integer, byte[]> DOCUMENTS =
       Table.of("document", Codec.INTEGER, Codec.BYTES);
