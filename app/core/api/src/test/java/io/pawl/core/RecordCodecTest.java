@@ -59,6 +59,38 @@ final class RecordCodecTest {
         .isEqualTo(table(After.class).encodeValue(new After(SECRET, Optional.of("bank"))));
   }
 
+  record Whole(long amount) {}
+
+  record Precise(double amount) {}
+
+  record Rough(float amount) {}
+
+  @Test
+  void a_number_can_change_its_type_if_it_keeps_its_value() {
+    assertThat(reread(new Whole(1L << 53), Precise.class)).isEqualTo(new Precise(0x1p53));
+    assertThat(reread(new Precise(0.1), Rough.class)).isEqualTo(new Rough(0.1f));
+    assertThat(reread(new Rough(0.1f), Precise.class)).isEqualTo(new Precise(0.1));
+    assertThat(reread(new Rough(1e10f), Whole.class)).isEqualTo(new Whole(10_000_000_000L));
+  }
+
+  @Test
+  void a_number_is_never_rounded_to_fit_a_new_type() {
+    assertRejected(() -> reread(new Whole((1L << 53) + 1), Precise.class), "Precise.amount");
+    assertRejected(() -> reread(new Precise(1234567.89), Rough.class), "Rough.amount");
+    assertRejected(() -> reread(new Precise(1e100), Rough.class), "Rough.amount");
+    assertRejected(() -> reread(new Precise(1e-100), Rough.class), "Rough.amount");
+    assertRejected(() -> reread(new Precise(0.5), Whole.class), "Whole.amount");
+  }
+
+  /** JDK 17 prints these numbers as 1.9999999999999998E23 and 2.14748365E9, unlike JDK 19. */
+  @Test
+  void a_number_is_stored_alike_on_every_jdk() {
+    assertThat(table(Precise.class).encodeValue(new Precise(2e23)))
+        .isEqualTo(Bytes.utf8("{\"amount\":2.0E+23}"));
+    assertThat(table(Rough.class).encodeValue(new Rough(0x1p31f)))
+        .isEqualTo(Bytes.utf8("{\"amount\":2.1474836E+9}"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -86,6 +118,18 @@ final class RecordCodecTest {
 
     assertRejected(
         () -> table(Wallet.class).decodeValue(stored), "the constructor of Wallet threw");
+  }
+
+  @Test
+  void the_message_of_a_failed_assertion_in_a_constructor_is_withheld() {
+    record Checked(String number) {
+      Checked {
+        assertThat(number).isEmpty();
+      }
+    }
+
+    assertRejected(
+        () -> reread(new Before(SECRET), Checked.class), "the constructor of Checked threw");
   }
 
   @Test
@@ -179,6 +223,12 @@ final class RecordCodecTest {
 
   private static <T extends Record> Table<String, T> table(Class<T> type) {
     return Table.of("card", Codec.UTF_8, Codec.record(type));
+  }
+
+  /** Stores a record, and reads it as another release's type. */
+  @SuppressWarnings("unchecked")
+  private static <S extends Record, T extends Record> T reread(S stored, Class<T> type) {
+    return table(type).decodeValue(table((Class<S>) stored.getClass()).encodeValue(stored));
   }
 
   private static void assertRejected(ThrowingCallable mistake, String reason) {

@@ -78,7 +78,7 @@ public final class RecordFormat<T extends Record> {
     /** Withholds the message, in which the application may have quoted a value. */
     @Override
     public RuntimeException rejectedByConstructor(JsonRecord target, Throwable thrown) {
-      Throwables.throwIfInstanceOf(thrown, Error.class);
+      Throwables.throwIfInstanceOf(thrown, VirtualMachineError.class);
       RuntimeException mismatch =
           new MismatchException(
               "the constructor of %s threw %s.", target, thrown.getClass().getName());
