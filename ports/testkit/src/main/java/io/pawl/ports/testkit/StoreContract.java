@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * The contract tests for {@link WriterRegistryStore}. The test class of each engine extends this
- * class. {@code docs/core/add-a-storage-engine.md} explains the rules.
+ * class. {@code docs/reference/store-contract.md} explains the rules.
  */
 @Api(Audience.TESTS)
 public abstract class StoreContract extends StoreFilesContract {

@@ -189,7 +189,7 @@ final class ContractsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "io.pawl.ports.testkit.StoreContract, core/add-a-storage-engine.md",
+    "io.pawl.ports.testkit.StoreContract, reference/store-contract.md",
     "io.pawl.ports.testkit.KekContract, reference/kek-contract.md"
   })
   void every_rule_is_documented_and_has_a_broken_implementation(Class<?> contract, String page)
@@ -210,7 +210,7 @@ final class ContractsTest {
 
   @Test
   void every_rule_of_the_store_gives_its_documented_reason() throws IOException {
-    assertThat(read("core/add-a-storage-engine.md"))
+    assertThat(read("reference/store-contract.md"))
         .contains(
             rulesOf(StoreContract.class)
                 .map(
