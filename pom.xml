@@ -4,7 +4,7 @@
 
   <groupId>io.pawl</groupId>
   <artifactId>pawl</artifactId>
-  <version>5.1.0-SNAPSHOT</version>
+  <version>5.1.0</version>
   <packaging>pom</packaging>
 
   <name>Pawl</name>

@@ -1,7 +1,7 @@
 openapi: 3.0.3
 info:
   title: Pawl
-  version: 5.1.0-SNAPSHOT
+  version: 5.1.0
   description: |
     The native API of Pawl, a replicated store for secrets. Send requests to any member. `api.md`, next to this file,
     explains pagination, conditional writes, retries and change streams, and lists the Vault-compatible endpoints, which
