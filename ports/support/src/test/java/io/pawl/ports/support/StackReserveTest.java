@@ -7,8 +7,11 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class StackReserveTest {
-  /** The JVM walks the whole stack at each overflow, so a small one saves time. */
-  private static final int STACK_BYTES = 224 << 10;
+  /**
+   * The JVM walks the whole stack at each overflow, so a small one saves time. The large reserve
+   * must still fit when a coverage tool has made its frames several times as large.
+   */
+  private static final int STACK_BYTES = 384 << 10;
 
   private int refusedBySmall;
   private int refusedOnlyByLarge;
