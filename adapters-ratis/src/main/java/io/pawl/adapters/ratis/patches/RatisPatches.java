@@ -23,6 +23,7 @@ import io.pawl.adapters.ratis.patches.updater.HangingShutdownPatch;
 import io.pawl.adapters.ratis.patches.updater.LostReloadPatch;
 import io.pawl.adapters.ratis.patches.updater.LostWakeupPatch;
 import io.pawl.adapters.ratis.patches.updater.RedeliveryPatch;
+import io.pawl.domain.fault.Fault;
 import io.pawl.adapters.ratis.replication.Followers;
 import io.pawl.adapters.ratis.transport.NetworkThreads;
 import io.pawl.ports.log.LogEngine;

@@ -2,6 +2,7 @@
 package io.pawl.app.cli;
 
 import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.peers.MemberStatus;
 import java.util.Comparator;
