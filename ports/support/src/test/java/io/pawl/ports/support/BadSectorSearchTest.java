@@ -25,6 +25,8 @@ final class BadSectorSearchTest {
     Path bad = Files.createSymbolicLink(level.resolve("bad"), UNREADABLE);
 
     assertThat(SectorReader.findBadSector(store)).contains(bad);
-    Files.delete(bad); // JUnit would warn about the link.
+
+    Files.delete(bad);
+    assertThat(SectorReader.findBadSector(store)).isEmpty();
   }
 }

@@ -50,6 +50,21 @@ final class DirectoryLockTest {
   }
 
   @Test
+  void a_lock_is_not_in_place_once_its_file_or_its_directory_is_replaced() throws IOException {
+    Path store = Files.createDirectory(directory.resolve("store"));
+    try (DirectoryLock lock = DirectoryLock.acquire(store, NAME)) {
+      assertThat(lock.isInPlace()).isTrue();
+
+      Path lockFile = Files.move(store.resolve(NAME), directory.resolve(NAME));
+      assertThat(lock.isInPlace()).isFalse();
+
+      Files.move(store, directory.resolve("moved"));
+      Files.move(lockFile, Files.createDirectory(store).resolve(NAME));
+      assertThat(lock.isInPlace()).isFalse();
+    }
+  }
+
+  @Test
   void a_failed_attempt_does_not_leave_the_directory_locked() throws IOException {
     Path obstacle = Files.createDirectory(directory.resolve(NAME));
     assertThatThrownBy(() -> DirectoryLock.acquire(directory, NAME))

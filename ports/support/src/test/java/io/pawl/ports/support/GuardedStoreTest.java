@@ -31,10 +31,12 @@ final class GuardedStoreTest {
   @Test
   void calls_reach_the_engine_until_it_is_closed() {
     List<Bytes> scanned = new ArrayList<>();
+    List<Bytes> inRange = new ArrayList<>();
     List<Runnable> operations =
         List.of(
             () -> assertThat(store.get(KEYS.get(0))).isPresent(),
             () -> store.scan(Bytes.EMPTY, (key, row) -> scanned.add(key)),
+            () -> store.scanRange(Bytes.EMPTY, KEYS.get(1), (key, row) -> inRange.add(key)),
             () -> store.commit(Map.of()),
             store::sync,
             () -> store.verifyFiles(bytes -> {}));
@@ -46,6 +48,7 @@ final class GuardedStoreTest {
     assertThat(operations)
         .allSatisfy(it -> assertThatThrownBy(it::run).hasMessageStartingWith("STORE_CLOSED"));
     assertThat(scanned).isEqualTo(KEYS);
+    assertThat(inRange).containsExactly(KEYS.get(0));
     assertThat(calls).containsExactly("commit", "sync", "verifyFiles", "close");
   }
 

@@ -46,14 +46,17 @@ final class PoolTest {
   }
 
   @Test
-  void a_task_stays_queued_until_a_thread_can_be_started() {
-    canStartThreads.set(false);
-    CompletableFuture<Void> task = runAsync(() -> {}, pool);
-    await(() -> refusals.get() >= 2);
+  void a_task_stays_queued_until_a_thread_can_be_started_and_that_is_logged_once() {
+    try (RecordedLog log = new RecordedLog(Pool.class)) {
+      canStartThreads.set(false);
+      CompletableFuture<Void> task = runAsync(() -> {}, pool);
+      await(() -> refusals.get() >= 3);
 
-    canStartThreads.set(true);
+      canStartThreads.set(true);
 
-    task.join();
+      task.join();
+      assertThat(log.messages()).singleElement().asString().contains("ulimit -u");
+    }
   }
 
   @Test

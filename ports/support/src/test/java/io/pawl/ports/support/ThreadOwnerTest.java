@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -42,10 +43,14 @@ final class ThreadOwnerTest {
             throw new IllegalStateException("Injected failure.");
           }
         };
+    Executor pool = threads.pool(ThreadRole.BACKGROUND, 1);
 
-    var unused = threads.repeat(threads.pool(ThreadRole.BACKGROUND, 1), MOMENT, MOMENT, failsOnce);
+    try (RecordedLog log = new RecordedLog(ThreadOwner.class)) {
+      var unused = threads.repeat(pool, MOMENT, MOMENT, failsOnce);
 
-    Uninterruptibles.awaitUninterruptibly(runs);
+      Uninterruptibles.awaitUninterruptibly(runs);
+      assertThat(log.messages()).containsExactly("A background task failed, and will run again.");
+    }
   }
 
   @Test
@@ -63,6 +68,51 @@ final class ThreadOwnerTest {
     assertThat(distant).isCancelled();
     assertThat(threads.after(Duration.ofDays(1))).isCancelled();
     assertThatThrownBy(() -> pool.execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
+    assertThatThrownBy(() -> threads.pool(ThreadRole.BACKGROUND, 1))
+        .isInstanceOf(IllegalStateException.class);
+  }
+
+  @Test
+  void closing_waits_for_a_task_that_it_has_interrupted() {
+    Thread slowToStop =
+        threads.start(
+            ThreadRole.SCRUB,
+            () -> {
+              awaitInterrupt();
+              Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(50));
+            });
+
+    threads.close();
+
+    assertThat(slowToStop.isAlive()).isFalse();
+  }
+
+  @Test
+  void a_task_can_close_its_own_owner() {
+    CompletableFuture<Boolean> isInterrupted =
+        supplyAsync(
+            () -> {
+              threads.close();
+              return Thread.interrupted();
+            },
+            threads.pool(ThreadRole.LIFECYCLE, 1));
+
+    assertThat(isInterrupted.join()).isFalse();
+  }
+
+  @Test
+  void a_prestarted_thread_exists_before_its_first_task() {
+    Executor pool = threads.prestartedThread(ThreadRole.SYNC_MARK);
+    Set<Thread> existing = Thread.getAllStackTraces().keySet();
+
+    assertThat(existing).contains(supplyAsync(Thread::currentThread, pool).join());
+  }
+
+  @Test
+  void only_a_node_its_halt_and_an_operation_keep_the_jvm_running() {
+    assertThat(ThreadRole.values())
+        .filteredOn(role -> !threads.start(role, () -> {}).isDaemon())
+        .containsExactly(ThreadRole.LIFECYCLE, ThreadRole.HALT, ThreadRole.OPERATION);
   }
 
   @Test
@@ -110,6 +160,22 @@ final class ThreadOwnerTest {
       assertThat(supplyAsync(() -> TENANT.get() == null, pool).join()).isTrue();
     } finally {
       TENANT.remove();
+    }
+  }
+
+  @Test
+  void a_thread_has_the_name_of_its_role_and_the_class_loader_of_its_owner() {
+    Executor pool = threads.pool(ThreadRole.FUNCTION, 1);
+    Thread caller = Thread.currentThread();
+    ClassLoader ownersLoader = caller.getContextClassLoader();
+    caller.setContextClassLoader(ClassLoader.getPlatformClassLoader());
+    try {
+      Thread thread = supplyAsync(Thread::currentThread, pool).join();
+
+      assertThat(thread.getName()).isEqualTo(ThreadRole.FUNCTION.prefix() + "-0");
+      assertThat(thread.getContextClassLoader()).isSameAs(ownersLoader);
+    } finally {
+      caller.setContextClassLoader(ownersLoader);
     }
   }
 
