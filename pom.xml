@@ -834,6 +834,8 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <arg>-Werror</arg>
+                <!-- Otherwise, only the release's Javadoc would notice a broken reference. -->
+                <arg>-Xdoclint:reference</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

@@ -3,6 +3,7 @@ package io.pawl.domain.key;
 
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.registry.DekId;
+import io.pawl.domain.registry.Registration;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.Optional;
