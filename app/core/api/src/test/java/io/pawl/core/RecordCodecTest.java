@@ -66,7 +66,7 @@ final class RecordCodecTest {
   record Rough(float amount) {}
 
   @Test
-  void a_number_can_change_its_type_if_it_keeps_its_value() {
+  void a_number_can_change_its_type_if_it_keeps_its_digits() {
     assertThat(reread(new Whole(1L << 53), Precise.class)).isEqualTo(new Precise(0x1p53));
     assertThat(reread(new Precise(0.1), Rough.class)).isEqualTo(new Rough(0.1f));
     assertThat(reread(new Rough(0.1f), Precise.class)).isEqualTo(new Precise(0.1));
@@ -74,7 +74,7 @@ final class RecordCodecTest {
   }
 
   @Test
-  void a_number_is_never_rounded_to_fit_a_new_type() {
+  void a_number_is_rejected_if_its_new_type_would_store_other_digits() {
     assertRejected(() -> reread(new Whole((1L << 53) + 1), Precise.class), "Precise.amount");
     assertRejected(() -> reread(new Precise(1234567.89), Rough.class), "Rough.amount");
     assertRejected(() -> reread(new Precise(1e100), Rough.class), "Rough.amount");
