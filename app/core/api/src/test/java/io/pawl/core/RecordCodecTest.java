@@ -85,7 +85,7 @@ final class RecordCodecTest {
   /** JDK 17 prints these numbers as 1.9999999999999998E23 and 2.14748365E9, unlike JDK 19. */
   @Test
   void a_number_is_stored_alike_on_every_jdk() {
-    assertThat(table(Precise.class).encodeValue(new Precise(2e23)))
+    assertThat(table(Precise.class).encodeValue(new Precise(Double.parseDouble("2e23"))))
         .isEqualTo(Bytes.utf8("{\"amount\":2.0E+23}"));
     assertThat(table(Rough.class).encodeValue(new Rough(0x1p31f)))
         .isEqualTo(Bytes.utf8("{\"amount\":2.1474836E+9}"));
@@ -120,14 +120,14 @@ final class RecordCodecTest {
         () -> table(Wallet.class).decodeValue(stored), "the constructor of Wallet threw");
   }
 
+  record Checked(String number) {
+    Checked {
+      assertThat(number).isEmpty();
+    }
+  }
+
   @Test
   void the_message_of_a_failed_assertion_in_a_constructor_is_withheld() {
-    record Checked(String number) {
-      Checked {
-        assertThat(number).isEmpty();
-      }
-    }
-
     assertRejected(
         () -> reread(new Before(SECRET), Checked.class), "the constructor of Checked threw");
   }
