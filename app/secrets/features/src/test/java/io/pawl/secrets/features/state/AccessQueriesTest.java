@@ -5,6 +5,7 @@ import static io.pawl.secrets.features.TestFeatures.CATALOG;
 import static io.pawl.secrets.features.state.LoginFixtures.MOUNT;
 import static io.pawl.secrets.features.state.LoginFixtures.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
@@ -13,13 +14,18 @@ import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.secrets.features.approle.state.AppRoleBinding;
+import io.pawl.secrets.features.approle.state.AppRoleSlice;
 import io.pawl.secrets.features.approle.state.SecretId;
 import io.pawl.secrets.features.approle.state.SecretIdChange;
 import io.pawl.secrets.features.approle.state.SecretIdTable;
+import io.pawl.secrets.features.jwt.state.ClaimMapping;
 import io.pawl.secrets.features.kv.state.KvMounts;
+import io.pawl.secrets.features.login.state.Binding;
+import io.pawl.secrets.features.login.state.LoginChange;
 import io.pawl.secrets.features.login.state.LoginTable;
 import io.pawl.secrets.features.login.state.Role;
 import io.pawl.secrets.features.login.state.TokenSettings;
+import io.pawl.secrets.features.oidc.state.OidcBinding;
 import io.pawl.secrets.server.state.Annotations;
 import io.pawl.secrets.server.state.Revocation;
 import io.pawl.secrets.server.state.Sweepable;
@@ -143,6 +149,52 @@ class AccessQueriesTest {
         .contains(new Identity("auth/approle/web", ImmutableSortedSet.of(PolicyName.DEFAULT)));
     assertThat(RoleOwner.find(view, new TokenSpec.Login(MOUNT.path(), MOUNT.id(), "api")))
         .isEmpty();
+  }
+
+  @Test
+  void only_a_role_that_exists_has_settings_for_its_tokens() {
+    TokenSpec.Login web = new TokenSpec.Login(MOUNT.path(), MOUNT.id(), "web");
+    TokenSpec.Login misspelled = new TokenSpec.Login(MOUNT.path(), MOUNT.id(), "Web");
+
+    assertThat(RoleOwner.findTokenSpec(view, web).flatMap(TokenSpec::login)).contains(web);
+    assertThat(RoleOwner.findTokenSpec(view, misspelled)).isEmpty();
+  }
+
+  @Test
+  void the_roles_of_all_methods_are_listed_and_say_whether_they_admit_people() {
+    state.execute(new MountChange.Add(SignOnFixtures.MOUNT)).orThrow();
+    long oidc = MountTable.get(view, SignOnFixtures.MOUNT.path()).orElseThrow().id();
+    Binding binding =
+        new OidcBinding(SignOnFixtures.RULES, ClaimMapping.NONE, List.of("https://a"), List.of());
+    Role role = new Role(WEB, TokenSettings.DEFAULT, binding, Annotations.NONE);
+    state.execute(new LoginChange.PutRole(oidc, role)).orThrow();
+
+    assertThat(RoleOwner.all(view))
+        .map(TokenSpec.Login::principal, login -> RoleOwner.isForPeople(view, login))
+        .containsExactly(tuple("auth/approle/web", false), tuple("auth/oidc/web", true));
+  }
+
+  @Test
+  void a_method_stays_delegated_after_an_operator_has_overwritten_the_role() {
+    Role role = LoginTable.role(view, MOUNT.id(), WEB).orElseThrow();
+    assertThat(RoleOwner.hasDelegate(view, MOUNT.id())).isFalse();
+
+    state.execute(new LoginChange.PutRole(MOUNT.id(), role, /* byDelegate= */ true)).orThrow();
+    state.execute(new LoginChange.PutRole(MOUNT.id(), role, /* byDelegate= */ false)).orThrow();
+
+    assertThat(RoleOwner.hasDelegate(view, MOUNT.id())).isTrue();
+  }
+
+  @Test
+  void a_secret_id_is_traced_to_its_creator_until_it_expires() {
+    SecretId created =
+        new SecretId(Token.digestOf("b"), 0, 10, 1, ImmutableSortedMap.of(), List.of("dana"));
+    state.execute(new SecretIdChange.Create(MOUNT.id(), WEB, created)).orThrow();
+    AppRoleSlice slice = new AppRoleSlice();
+
+    assertThat(slice.createdBy(view, creators -> creators.contains("dana"), 9))
+        .containsExactly("secret ID " + created.accessor() + " of auth/approle/web");
+    assertThat(slice.createdBy(view, creators -> creators.contains("dana"), 10)).isEmpty();
   }
 
   @ParameterizedTest

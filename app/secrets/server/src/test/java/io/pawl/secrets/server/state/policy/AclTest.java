@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -56,6 +57,22 @@ class AclTest {
     String regex = pattern.replace("*", ".*").replace("+", "[^/]*");
 
     assertThat(new PathPattern(pattern).matches(path)).isEqualTo(Pattern.matches(regex, path));
+  }
+
+  @Property(tries = 500)
+  void a_pattern_has_an_example_for_every_prefix_of_a_path_that_it_matches(
+      @ForAll("patterns") String text, @ForAll("paths") String path) {
+    PathPattern pattern = new PathPattern(text);
+
+    for (int length = 0; length <= path.length(); length++) {
+      String prefix = path.substring(0, length);
+      Optional<String> example = pattern.exampleStartingWith(prefix);
+
+      assertThat(example.stream()).allMatch(it -> it.startsWith(prefix) && pattern.matches(it));
+      if (pattern.matches(path)) {
+        assertThat(example).isPresent();
+      }
+    }
   }
 
   @ParameterizedTest

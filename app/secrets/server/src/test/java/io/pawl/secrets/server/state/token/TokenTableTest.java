@@ -9,6 +9,7 @@ import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Result.Done;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StatePage;
 import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
@@ -74,6 +75,28 @@ class TokenTableTest {
 
     assertThat(valid(state, forest, 0))
         .isEqualTo(forest.stream().filter(token -> !family.contains(token.digest())).toList());
+  }
+
+  @Property
+  void a_token_is_usable_until_its_effective_expiry(
+      @ForAll("forests") List<Token> forest, @ForAll @LongRange(max = 30) long now) {
+    State state = stateWith(forest).view();
+
+    for (Token token : forest) {
+      long expiry = TokenTable.effectiveExpiry(state, token).orElse(Long.MAX_VALUE);
+      assertThat(TokenTable.isUsable(state, token, now)).isEqualTo(now < expiry);
+    }
+  }
+
+  @Property
+  void an_accessor_finds_only_its_own_token(@ForAll("forests") List<Token> forest) {
+    State state = stateWith(forest).view();
+
+    for (Token token : forest) {
+      assertThat(TokenTable.withAccessor(state, token.accessor())).contains(token);
+      assertThat(TokenTable.withAccessor(state, token.accessor().substring(0, 8))).isEmpty();
+    }
+    assertThat(TokenTable.withAccessor(state, "0".repeat(24))).isEmpty();
   }
 
   /** The leader may have planned the sweep before a renewal, so apply must not trust it. */
