@@ -43,7 +43,7 @@ public final class Bank {
       Table.of("by-email", Codec.pair(Codec.UTF_8, Codec.UTF_8), Codec.UTF_8);
 
   /** Gives other transactions time to commit between two reads. */
-  private static final Duration THINK_TIME = Duration.ofMillis(10);
+  static final Duration THINK_TIME = Duration.ofMillis(10);
 
   private final Database database;
   private final Watch watch;

@@ -7,6 +7,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.RateLimiter;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.campaign.check.Workload;
 import io.pawl.core.harness.Attempt;
 import io.pawl.core.harness.Background;
@@ -42,19 +43,26 @@ public final class Transfers implements Workload {
   /** How much longer than its timeout a client waits for the outcome of a transfer. */
   private static final Duration RESPONSE_TIME = Duration.ofSeconds(3);
 
+  /** The least time that a statement takes to read all accounts. */
+  private static final Duration READ_TIME = Bank.THINK_TIME.multipliedBy(ACCOUNTS);
+
   private final Deque<Bank.Entry> acknowledged = new ConcurrentLinkedDeque<>();
   private final Set<Bank.Transfer> failed = ConcurrentHashMap.newKeySet();
 
   /**
    * Two transfers race. Reads continue meanwhile, because a member that cannot commit might serve
    * them stale.
+   *
+   * <p>The transfers start at a random point of the first read. If they started with it, a fast
+   * machine would commit them before it had read an account, and no read would overlap a commit.
    */
   @Override
   public void step(MemberClient member) {
+    Duration delay = Duration.ofNanos(ThreadLocalRandom.current().nextLong(READ_TIME.toNanos()));
     CompletableFuture<Void> transfers =
         CompletableFuture.allOf(
-            Background.run("transfer", () -> transfer(member)),
-            Background.run("transfer", () -> transfer(member)));
+            Background.run("transfer", () -> transferAfter(delay, member)),
+            Background.run("transfer", () -> transferAfter(delay, member)));
     RateLimiter pace = RateLimiter.create(READS_PER_SECOND);
     do {
       pace.acquire();
@@ -63,7 +71,8 @@ public final class Transfers implements Workload {
     transfers.join();
   }
 
-  private void transfer(MemberClient member) {
+  private void transferAfter(Duration delay, MemberClient member) {
+    Uninterruptibles.sleepUninterruptibly(delay);
     Bank.Transfer transfer = newTransfer(ThreadLocalRandom.current());
     Attempt response =
         member
