@@ -43,7 +43,7 @@ public final class Transfers implements Workload {
   /** How much longer than its timeout a client waits for the outcome of a transfer. */
   private static final Duration RESPONSE_TIME = Duration.ofSeconds(3);
 
-  /** The least time that a statement takes to read all accounts. */
+  /** About how long a statement takes to read all accounts. */
   private static final Duration READ_TIME = Bank.THINK_TIME.multipliedBy(ACCOUNTS);
 
   private final Deque<Bank.Entry> acknowledged = new ConcurrentLinkedDeque<>();
@@ -54,7 +54,8 @@ public final class Transfers implements Workload {
    * them stale.
    *
    * <p>The transfers start at a random point of the first read. If they started with it, a fast
-   * machine would commit them before it had read an account, and no read would overlap a commit.
+   * machine would commit them before the read reached its first account, and few reads would
+   * overlap a commit.
    */
   @Override
   public void step(MemberClient member) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
 import io.pawl.secrets.features.kv.state.KvMounts;
+import io.pawl.secrets.features.transit.state.TransitSlice;
 import io.pawl.secrets.server.state.TestState;
 import io.pawl.secrets.server.state.mount.Mount;
 import io.pawl.secrets.server.state.mount.MountChange;
@@ -16,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which live mounts a restore can keep beside those of the backup. */
+/** Which live transit mounts a restore can keep beside those of the backup. */
 class MountMergeTest {
-  /** Gets its id from the first revision of the backup. */
-  private static final Mount BACKED_UP = mount("team/kv/", 1);
+  /** Its id is 1, because adding it is the backup's first command. */
+  private static final Mount BACKED_UP = mount("team/keys/", 1);
 
   private final TestState backup = new TestState(CATALOG);
 
@@ -29,12 +30,12 @@ class MountMergeTest {
 
   @ParameterizedTest
   @CsvSource({
-    "team/kv/,     1, true",
+    "team/keys/,   1, true",
     "team/other/,  7, true",
     "team/other/,  1, false",
-    "team/kv/,     7, false",
+    "team/keys/,   7, false",
     "team/,        7, false",
-    "team/kv/sub/, 7, false"
+    "team/keys/a/, 7, false"
   })
   void a_mount_is_kept_if_the_backup_has_it_too_or_uses_neither_its_path_nor_its_id(
       String path, long id, boolean isKept) {
@@ -43,11 +44,11 @@ class MountMergeTest {
 
   @Test
   void a_mount_of_another_type_is_not_the_same_mount() {
-    assertThat(keeps(new Mount(BACKED_UP.path(), 1, KvMounts.V1, Mount.Settings.UNSET))).isFalse();
+    assertThat(keeps(new Mount(BACKED_UP.path(), 1, KvMounts.V2, Mount.Settings.UNSET))).isFalse();
   }
 
   @Test
-  void the_default_mount_takes_its_path_unless_the_backup_has_removed_it() {
+  void the_default_mount_conflicts_unless_the_backup_has_removed_it() {
     Mount live = mount(KvMounts.DEFAULT.path(), 7);
     assertThat(keeps(live)).isFalse();
 
@@ -78,6 +79,6 @@ class MountMergeTest {
   }
 
   private static Mount mount(String path, long id) {
-    return new Mount(path, id, KvMounts.V2, Mount.Settings.UNSET);
+    return new Mount(path, id, TransitSlice.TYPE, Mount.Settings.UNSET);
   }
 }

@@ -55,7 +55,7 @@ class PersonEvictionTest {
 
   /** The leader may have planned the eviction before a login, so apply must not trust it. */
   @Test
-  void operators_and_people_with_a_token_or_a_denial_are_never_evicted() {
+  void an_enabled_method_keeps_its_operators_and_people_with_a_token_or_a_denial() {
     String operator = signInAndOut("operator", 10, /* isOperator= */ true);
     String signedIn = signIn("signed-in", 10, /* isOperator= */ false);
     String denied = signInAndOut("denied", 10, /* isOperator= */ false);
@@ -78,6 +78,8 @@ class PersonEvictionTest {
     state.execute(new MountChange.Remove(METHOD)).orThrow();
 
     assertThat(PersonTable.evictions(view)).containsExactly(operator);
+    state.execute(new PersonChange.Evict(List.of(operator))).orThrow();
+    assertThat(PersonTable.all(view, METHOD)).isEmpty();
   }
 
   private List<String> evictionsWithExcess(long bytes) {

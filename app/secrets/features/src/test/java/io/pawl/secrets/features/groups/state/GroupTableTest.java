@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the groups that an identity provider names grant to a person. */
+/** The policies that a person gets from their identity provider's groups. */
 class GroupTableTest {
   private static final long METHOD = 3;
   private static final long OTHER_METHOD = 4;

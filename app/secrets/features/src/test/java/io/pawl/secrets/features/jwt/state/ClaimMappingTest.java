@@ -39,7 +39,7 @@ class ClaimMappingTest {
     assertThat(ClaimMapping.NONE.groups(several)).isEmpty();
   }
 
-  static Stream<Claims> withoutGroups() {
+  static Stream<Claims> invalidGroupsClaims() {
     return Stream.of(
         DANA,
         with("groups", true),
@@ -47,9 +47,9 @@ class ClaimMappingTest {
         with("groups", List.of("dev", List.of("banned"))));
   }
 
-  /** Ignoring it could hide a group that denies access. */
+  /** Ignoring such a claim could hide a group that denies access. */
   @ParameterizedTest
-  @MethodSource("withoutGroups")
+  @MethodSource("invalidGroupsClaims")
   void a_missing_or_malformed_groups_claim_is_refused(Claims claims) {
     assertThat(ROLE.violation(claims).orElseThrow()).contains("groups_claim groups");
   }
@@ -74,8 +74,9 @@ class ClaimMappingTest {
         .isThrownBy(() -> new ClaimMapping("", ImmutableSortedMap.of("a", "key", "b", "key")));
   }
 
+  /** An OIDC login asks the provider for more claims if they are incomplete. */
   @Test
-  void a_role_notices_each_claim_that_is_missing() {
+  void claims_are_incomplete_if_they_lack_any_that_the_role_names() {
     assertThat(RULES.findsAllIn(DANA)).isTrue();
     assertThat(RULES.findsAllIn(new Claims(Map.of("sub", "dana")))).isFalse();
     assertThat(RULES.findsAllIn(new Claims(Map.of("org", "a")))).isFalse();

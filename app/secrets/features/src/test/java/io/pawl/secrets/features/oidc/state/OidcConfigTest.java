@@ -33,7 +33,7 @@ class OidcConfigTest {
   }
 
   @Test
-  void a_token_is_accepted_if_this_client_is_its_only_audience_or_its_authorized_party() {
+  void a_token_needs_an_authorized_party_only_if_it_has_several_audiences() {
     assertThat(CONFIG.violation(VALID, NONCE)).isEmpty();
     assertThat(violationWith(Map.of("aud", List.of("other", "pawl"), "azp", "pawl"))).isEmpty();
   }

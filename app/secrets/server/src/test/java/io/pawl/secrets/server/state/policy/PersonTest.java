@@ -29,7 +29,7 @@ class PersonTest {
     assertThat(Person.methodOf(principal)).contains(METHOD);
   }
 
-  /** UTF-8 encodes every unpaired surrogate in the same way, so two would share a principal. */
+  /** Java encodes every unpaired surrogate as a question mark, so two would share a principal. */
   @Test
   void a_subject_must_be_well_formed() {
     assertThatIllegalArgumentException().isThrownBy(() -> Person.principal(METHOD, "\ud800"));

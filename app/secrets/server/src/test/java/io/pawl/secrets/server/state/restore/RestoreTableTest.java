@@ -38,7 +38,8 @@ class RestoreTableTest {
 
   @ParameterizedTest
   @EnumSource(names = {"STAGING", "STAGED", "FROZEN", "DISCARDING"})
-  void a_restore_that_is_not_committed_only_pauses_jobs_and_is_left_out_of_backups(Phase phase) {
+  void an_uncommitted_restore_pauses_jobs_without_an_outage_and_is_left_out_of_backups(
+      Phase phase) {
     enter(phase);
 
     assertThat(extension.pausesJobs(state.view())).isTrue();

@@ -33,7 +33,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 
-/** Revocation and cleanup in forests of tokens. */
+/** Expiry, lookup, revocation and cleanup in forests of tokens. */
 class TokenTableTest {
 
   /** A forest of tokens that were all created at time 0, parents before their children. */
@@ -78,7 +78,7 @@ class TokenTableTest {
   }
 
   @Property
-  void a_token_is_usable_until_its_effective_expiry(
+  void a_token_without_a_use_limit_is_usable_until_its_effective_expiry(
       @ForAll("forests") List<Token> forest, @ForAll @LongRange(max = 30) long now) {
     State state = stateWith(forest).view();
 
