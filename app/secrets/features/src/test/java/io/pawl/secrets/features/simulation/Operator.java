@@ -47,6 +47,8 @@ final class Operator {
   private final Client client;
   private final List<Credential> issued = new ArrayList<>();
 
+  private CompletableFuture<Credential> next = new CompletableFuture<>();
+
   /** Never revoked, so that the workload always makes progress. */
   private final Credential owner = new Credential("owner", InMemoryMember.certificate(PRINCIPAL));
 
@@ -80,6 +82,18 @@ final class Operator {
   /** Often the latest credential, even if it has been revoked. */
   Credential pickCredential() {
     return issued.isEmpty() || world.oneIn(2) ? owner : issued.get(issued.size() - 1);
+  }
+
+  /** Completes at the moment that the next credential is issued. */
+  CompletableFuture<Credential> nextCredential() {
+    return next;
+  }
+
+  private void handOut(Credential credential) {
+    issued.add(credential);
+    CompletableFuture<Credential> awaited = next;
+    next = new CompletableFuture<>();
+    awaited.complete(credential);
   }
 
   /**
@@ -145,7 +159,7 @@ final class Operator {
   /** Hands out a credential, and revokes it shortly afterwards. */
   private CompletableFuture<Void> issueThenRevoke(
       Credential credential, Function<InMemoryMember, Operation<Done>> revocation, Event event) {
-    issued.add(credential);
+    handOut(credential);
     return world
         .time()
         .after(world.upTo(MAX_PAUSE))
@@ -174,7 +188,7 @@ final class Operator {
             token -> {
               Credential credential = credentialOf(token);
               credential.endsBetween(earliestExpiry, world.now().plus(TOKEN_TTL).plus(tolerance));
-              issued.add(credential);
+              handOut(credential);
               world.record(Event.EXPIRING_TOKEN_ISSUED, credential);
             });
   }

@@ -2,6 +2,7 @@
 package io.pawl.secrets.features.simulation;
 
 import static io.pawl.secrets.features.kv.ValueFixtures.path;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +44,7 @@ final class Workload {
   private static final int CLIENTS = 8;
   private static final int WRITES_PER_VALUE = ValueSettings.DEFAULT_VERSIONS;
   private static final Duration MAX_THINK_TIME = Duration.ofMillis(100);
+  private static final Duration MAX_WAIT_FOR_CREDENTIAL = Duration.ofSeconds(1);
   private static final List<Kind> MIX =
       List.of(Kind.GET, Kind.GET, Kind.PUT, Kind.PUT, Kind.COMPARE_AND_SET, Kind.APPEND);
 
@@ -61,17 +64,35 @@ final class Workload {
 
   /** Completes once every call has its response. */
   CompletableFuture<Void> run() {
+    Stream<CompletableFuture<Void>> ordinary =
+        Stream.generate(() -> repeat(() -> call(operator.pickCredential()))).limit(CLIENTS);
     return CompletableFuture.allOf(
-        Stream.generate(() -> world.repeat(this::hasWritesLeft, MAX_THINK_TIME, this::call))
-            .limit(CLIENTS)
+        Stream.concat(ordinary, Stream.of(repeat(this::callWithNextCredential)))
             .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private CompletableFuture<Void> repeat(Supplier<CompletableFuture<?>> call) {
+    return world.repeat(this::hasWritesLeft, MAX_THINK_TIME, call);
+  }
+
+  /**
+   * Uses a credential at once, while some members have yet to learn of it. The wait is limited,
+   * because an operator that has failed issues no more.
+   */
+  private CompletableFuture<Void> callWithNextCredential() {
+    CompletableFuture<Credential> fallback =
+        world.time().after(MAX_WAIT_FOR_CREDENTIAL).thenApply(elapsed -> operator.pickCredential());
+    return operator
+        .nextCredential()
+        .applyToEither(fallback, Function.identity())
+        .thenCompose(credential -> hasWritesLeft() ? call(credential) : completedFuture(null));
   }
 
   private boolean hasWritesLeft() {
     return writes < VALUES * WRITES_PER_VALUE;
   }
 
-  private CompletableFuture<Void> call() {
+  private CompletableFuture<Void> call(Credential credential) {
     Kind kind = world.pick(MIX);
     int current = writes / WRITES_PER_VALUE;
     // A member that has lagged for a while is stale on the previous value, and lacks the current
@@ -80,12 +101,7 @@ final class Workload {
     ValueName name = nameOf(readsPrevious ? current - 1 : current);
     Invocation invocation =
         new Invocation(
-            "c" + ++invocations,
-            kind,
-            name,
-            newestVersionSeen(name),
-            operator.pickCredential(),
-            world.now());
+            "c" + ++invocations, kind, name, newestVersionSeen(name), credential, world.now());
     if (kind != Kind.GET) {
       writes++;
     }
