@@ -189,9 +189,4 @@ final class TestReplica implements SystemUnderTest {
       throw new UncheckedIOException(e);
     }
   }
-
-  @Override
-  public int minimumRestoredVersion() {
-    return 4;
-  }
 }

@@ -232,9 +232,7 @@ final class Model {
     }
   }
 
-  void restoreFromBackup(
-      KeyChange.Bootstrap newKeys, ClusterId origin, boolean keepTokens, int minimumVersion) {
-    clusterVersion = Math.max(clusterVersion, minimumVersion);
+  void restoreFromBackup(KeyChange.Bootstrap newKeys, ClusterId origin, boolean keepTokens) {
     revision += REVISIONS_SKIPPED_BY_RESTORE;
     keys.inherit(newKeys, origin, revision);
     values.clearEvents();

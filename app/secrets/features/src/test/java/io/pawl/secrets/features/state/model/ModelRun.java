@@ -142,20 +142,18 @@ public final class ModelRun<S extends SystemUnderTest> {
 
   /**
    * At most once per chain, because each further restore writes 200,000 tombstones. There is no
-   * backup before the bootstrap, because there is no key to encrypt it with.
+   * backup before the bootstrap, because there is no key to encrypt it with. The upgrade comes
+   * first, because a backup of an older cluster version is refused.
    */
   private void restoreFromBackup(boolean keepTokens) {
     if (restored || KeyTable.ring(CATALOG.state(system.rows())).isEmpty()) {
       return;
     }
     restored = true;
+    append(Proposals.upgrade());
     append(Proposals.transitUse());
     KeyChange.Bootstrap keys = KeyCommands.validBootstrap(model);
-    model.restoreFromBackup(
-        keys,
-        system.restoreFromBackup(keys, keepTokens),
-        keepTokens,
-        system.minimumRestoredVersion());
+    model.restoreFromBackup(keys, system.restoreFromBackup(keys, keepTokens), keepTokens);
     verifyState();
     append(Proposals.transitUse());
   }

@@ -22,6 +22,9 @@ import net.jqwik.api.Tuple;
 
 /** Generates log entries: new requests and retries, with their ids and guards. */
 final class Proposals {
+  /** A real store would refuse any version that this release does not support. */
+  private static final Command UPGRADE = new Upgrade(ClusterVersion.SUPPORTED, List.of("n1-1"));
+
   private Proposals() {}
 
   static Arbitrary<List<Template<Proposal>>> entries() {
@@ -79,6 +82,10 @@ final class Proposals {
     return MountCommands.removal().stream().map(Proposals::unguarded).toList();
   }
 
+  static List<Template<Proposal>> upgrade() {
+    return List.of(unguarded(Template.constant(UPGRADE)));
+  }
+
   private static Template<Proposal> unguarded(Template<Command> command) {
     return request(0, command, Template.constant(Guard.NONE));
   }
@@ -103,11 +110,7 @@ final class Proposals {
             Tuple.of(1, KeyCommands.bootstraps()),
             Tuple.of(1, expiries()),
             Tuple.of(2, PeopleModel.changes()),
-            // A real store would refuse any version that this release does not support.
-            Tuple.of(
-                1,
-                Arbitraries.of(new Noop(), new Upgrade(ClusterVersion.SUPPORTED, List.of("n1-1")))
-                    .map(Template::constant)));
+            Tuple.of(1, Arbitraries.of(new Noop(), UPGRADE).map(Template::constant)));
     // Most commands need keys, so bootstraps are frequent until one has succeeded.
     return combine(commands, KeyCommands.bootstraps(), Arbitraries.of(false, true))
         .as(

@@ -22,13 +22,6 @@ public interface SystemUnderTest extends AutoCloseable {
    */
   ClusterId restoreFromBackup(KeyChange.Bootstrap keys, boolean keepTokens);
 
-  /**
-   * The lowest cluster version that a restore leaves. The bare state machine keeps the backup's.
-   */
-  default int minimumRestoredVersion() {
-    return 1;
-  }
-
   /** The committed rows. */
   OrderedBytes rows();
 
