@@ -50,14 +50,14 @@ final class ApiTest {
 
   @ParameterizedTest
   @CsvSource({
-    "docs/core/notebook/src/main, APPLICATIONS",
-    "docs/core/notebook/src/test, TESTS",
-    "docs/core/card-service/src/main, APPLICATIONS",
-    "docs/core/card-service/src/test, TESTS",
-    "docs/core/reminders/src/main, APPLICATIONS",
-    "docs/core/reminders/src/test, TESTS",
-    "docs/core/sqlite-engine/src/main, ADAPTERS",
-    "docs/core/sqlite-engine/src/test, TESTS"
+    "docs/examples/notebook/src/main, APPLICATIONS",
+    "docs/examples/notebook/src/test, TESTS",
+    "docs/examples/card-service/src/main, APPLICATIONS",
+    "docs/examples/card-service/src/test, TESTS",
+    "docs/examples/reminders/src/main, APPLICATIONS",
+    "docs/examples/reminders/src/test, TESTS",
+    "docs/examples/sqlite-engine/src/main, ADAPTERS",
+    "docs/examples/sqlite-engine/src/test, TESTS"
   })
   void an_example_uses_only_the_api(String directory, Audience audience) {
     assertThat(CoreSources.javaFilesIn(ROOT.resolve(directory)))

@@ -55,7 +55,7 @@ import java.util.function.IntConsumer;
  * if the files are corrupted, {@code STORE_UNAVAILABLE} if they cannot be read or written, and
  * {@code STORE_CLOSED} after {@link #close}.
  *
- * <p>{@code docs/core/add-a-storage-engine.md} shows a complete engine and the contract tests it
+ * <p>{@code docs/guides/add-a-storage-engine.md} shows a complete engine and the contract tests it
  * must pass.
  */
 public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {

@@ -41,9 +41,9 @@ public final class Demo {
       throw e;
     }
     transcript.heading("What to try next");
-    transcript.show("Study the design", "docs/core/tutorial.md");
-    transcript.show("Swap a storage engine", "docs/core/add-a-storage-engine.md");
-    transcript.show("Property-test an application", "docs/core/property-test-an-application.md");
+    transcript.show("Study the design", "docs/guides/tutorial.md");
+    transcript.show("Swap a storage engine", "docs/guides/add-a-storage-engine.md");
+    transcript.show("Property-test an application", "docs/guides/property-test-an-application.md");
     transcript.show("Browse the documentation", "docs/README.md");
   }
 

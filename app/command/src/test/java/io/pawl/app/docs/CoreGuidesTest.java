@@ -25,13 +25,13 @@ final class CoreGuidesTest {
   @Test
   void kek() throws IOException {
     try (DevelopmentVault vault = new DevelopmentVault(shell(Map.of()))) {
-      Guide.of("docs/core/kek.md").run(shell(vault.environment()));
+      Guide.of("docs/guides/kek.md").run(shell(vault.environment()));
     }
   }
 
   @Test
   void the_certificates_from_openssl_identify_a_member_and_its_operator() throws IOException {
-    Guide.of("docs/core/certificates.md").runThen(shell(Map.of()), "pawl kek generate kek");
+    Guide.of("docs/guides/certificates.md").runThen(shell(Map.of()), "pawl kek generate kek");
     String http = freeAddress();
 
     try (Node node =

@@ -64,7 +64,7 @@ public final class KekSource {
 
   /**
    * Parses the path of a file, a {@code pkcs11:} URI, the URL of a transit key or the ARN of a KMS
-   * key, as described in {@code docs/core/kek.md}. A {@link Kek.Provider} on the class path can add
+   * key, as described in {@code docs/guides/kek.md}. A {@link Kek.Provider} on the class path can add
    * a scheme of its own. With an ARN, a node starts only if the application depends on {@code
    * io.pawl:pawl-kek-aws}.
    *

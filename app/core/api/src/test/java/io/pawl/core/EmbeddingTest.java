@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Runs a {@link HostApplication} in its own JVM, with the logging configuration of the guide. */
 @Execution(ExecutionMode.CONCURRENT)
 final class EmbeddingTest {
-  private static final Path GUIDE = Path.of("../../../docs/core/embed-in-a-service.md");
+  private static final Path GUIDE = Path.of("../../../docs/guides/embed-in-a-service.md");
 
   /** Less than the second for which gRPC and Netty keep an idle thread by default. */
   private static final Duration PROMPTLY = Duration.ofMillis(500);

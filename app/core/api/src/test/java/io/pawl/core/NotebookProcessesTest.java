@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The tutorial's application as three processes, with mutual TLS and mixed storage engines. */
 @Tag("long")
 final class NotebookProcessesTest {
-  private static final Path SOURCES = Path.of("../../../docs/core/notebook/src/main/java");
+  private static final Path SOURCES = Path.of("../../../docs/examples/notebook/src/main/java");
   private static final List<String> ENGINES = List.of("rocksdb", "mvstore", "rocksdb");
 
   @TempDir Path home;

@@ -21,10 +21,10 @@ final class DocumentationSnippetsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "docs/core/getting-started.md, docs/core/reminders/src/main/java/example/reminders/Reminders.java docs/core/reminders/src/main/java/example/reminders/Main.java docs/core/reminders/src/test/java/example/reminders/RemindersTest.java",
-    "docs/core/card-service.md, docs/core/card-service/pom.xml docs/core/card-service/src/main/java/example/cards/Cards.java",
-    "docs/core/property-test-an-application.md, docs/core/notebook/pom.xml docs/core/notebook/src/test/java/example/notebook/NotebookTest.java app/core/simulation/src/test/java/io/pawl/core/simulation/ApiKeysCheck.java",
-    "docs/core/add-a-storage-engine.md, app/core/simulation/src/test/java/io/pawl/core/simulation/EngineSwapTest.java",
+    "docs/guides/getting-started.md, docs/examples/reminders/src/main/java/example/reminders/Reminders.java docs/examples/reminders/src/main/java/example/reminders/Main.java docs/examples/reminders/src/test/java/example/reminders/RemindersTest.java",
+    "docs/guides/card-service.md, docs/examples/card-service/pom.xml docs/examples/card-service/src/main/java/example/cards/Cards.java",
+    "docs/guides/property-test-an-application.md, docs/examples/notebook/pom.xml docs/examples/notebook/src/test/java/example/notebook/NotebookTest.java app/core/simulation/src/test/java/io/pawl/core/simulation/ApiKeysCheck.java",
+    "docs/guides/add-a-storage-engine.md, app/core/simulation/src/test/java/io/pawl/core/simulation/EngineSwapTest.java",
   })
   void every_snippet_appears_in_its_source_file(Path page, String files) throws IOException {
     StringBuilder sources = new StringBuilder();
@@ -57,7 +57,7 @@ final class DocumentationSnippetsTest {
   })
   void a_guide_to_the_core_quotes_its_application(String guide, String application)
       throws IOException {
-    String page = Files.readString(ROOT.resolve("docs/core/" + guide + ".md"));
+    String page = Files.readString(ROOT.resolve("docs/guides/" + guide + ".md"));
     Path source =
         ROOT.resolve(
             "app/core/simulation/src/test/java/io/pawl/core/simulation/" + application + ".java");

@@ -97,7 +97,7 @@ final class DocumentationTest {
   @Test
   void no_guide_or_reference_of_the_core_links_into_the_secret_store() {
     assertThat(pages.values())
-        .filteredOn(page -> page.path().toString().matches("docs/(core|reference)/.*"))
+        .filteredOn(page -> page.path().toString().matches("docs/(guides|reference)/.*"))
         .isNotEmpty()
         .flatMap(
             page ->
@@ -217,7 +217,7 @@ final class DocumentationTest {
 
   private static List<Page> guides() {
     return pages.values().stream()
-        .filter(page -> page.path().toString().matches("README.md|docs/(core|secrets)/[^/]*"))
+        .filter(page -> page.path().toString().matches("README.md|docs/(guides|secrets)/[^/]*"))
         .toList();
   }
 

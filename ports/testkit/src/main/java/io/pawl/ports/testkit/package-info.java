@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Contract tests and fakes for the ports. Only {@link io.pawl.ports.testkit.StoreContract} and
- * {@link io.pawl.ports.testkit.KekContract} are API. {@code docs/core/add-a-storage-engine.md}
+ * {@link io.pawl.ports.testkit.KekContract} are API. {@code docs/guides/add-a-storage-engine.md}
  * shows how to use the former.
  */
 @Internal

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.LongAccumulator;
 
 /**
  * One instance's part in running a job on one instance at a time.
- * docs/core/run-a-job-on-one-instance.md quotes this class.
+ * docs/guides/run-a-job-on-one-instance.md quotes this class.
  */
 final class JobLease {
   static final Duration TTL = Duration.ofSeconds(10);

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
-/** The application that the guides in docs/core quote. */
+/** The application that the guides in docs/guides quote. */
 record Shop(Database database) {
   static final Table<UUID, Long> BALANCES = Table.of("balance", Codec.UUID, Codec.LONG);
   static final Table<UUID, Customer> CUSTOMERS =

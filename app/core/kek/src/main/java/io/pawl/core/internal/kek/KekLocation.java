@@ -23,7 +23,7 @@ public sealed interface KekLocation {
 
   /**
    * Parses the path of a file, a {@code pkcs11:} URI, the URL of a transit key or the ARN of a KMS
-   * key, as described in {@code docs/core/kek.md}.
+   * key, as described in {@code docs/guides/kek.md}.
    *
    * @throws IllegalArgumentException if a URI is malformed or incomplete, or the locator looks like
    *     an encoded key and names no file

@@ -112,7 +112,7 @@ final class GuidesTest {
   @Test
   @ResourceLock(FIXED_PORTS)
   void certificates() throws IOException {
-    Guide.of("docs/core/certificates.md")
+    Guide.of("docs/guides/certificates.md")
         .andThen(Guide.of("docs/secrets/certificates.md"))
         .run(shell());
   }
@@ -122,7 +122,7 @@ final class GuidesTest {
   void kek() throws IOException {
     startVault();
 
-    Guide.of("docs/core/kek.md").andThen(Guide.of("docs/secrets/kek.md")).run(shell());
+    Guide.of("docs/guides/kek.md").andThen(Guide.of("docs/secrets/kek.md")).run(shell());
   }
 
   @Test

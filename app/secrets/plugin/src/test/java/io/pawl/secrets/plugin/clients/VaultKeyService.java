@@ -28,7 +28,7 @@ final class VaultKeyService implements AutoCloseable {
 
   private record Initialized(List<String> unsealKeysHex, String rootToken) {}
 
-  /** Starts Vault, and sets it up with the commands in docs/core/kek.md. */
+  /** Starts Vault, and sets it up with the commands in docs/guides/kek.md. */
   VaultKeyService(Path home) throws IOException {
     this.home = Files.createDirectories(home);
     String address = "127.0.0.1:" + TestHttpClient.freePort();
@@ -68,7 +68,7 @@ final class VaultKeyService implements AutoCloseable {
   }
 
   private static String documentedSetup() {
-    return Guide.of("docs/core/kek.md", "A key service").steps().get(0).commands();
+    return Guide.of("docs/guides/kek.md", "A key service").steps().get(0).commands();
   }
 
   /** A shell with Vault's root token. */

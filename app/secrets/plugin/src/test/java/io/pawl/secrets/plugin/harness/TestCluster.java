@@ -221,7 +221,7 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** Moves the cluster from one KEK to another, as docs/core/kek.md describes. */
+  /** Moves the cluster from one KEK to another, as docs/guides/kek.md describes. */
   public void replaceKek(KekLocation old, IntFunction<KekLocation> next) {
     restartWith(i -> new KekLocation.Replacing(next.apply(i), old));
     Output replaced = Output.of("kek", "replace", "--addr", member(0).url(), Output.UNTIL_DEADLINE);
