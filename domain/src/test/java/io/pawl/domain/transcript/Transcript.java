@@ -33,6 +33,14 @@ public record Transcript(Path file) {
     }
   }
 
+  /** The commands, without their prompts. */
+  public List<String> commands() {
+    return readLines().stream()
+        .filter(Transcript::isCommand)
+        .map(line -> line.substring(PROMPT.length()))
+        .toList();
+  }
+
   /**
    * Runs the commands in order.
    *
