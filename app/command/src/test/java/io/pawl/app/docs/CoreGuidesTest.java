@@ -7,6 +7,7 @@ import io.pawl.app.cli.Shell;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
+import io.pawl.core.internal.kek.Vault;
 import io.pawl.core.internal.replica.PortRange;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -24,7 +25,7 @@ final class CoreGuidesTest {
 
   @Test
   void kek() throws IOException {
-    try (DevelopmentVault vault = new DevelopmentVault(shell(Map.of()))) {
+    try (Vault vault = new Vault(home.resolve("vault"))) {
       Guide.of("docs/guides/kek.md").run(shell(vault.environment()));
     }
   }
