@@ -9,8 +9,10 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.common.io.MoreFiles;
 import io.pawl.domain.arbitrary.Formats;
+import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CoreRefusal;
+import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.transcript.GoldenHistory.Step;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -39,7 +42,7 @@ class GoldenHistoriesTest {
           CoreRefusal.KEK_CHANGED,
           CoreRefusal.KEY_ALREADY_ROTATED);
 
-  /** These need thousands of keys or megabytes of rows, so the tests of each limit cover them. */
+  /** These need thousands of keys or megabytes of rows. */
   private static final ImmutableSet<CoreRefusal> TOO_LARGE_TO_RECORD =
       ImmutableSet.of(
           CoreRefusal.KEY_RING_FULL, CoreRefusal.ROW_TOO_LARGE, CoreRefusal.CHANGES_TOO_LARGE);
@@ -79,6 +82,17 @@ class GoldenHistoriesTest {
     assertThat(CoreRefusal.values())
         .filteredOn(refusal -> !kindsAndCodes.contains(kindAndCodeOf(refusal)))
         .containsExactlyInAnyOrderElementsOf(Sets.union(NEVER_STORED, TOO_LARGE_TO_RECORD));
+  }
+
+  /** A limit decides which commands are refused, and its refusal stores it. */
+  @Test
+  void the_limits_that_are_too_large_to_record_keep_their_values_and_codes() {
+    assertThat(KeyRing.MAX_KEYS).isEqualTo(4096);
+    assertThat(WriteLimits.MAX_ROW_BYTES).isEqualTo(17_000_000);
+    assertThat(WriteLimits.MAX_CHANGES).isEqualTo(400_000);
+    assertThat(WriteLimits.MAX_TOTAL_BYTES).isEqualTo(120 << 20);
+    assertThat(WriteLimits.sizeOf(Bytes.EMPTY, Optional.empty())).isEqualTo(128);
+    assertThat(TOO_LARGE_TO_RECORD).map(Formats::codeOf).containsExactly(46, 137, 138);
   }
 
   private static Bytes kindAndCodeOf(CoreRefusal refusal) {

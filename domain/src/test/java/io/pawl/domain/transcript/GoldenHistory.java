@@ -4,7 +4,6 @@ package io.pawl.domain.transcript;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Streams;
 import com.google.common.hash.Hashing;
 import io.pawl.domain.arbitrary.InMemoryMachine;
@@ -87,7 +86,7 @@ public final class GoldenHistory {
 
   /** The results of the last {@code apply}. */
   List<Result> lastResults() {
-    return Iterables.getLast(steps).results();
+    return steps.get(steps.size() - 1).results();
   }
 
   /** Runs a command of a transcript, and returns its response. */
