@@ -54,7 +54,7 @@ public final class BankProcess {
       List<String> peers,
       Optional<Tls> tls) {
 
-    static Settings of(
+    public static Settings of(
         Testbed cluster, Machine machine, String database, int clientPort, Optional<Tls> tls) {
       return new Settings(
           machine.name(),
@@ -83,7 +83,7 @@ public final class BankProcess {
 
   /** The PEM files for connections between members. Clients always use plain HTTP. */
   public record Tls(String certificate, String key, String membersCa) {
-    static Tls issue(TestCa membersCa, String host) {
+    public static Tls issue(TestCa membersCa, String host) {
       TlsFiles files = membersCa.issueForHost(host);
       return new Tls(
           files.certificate().toString(), files.key().toString(), membersCa.file().toString());
@@ -131,7 +131,8 @@ public final class BankProcess {
     node.awaitReady(Duration.ofDays(1));
   }
 
-  private static NodeBuilder builder(Settings settings) {
+  /** Configures a node, which ends the process if it halts. */
+  public static NodeBuilder builder(Settings settings) {
     NodeBuilder builder =
         Node.builder()
             .name(settings.name())

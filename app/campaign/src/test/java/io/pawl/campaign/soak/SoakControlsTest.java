@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.campaign.soak;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.condition.OS.LINUX;
+
+import io.pawl.core.internal.replica.Patch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Shows that each check of the {@link SoakTest} fails on a member with the matching bug. */
+@Tag("controls")
+@EnabledOnOs(value = LINUX, disabledReason = "Needs /proc and loop devices")
+final class SoakControlsTest {
+  private static final int SAMPLES = 6;
+  private static final int CONTENDED_ROUNDS = 5;
+  private static final int SMALL_MESSAGE = 1;
+
+  /** Fewer entries than a round has, so that each sample follows a new snapshot. */
+  private static final int SNAPSHOT_EVERY = 25;
+
+  /** Large enough that a round leaks in seconds what the soak's messages would in minutes. */
+  private static final int LARGE_MESSAGE = 300_000;
+
+  /**
+   * Each snapshot logs an error, and leaks threads. Each of those holds on to heap, native memory
+   * and a file that is deleted but open.
+   */
+  private static final Patch LEAKY_SNAPSHOTS =
+      Patch.of(
+          "StoreApplier",
+          "return position;",
+          """
+          for (int i = 0; i < 4; i++) {
+            try {
+              Path scratch = file.resolveSibling("scratch");
+              java.nio.file.Files.write(scratch, new byte[1 << 19]);
+              var leaked = java.util.List.of(
+                  new java.io.FileInputStream(scratch.toFile()),
+                  new byte[2 << 20],
+                  java.nio.ByteBuffer.allocateDirect(4 << 20));
+              java.nio.file.Files.delete(scratch);
+              var never = new java.util.concurrent.CompletableFuture<Object>();
+              new Thread(() -> leaked.contains(never.join())).start();
+            } catch (java.io.IOException e) {
+              throw new java.io.UncheckedIOException(e);
+            }
+          }
+          org.slf4j.LoggerFactory.getLogger(getClass()).error("Something has failed.");
+          return position;
+          """);
+
+  private static final Patch UNPURGED_LOG =
+      Patch.of("RatisProperties", "setPurgeGap(properties, 1)", "setPurgeGap(properties, 1 << 30)");
+
+  /** The state grows, and with it the store, the snapshots and the backups. */
+  private static final Patch DROPPED_REMOVALS =
+      Patch.of("transaction/Run", "writable().addWrite(key, Optional.empty());", "");
+
+  /** A read loses the first byte of any value that is longer than a number. */
+  private static final Patch TRUNCATED_READS =
+      Patch.of(
+          "TypedView",
+          "flatMap(run::get)",
+          "flatMap(run::get).map(it -> it.length() > Long.BYTES ? it.suffix(1) : it)");
+
+  /** A commit does not check its reads, so members overwrite each other's increments. */
+  private static final Patch LOST_UPDATES = Patch.of("Commit", "read.holdsIn(tx)", "true");
+
+  /** Every scheduled backup is a copy of the first one, which is authentic but outdated. */
+  private static final Patch STALE_BACKUPS =
+      Patch.of(
+          "ScheduledBackups",
+          "source.write(staging.get());",
+          """
+          Path first = schedule.directory().resolveSibling("first");
+          if (Files.notExists(first)) source.write(first);
+          Files.copy(first, staging.get());
+          """);
+
+  @TempDir private Path directory;
+
+  @Test
+  void every_leak_and_a_logged_error_are_reported() throws IOException {
+    try (SoakCluster cluster = newCluster("rocksdb")) {
+      cluster.start(
+          SNAPSHOT_EVERY,
+          LEAKY_SNAPSHOTS.and(UNPURGED_LOG).and(DROPPED_REMOVALS).compile(directory));
+
+      for (int i = 0; i < SAMPLES; i++) {
+        cluster.runRound(LARGE_MESSAGE);
+        cluster.awaitNextBackup();
+        cluster.sampleFootprints();
+      }
+
+      assertThatThrownBy(cluster::assertNoLeaks)
+          .hasMessageContainingAll(
+              Stream.of(Footprint.Resource.values()).map(it -> it + " of").toArray(String[]::new));
+      assertThatThrownBy(cluster::assertNoLoggedErrors)
+          .hasMessageContaining("Something has failed.");
+      assertThatThrownBy(cluster::assertContents).hasMessageContaining("The messages in the queue");
+    }
+  }
+
+  @Test
+  void a_read_of_the_wrong_content_is_reported() throws IOException {
+    try (SoakCluster cluster = newCluster("mvstore")) {
+      cluster.start(SNAPSHOT_EVERY, TRUNCATED_READS.compile(directory));
+
+      assertThatThrownBy(() -> cluster.runRound(SMALL_MESSAGE))
+          .hasMessageContaining("The value of n1/0 after its write");
+    }
+  }
+
+  @Test
+  void a_lost_update_is_reported() throws IOException {
+    try (SoakCluster cluster = newCluster("mvstore", "mvstore")) {
+      cluster.start(SNAPSHOT_EVERY, LOST_UPDATES.compile(directory));
+
+      for (int i = 0; i < CONTENDED_ROUNDS; i++) {
+        cluster.runRound(SMALL_MESSAGE);
+      }
+
+      assertThatThrownBy(cluster::assertContents).hasMessageContaining("The counter");
+    }
+  }
+
+  @Test
+  void an_outdated_backup_is_reported() throws IOException {
+    try (SoakCluster cluster = newCluster("mvstore")) {
+      cluster.start(SNAPSHOT_EVERY, STALE_BACKUPS.compile(directory));
+      cluster.awaitNextBackup();
+      cluster.runRound(SMALL_MESSAGE);
+      cluster.assertContents();
+
+      assertThatThrownBy(cluster::assertLastBackupRestores)
+          .hasMessageContaining("The value of n1/0");
+    }
+  }
+
+  private SoakCluster newCluster(String... engines) throws IOException {
+    return new SoakCluster(directory.resolve("cluster"), engines);
+  }
+}
