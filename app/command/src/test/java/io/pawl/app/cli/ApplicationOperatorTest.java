@@ -150,6 +150,23 @@ final class ApplicationOperatorTest {
   }
 
   @Test
+  void a_failed_handshake_is_reported_with_its_cause_and_the_options_to_check() {
+    try (ApplicationCluster cluster = start(1)) {
+      String otherCa = "--tls-ca=" + new TestCa(home, "others").file();
+
+      Output untrusted =
+          Output.of("status", "--addr=https://" + cluster.http(0), otherCa, Output.UNTIL_DEADLINE);
+      Output plaintext =
+          Output.of("status", "--addr=http://" + cluster.http(0), Output.UNTIL_DEADLINE);
+
+      assertThat(untrusted.err())
+          .startsWith("TLS_FAILED")
+          .contains("not signed by a trusted CA", "--tls-ca");
+      assertThat(plaintext.err()).startsWith("TLS_REQUIRED");
+    }
+  }
+
+  @Test
   void only_a_certificate_from_the_members_ca_can_operate_and_only_if_the_application_allows_it()
       throws Exception {
     try (ApplicationCluster cluster = start(1)) {
