@@ -24,7 +24,7 @@ final class LostMemberTest {
   void a_node_on_a_wrong_path_changes_nothing_and_resumes_on_its_volume() {
     try (Nodes nodes = new Nodes(home, 3)) {
       nodes.startAll();
-      List<String> members = memberIds(nodes);
+      List<String> members = nodes.memberIds(0);
 
       nodes.start(2, nodes.builder(2).data(home.resolve("scratch")));
 
@@ -35,7 +35,7 @@ final class LostMemberTest {
 
       nodes.start(2).awaitReady(TIMEOUT);
 
-      assertThat(memberIds(nodes)).isEqualTo(members);
+      assertThat(nodes.memberIds(0)).isEqualTo(members);
       assertThat(join(Ledger.get(nodes.database(2), "key"))).contains("value");
     }
   }
@@ -96,10 +96,6 @@ final class LostMemberTest {
 
       await(() -> first.health().warnings().toString().contains("Only 1 of the 2 configured"));
     }
-  }
-
-  private static List<String> memberIds(Nodes nodes) {
-    return join(nodes.database(0).members()).stream().map(Member::id).sorted().toList();
   }
 
   /** Leaves out the one warning that depends on the machine. */

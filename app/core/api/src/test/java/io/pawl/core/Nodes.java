@@ -128,6 +128,11 @@ final class Nodes implements AutoCloseable {
     Deadline.join(database(through).removeMember(member.id()));
   }
 
+  /** Returns the sorted IDs of the members, as a node lists them. */
+  List<String> memberIds(int node) {
+    return Deadline.join(database(node).members()).stream().map(Member::id).sorted().toList();
+  }
+
   /** Waits until a node reports a problem with some text, and returns all of its problems. */
   @CanIgnoreReturnValue
   String awaitProblem(int node, String text) {
