@@ -52,6 +52,21 @@ final class TlsRequirementTest {
   }
 
   @Test
+  void advertising_a_loopback_address_does_not_allow_a_wildcard() {
+    String wildcard = "0.0.0.0:7001";
+
+    assertRefused(
+        () ->
+            nodes
+                .builderWithoutId(0)
+                .listen(wildcard, nodes.http(0))
+                .advertise(nodes.raft(0), nodes.http(0)),
+        Fault.class,
+        "TLS_REQUIRED",
+        wildcard);
+  }
+
+  @Test
   void tls_cannot_be_combined_with_the_opt_out() {
     Path pem = home.resolve("pem");
 
