@@ -12,7 +12,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.fault.Wording;
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.StoreError;
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
-import io.pawl.domain.registry.DekId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,7 +2,6 @@
 package io.pawl.domain.key;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;

@@ -3,7 +3,6 @@ package io.pawl.domain.key;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.domain.registry.DekId;
 import java.util.Optional;
 
 /**

@@ -2,6 +2,7 @@
 package io.pawl.domain.registry;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;

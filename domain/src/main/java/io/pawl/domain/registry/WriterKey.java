@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.registry;
 
+import io.pawl.domain.key.DekId;
 import java.util.Comparator;
 
 /** Identifies a registry row. There is one row per DEK and slot, ordered by DEK first. */

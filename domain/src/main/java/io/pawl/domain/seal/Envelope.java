@@ -2,8 +2,8 @@
 package io.pawl.domain.seal;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.BoundEnvelope;
-import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;

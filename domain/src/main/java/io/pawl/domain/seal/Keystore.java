@@ -8,7 +8,7 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -2,7 +2,7 @@
 package io.pawl.domain.seal;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.registry.Incarnation;
 import io.pawl.domain.registry.Registration;
 import io.pawl.domain.registry.WriterRow;

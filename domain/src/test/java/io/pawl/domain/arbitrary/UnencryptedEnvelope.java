@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.arbitrary;
 
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.registry.LocalEpoch;
 import io.pawl.domain.registry.NodeSlot;
 import io.pawl.domain.seal.Envelope;

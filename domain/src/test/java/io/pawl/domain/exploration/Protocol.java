@@ -6,7 +6,7 @@ import com.google.errorprone.annotations.FormatString;
 import io.pawl.domain.exploration.World.Phase;
 import io.pawl.domain.exploration.World.Session;
 import io.pawl.domain.exploration.World.UsedNonce;
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.registry.Incarnation;
 import io.pawl.domain.registry.LocalEpoch;
 import io.pawl.domain.registry.Registration;

@@ -3,6 +3,7 @@ package io.pawl.domain.registry;
 
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import java.util.EnumMap;
 import java.util.HashSet;

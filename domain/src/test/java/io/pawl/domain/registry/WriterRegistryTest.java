@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.arbitrary.DomainArbitraries;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.registry.RegistrationOutcome.Accepted;
 import io.pawl.domain.registry.RegistrationOutcome.Advanced;
 import io.pawl.domain.registry.RegistrationOutcome.Cloned;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
 import java.util.Arrays;
 import java.util.List;

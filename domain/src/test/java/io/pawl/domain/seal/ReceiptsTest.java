@@ -8,7 +8,7 @@ import static io.pawl.domain.seal.SealFixtures.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.registry.Incarnation;
 import io.pawl.domain.registry.LocalEpoch;
 import io.pawl.domain.registry.NodeId;

@@ -2,8 +2,8 @@
 package io.pawl.domain.seal;
 
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.Incarnation;
 import io.pawl.domain.registry.LocalEpoch;
 import io.pawl.domain.registry.NodeId;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.WrappedDek;
-import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.NodeSlot;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.KeyBinding;

@@ -2,8 +2,8 @@
 package io.pawl.ports.log;
 
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.LogPosition;
-import io.pawl.domain.registry.DekId;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.peers;
 
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import io.pawl.ports.log.Member;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis.disk;
 
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;

@@ -5,7 +5,7 @@ import io.pawl.adapters.ratis.sealed.Link;
 import io.pawl.adapters.ratis.sealed.SealedEntry;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.MacEnvelope;
 import io.pawl.domain.wire.Bytes;

@@ -64,8 +64,8 @@ public final class KekSource {
 
   /**
    * Parses the path of a file, a {@code pkcs11:} URI, the URL of a transit key or the ARN of a KMS
-   * key, as described in {@code docs/guides/kek.md}. A {@link Kek.Provider} on the class path can add
-   * a scheme of its own. With an ARN, a node starts only if the application depends on {@code
+   * key, as described in {@code docs/guides/kek.md}. A {@link Kek.Provider} on the class path can
+   * add a scheme of its own. With an ARN, a node starts only if the application depends on {@code
    * io.pawl:pawl-kek-aws}.
    *
    * @throws IllegalArgumentException if a URI is malformed or incomplete, if no provider has its

@@ -12,7 +12,7 @@ import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;

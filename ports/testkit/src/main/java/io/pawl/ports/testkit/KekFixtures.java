@@ -2,8 +2,8 @@
 package io.pawl.ports.testkit;
 
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.registry.DekId;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;

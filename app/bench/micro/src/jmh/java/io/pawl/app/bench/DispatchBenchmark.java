@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.registry.Incarnation;
 import io.pawl.domain.registry.LocalEpoch;
 import io.pawl.domain.registry.NodeId;

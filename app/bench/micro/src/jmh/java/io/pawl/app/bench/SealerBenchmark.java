@@ -13,7 +13,7 @@ import com.google.crypto.tink.aead.XAesGcmParameters;
 import com.google.crypto.tink.aead.internal.XAesGcm;
 import com.google.crypto.tink.subtle.AesGcmJce;
 import com.google.crypto.tink.util.SecretBytes;
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Sealer;
 import java.security.GeneralSecurityException;
 import org.openjdk.jmh.annotations.Benchmark;

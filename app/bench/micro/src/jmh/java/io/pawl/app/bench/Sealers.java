@@ -2,8 +2,8 @@
 package io.pawl.app.bench;
 
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.LocalEpoch;
 import io.pawl.domain.registry.NodeId;
 import io.pawl.domain.registry.Registration;

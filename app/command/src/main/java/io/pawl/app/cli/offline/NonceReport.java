@@ -14,7 +14,7 @@ import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.seal.Salt;

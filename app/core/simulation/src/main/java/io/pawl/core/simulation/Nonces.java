@@ -3,7 +3,7 @@ package io.pawl.core.simulation;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.registry.LocalEpoch;
 import io.pawl.domain.registry.NodeId;
 import io.pawl.domain.registry.NodeSlot;

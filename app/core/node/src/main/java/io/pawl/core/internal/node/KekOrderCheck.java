@@ -7,8 +7,8 @@ import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.key.KeyTable;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.rotation.KeyTable;
 import java.util.Optional;
 import java.util.function.Consumer;
 

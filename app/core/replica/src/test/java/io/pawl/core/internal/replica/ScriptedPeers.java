@@ -3,9 +3,9 @@ package io.pawl.core.internal.replica;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
-import io.pawl.domain.registry.DekId;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;

@@ -9,8 +9,8 @@ import io.pawl.core.internal.protocol.HttpInput;
 import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.RingKey;
-import io.pawl.domain.registry.DekId;
 import java.time.Instant;
 import java.util.Optional;
 

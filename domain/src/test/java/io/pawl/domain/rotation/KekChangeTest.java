@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.key;
+package io.pawl.domain.rotation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.google.common.collect.Lists;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.arbitrary.KeyFixtures;
+import io.pawl.domain.key.KekHistory;
+import io.pawl.domain.key.KekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CoreRefusal;

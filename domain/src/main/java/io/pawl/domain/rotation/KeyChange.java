@@ -1,8 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.key;
+package io.pawl.domain.rotation;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekHistory;
+import io.pawl.domain.key.KekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
@@ -11,7 +19,6 @@ import io.pawl.domain.machine.CoreRefusal;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Refusal;
 import io.pawl.domain.machine.StoredResult;
-import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.registry.Registration;
 import io.pawl.domain.wire.ByteWriter;

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.key;
+package io.pawl.domain.rotation;
 
 import io.pawl.domain.fault.Advice;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Recommendations;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.KekHistory;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
 import java.util.ArrayList;

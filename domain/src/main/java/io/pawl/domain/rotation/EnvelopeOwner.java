@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.key;
+package io.pawl.domain.rotation;
 
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.registry.DekId;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.function.Function;

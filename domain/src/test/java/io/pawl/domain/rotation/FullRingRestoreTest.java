@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.key;
+package io.pawl.domain.rotation;
 
 import static io.pawl.domain.arbitrary.KeyFixtures.TIME;
 import static io.pawl.domain.arbitrary.KeyFixtures.bootstrap;
@@ -9,7 +9,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.commit.CommitSlice;
-import io.pawl.domain.registry.DekId;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyRingCodec;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;

@@ -1,10 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.key;
+package io.pawl.domain.rotation;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.KekHistory;
+import io.pawl.domain.key.KekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;

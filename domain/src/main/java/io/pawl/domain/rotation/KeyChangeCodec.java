@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.key;
+package io.pawl.domain.rotation;
 
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekId;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.CommandHeader;
-import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.Registration;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;

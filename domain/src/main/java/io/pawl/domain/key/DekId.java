@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.registry;
+package io.pawl.domain.key;
 
 import static com.google.common.base.Preconditions.checkArgument;
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.key;
+package io.pawl.domain.rotation;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.registry.Incarnation;
 import io.pawl.domain.wire.ByteReader;

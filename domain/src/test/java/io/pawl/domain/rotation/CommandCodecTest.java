@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.key;
+package io.pawl.domain.rotation;
 
 import static io.pawl.domain.arbitrary.KeyFixtures.RAFT;
 import static io.pawl.domain.arbitrary.KeyFixtures.STORAGE;

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.key;
+package io.pawl.domain.rotation;
 
 import static io.pawl.domain.machine.CommandHeader.requireCurrentFormat;
 
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.key.KekChange.Rewrap;
-import io.pawl.domain.key.KeyChange.AutoRotate;
-import io.pawl.domain.key.KeyChange.Bootstrap;
-import io.pawl.domain.key.KeyChange.Retire;
-import io.pawl.domain.key.KeyChange.Rotate;
-import io.pawl.domain.key.KeyChange.ScheduleRotation;
+import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandTransaction;
@@ -17,11 +17,16 @@ import io.pawl.domain.machine.Schema;
 import io.pawl.domain.machine.Slice;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.TableSpec;
-import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.KeyOwner;
 import io.pawl.domain.registry.Registration;
 import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.registry.WriterKey;
+import io.pawl.domain.rotation.KekChange.Rewrap;
+import io.pawl.domain.rotation.KeyChange.AutoRotate;
+import io.pawl.domain.rotation.KeyChange.Bootstrap;
+import io.pawl.domain.rotation.KeyChange.Retire;
+import io.pawl.domain.rotation.KeyChange.Rotate;
+import io.pawl.domain.rotation.KeyChange.ScheduleRotation;
 import io.pawl.domain.wire.ByteReader;
 import java.util.Optional;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.domain.key;
+package io.pawl.domain.rotation;
 
 import static io.pawl.domain.arbitrary.KeyFixtures.RAFT;
 import static io.pawl.domain.arbitrary.KeyFixtures.STORAGE;
@@ -15,20 +15,25 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.key.KekChange.Rewrap;
-import io.pawl.domain.key.KeyChange.AutoRotate;
-import io.pawl.domain.key.KeyChange.Bootstrap;
-import io.pawl.domain.key.KeyChange.Rotate;
-import io.pawl.domain.key.KeyChange.ScheduleRotation;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CoreRefusal;
 import io.pawl.domain.machine.Refusal;
 import io.pawl.domain.machine.Result.Refused;
 import io.pawl.domain.machine.StoredResult;
-import io.pawl.domain.registry.DekId;
 import io.pawl.domain.registry.Registration;
 import io.pawl.domain.registry.WriterTable;
+import io.pawl.domain.rotation.KekChange.Rewrap;
+import io.pawl.domain.rotation.KeyChange.AutoRotate;
+import io.pawl.domain.rotation.KeyChange.Bootstrap;
+import io.pawl.domain.rotation.KeyChange.Rotate;
+import io.pawl.domain.rotation.KeyChange.ScheduleRotation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
