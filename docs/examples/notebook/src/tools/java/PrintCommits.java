@@ -6,9 +6,9 @@ import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.domain.commit.Commit;
-import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.commit.Read;
 import io.pawl.domain.commit.Write;
+import io.pawl.domain.dispatch.Commands;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RequestId;
@@ -42,7 +42,7 @@ record PrintCommits(UUID group, RaftCipher cipher, Set<RequestId> printed) imple
         new ClusterId(group.getMostSignificantBits(), group.getLeastSignificantBits());
     try (Kek kek = KekLocation.parse(args[0]).open();
         UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster))) {
-      RaftCipher cipher = new RaftCipher(CommitSlice.CATALOG, keys, Optional::empty, id -> false);
+      RaftCipher cipher = new RaftCipher(keys, Optional::empty, id -> false);
       log.read(new PrintCommits(group, cipher, new HashSet<>()));
     }
   }
@@ -59,7 +59,7 @@ record PrintCommits(UUID group, RaftCipher cipher, Set<RequestId> printed) imple
 
   /** Skips the copies of a resent commit, which the state machine does not apply again. */
   private void printCommitsIn(Bytes entry) {
-    for (Proposal proposal : CommitSlice.CATALOG.decodeEntry(entry).orElseThrow()) {
+    for (Proposal proposal : Commands.decodeEntry(entry).orElseThrow()) {
       if (proposal.command() instanceof Commit commit && printed.add(proposal.id())) {
         print(commit);
       }

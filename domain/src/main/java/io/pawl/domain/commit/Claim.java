@@ -5,6 +5,7 @@ import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
+import io.pawl.domain.machine.Opcode;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.registry.NodeId;
@@ -31,8 +32,6 @@ import io.pawl.domain.wire.ByteWriter;
  */
 public record Claim(long id, long node, long turnMillis, Footprint reads, Footprint writes)
     implements Command {
-  static final int OPCODE = 0x25;
-
   /** Whether this transaction writes something that another reads, or the other way around. */
   public boolean conflictsWith(Footprint otherReads, Footprint otherWrites) {
     return writes.intersects(otherReads) || reads.intersects(otherWrites);
@@ -45,12 +44,12 @@ public record Claim(long id, long node, long turnMillis, Footprint reads, Footpr
 
   @Override
   public void writeTo(ByteWriter out) {
-    CommandHeader.write(out, OPCODE).u64(id).u64(node).u32(turnMillis);
+    CommandHeader.write(out, Opcode.CLAIM).u64(id).u64(node).u32(turnMillis);
     reads.writeTo(out);
     writes.writeTo(out);
   }
 
-  static Claim read(ByteReader in) {
+  public static Claim read(ByteReader in) {
     CommandHeader.requireCurrentFormat(in);
     return new Claim(
         in.u64("id"),

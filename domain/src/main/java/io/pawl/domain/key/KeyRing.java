@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
+import io.pawl.domain.machine.State;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -47,6 +48,11 @@ public record KeyRing(
     this(activeStorage, activeRaft, keys, Optional.empty());
   }
 
+  /** Reads the ring from the replicated state. Empty before the bootstrap. */
+  public static Optional<KeyRing> of(State state) {
+    return state.get(KeyRingCodec.KEY).map(row -> KeyRingCodec.decode(row).orElseThrow());
+  }
+
   /** The ring that a bootstrap creates. */
   public static KeyRing initial(RingKey storage, RingKey raft) {
     return new KeyRing(storage.id(), raft.id(), sorted(List.of(storage, raft)));
@@ -76,6 +82,15 @@ public record KeyRing(
 
   public Optional<RingKey> find(DekId id) {
     return find(id, keys);
+  }
+
+  /**
+   * Whether writers may register under a key. A key that was restored from a backup may only
+   * decrypt. The backup does not record the epochs that were used after it was taken, so encrypting
+   * could repeat a nonce.
+   */
+  public boolean acceptsWriters(DekId id) {
+    return find(id).filter(key -> key.origin().isEmpty()).isPresent();
   }
 
   /** The key that encrypts new data for this purpose. */

@@ -11,8 +11,8 @@ public final class CommandHeader {
 
   private CommandHeader() {}
 
-  public static ByteWriter write(ByteWriter out, int opcode) {
-    return out.u8(opcode).u8(FORMAT);
+  public static ByteWriter write(ByteWriter out, Opcode opcode) {
+    return out.u8(opcode.code()).u8(FORMAT);
   }
 
   /** Reads the format version, which follows the opcode. */

@@ -22,8 +22,6 @@ import java.util.Optional;
  *     stored in the same entry as this command, where the removal's scan would miss it
  */
 public record ExpireResults(long refuseBefore, long removeBefore) implements Command {
-  static final int OPCODE = 0x1f;
-
   /**
    * The most results that one command removes. It is small, because reads and writes wait while a
    * batch is applied.
@@ -72,10 +70,10 @@ public record ExpireResults(long refuseBefore, long removeBefore) implements Com
 
   @Override
   public void writeTo(ByteWriter out) {
-    out.u8(OPCODE).u64(refuseBefore).u64(removeBefore);
+    out.u8(Opcode.EXPIRE_RESULTS.code()).u64(refuseBefore).u64(removeBefore);
   }
 
-  static ExpireResults read(ByteReader in) {
+  public static ExpireResults read(ByteReader in) {
     return new ExpireResults(in.u64("refuse_before"), in.u64("remove_before"));
   }
 }

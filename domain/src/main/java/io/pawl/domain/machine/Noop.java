@@ -12,8 +12,6 @@ import io.pawl.domain.wire.ByteWriter;
  * </pre>
  */
 public record Noop() implements Command {
-  static final int OPCODE = 0x09;
-
   @Override
   public StoredResult decide(CommandTransaction tx) {
     return tx.done();
@@ -26,10 +24,10 @@ public record Noop() implements Command {
 
   @Override
   public void writeTo(ByteWriter out) {
-    CommandHeader.write(out, OPCODE);
+    CommandHeader.write(out, Opcode.NOOP);
   }
 
-  static Noop read(ByteReader in) {
+  public static Noop read(ByteReader in) {
     CommandHeader.requireCurrentFormat(in);
     return new Noop();
   }

@@ -8,29 +8,14 @@ package io.pawl.domain.machine;
  */
 public enum Priority {
   ROUTINE,
-  /** Issues, renews or uses a credential, without which a client cannot even read. */
-  CREDENTIAL,
-  /** Prepares or commits an operator's restore, which checks that its rows fit. */
-  RESTORE,
-  /** May remove a client's data for good, and stores none. */
-  PURGE,
   /**
-   * Removes data, or prepares for such a removal. It is proposed by a background job, or by an
-   * application's transaction that puts no rows. A transaction's claim has this priority too. That
-   * code runs on a member, so the leader does not limit repetitions as it does for a {@link
-   * #PURGE}.
+   * Removes data, or prepares for such a removal. A transaction that puts no rows has this
+   * priority, and so does a transaction's claim.
    */
   SWEEP,
-  /** Withdraws access. */
-  REVOCATION,
-  /** Admitted during any shortage. Only a member or an operator can propose such a command. */
-  ESSENTIAL;
-
-  /** Whether a member queues such a command even if its queue of proposals is full. */
-  public boolean bypassesFullQueue() {
-    return switch (this) {
-      case REVOCATION, ESSENTIAL -> true;
-      case ROUTINE, CREDENTIAL, RESTORE, PURGE, SWEEP -> false;
-    };
-  }
+  /**
+   * Admitted during any shortage, and into a full queue. Only a member or an operator can propose
+   * such a command.
+   */
+  ESSENTIAL
 }

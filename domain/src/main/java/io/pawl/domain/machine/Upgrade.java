@@ -16,8 +16,6 @@ import java.util.List;
  *     membership, so it is the leader that checks them, before it appends the command
  */
 public record Upgrade(ClusterVersion target, List<String> members) implements Command {
-  static final int OPCODE = 0x16;
-
   public Upgrade {
     members = List.copyOf(members);
   }
@@ -30,11 +28,11 @@ public record Upgrade(ClusterVersion target, List<String> members) implements Co
 
   @Override
   public void writeTo(ByteWriter out) {
-    target.writeTo(CommandHeader.write(out, OPCODE));
+    target.writeTo(CommandHeader.write(out, Opcode.UPGRADE));
     members.forEach(out::string);
   }
 
-  static Upgrade read(ByteReader in) {
+  public static Upgrade read(ByteReader in) {
     CommandHeader.requireCurrentFormat(in);
     return new Upgrade(ClusterVersion.read(in), in.listToEnd(each -> each.string("id")));
   }

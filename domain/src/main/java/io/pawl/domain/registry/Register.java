@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.registry;
 
+import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.CoreRefusal;
+import io.pawl.domain.machine.Opcode;
 import io.pawl.domain.machine.Refusal;
-import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.registry.RegistrationOutcome.Acceptance;
 import io.pawl.domain.registry.RegistrationOutcome.Accepted;
@@ -14,7 +15,6 @@ import io.pawl.domain.registry.RegistrationOutcome.Denied;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The command with which a writer registers an epoch, before it encrypts anything under a key. It
@@ -25,11 +25,10 @@ import java.util.stream.Stream;
  * </pre>
  */
 public record Register(Registration registration) implements Command {
-  static final int OPCODE = 0x03;
-
   @Override
   public StoredResult decide(CommandTransaction tx) {
-    if (keyOwners(tx).findFirst().isEmpty()) {
+    Optional<KeyRing> ring = KeyRing.of(tx);
+    if (ring.isEmpty() || !ring.get().acceptsWriters(registration.dek())) {
       return unknownKey();
     }
 
@@ -40,23 +39,10 @@ public record Register(Registration registration) implements Command {
     }
 
     Accepted accepted = (Accepted) outcome;
-    store(tx, accepted);
-    return RegistrationResults.of(tx.newRevision(), accepted);
-  }
-
-  private void store(CommandTransaction tx, Accepted accepted) {
     if (accepted.acceptance() != Acceptance.REPLAYED) {
       WriterTable.put(tx, registration.rowKey(), accepted.row());
     }
-    if (accepted.acceptance() == Acceptance.INSERTED) {
-      keyOwners(tx).forEach(owner -> owner.writerAdded(tx, registration.rowKey()));
-    }
-  }
-
-  /** The parts of the state machine that have this key, and allow encrypting under it. */
-  private Stream<KeyOwner> keyOwners(State state) {
-    return state.slices().implementing(KeyOwner.class).stream()
-        .filter(owner -> owner.acceptsWriters(state, registration.dek()));
+    return RegistrationResults.of(tx.newRevision(), accepted);
   }
 
   private Refusal unknownKey() {
@@ -77,10 +63,10 @@ public record Register(Registration registration) implements Command {
 
   @Override
   public void writeTo(ByteWriter out) {
-    registration.writeTo(CommandHeader.write(out, OPCODE));
+    registration.writeTo(CommandHeader.write(out, Opcode.REGISTER));
   }
 
-  static Register read(ByteReader in) {
+  public static Register read(ByteReader in) {
     return new Register(Registration.read(CommandHeader.requireCurrentFormat(in)));
   }
 }

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.KekHistory;
 import io.pawl.domain.key.KekId;
@@ -17,8 +18,10 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.CoreRefusal;
+import io.pawl.domain.machine.Opcode;
 import io.pawl.domain.machine.Refusal;
 import io.pawl.domain.machine.StoredResult;
+import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.List;
 import java.util.Optional;
@@ -34,12 +37,10 @@ public sealed interface KekChange extends Command {
    *     the recorded id, because a key service's id changes with its URL
    */
   record Replace(KekId from, KekId to, Rewrap rewrap) implements KekChange {
-    static final int OPCODE = 0x23;
-
     @Override
     public StoredResult decide(CommandTransaction tx) {
       KekHistory history =
-          KeyTable.ring(tx).flatMap(KeyRing::kek).orElseGet(() -> KekHistory.startingWith(from));
+          KeyRing.of(tx).flatMap(KeyRing::kek).orElseGet(() -> KekHistory.startingWith(from));
       if (history.former().contains(to)) {
         return Refusal.of(CoreRefusal.KEK_CHANGED);
       }
@@ -50,7 +51,17 @@ public sealed interface KekChange extends Command {
 
     @Override
     public void writeTo(ByteWriter out) {
-      rewrap.writeTo(to.writeTo(from.writeTo(CommandHeader.write(out, OPCODE))));
+      rewrap.writeTo(to.writeTo(from.writeTo(CommandHeader.write(out, Opcode.REPLACE_KEK))));
+    }
+
+    public static Replace read(ByteReader in) {
+      KekId from = KekId.read(CommandHeader.requireCurrentFormat(in));
+      KekId to = KekId.read(in);
+      if (in.u8("opcode") == Opcode.ROTATE_OR_REWRAP.code()
+          && KeyChange.readRotateOrRewrap(in) instanceof Rewrap rewrap) {
+        return new Replace(from, to, rewrap);
+      }
+      throw CoreError.ENTRY_MALFORMED.fault("Expected a rewrap.");
     }
 
     @Override
@@ -66,12 +77,10 @@ public sealed interface KekChange extends Command {
    * @param current the ring's KEK before that erasure began
    */
   record Release(KekId current) implements KekChange {
-    static final int OPCODE = 0x24;
-
     @Override
     public StoredResult decide(CommandTransaction tx) {
       Optional<KeyRing> ring =
-          KeyTable.ring(tx).filter(it -> it.currentKek().equals(Optional.of(current)));
+          KeyRing.of(tx).filter(it -> it.currentKek().equals(Optional.of(current)));
       if (ring.isEmpty()) {
         return Refusal.of(CoreRefusal.KEK_CHANGED);
       }
@@ -81,7 +90,11 @@ public sealed interface KekChange extends Command {
 
     @Override
     public void writeTo(ByteWriter out) {
-      current.writeTo(CommandHeader.write(out, OPCODE));
+      current.writeTo(CommandHeader.write(out, Opcode.RELEASE_KEK));
+    }
+
+    public static Release read(ByteReader in) {
+      return new Release(KekId.read(CommandHeader.requireCurrentFormat(in)));
     }
 
     @Override
@@ -109,14 +122,14 @@ public sealed interface KekChange extends Command {
 
     @Override
     public StoredResult decide(CommandTransaction tx) {
-      return KeyTable.ring(tx).flatMap(KeyRing::kek).isPresent()
+      return KeyRing.of(tx).flatMap(KeyRing::kek).isPresent()
           ? Refusal.of(CoreRefusal.KEK_CHANGED)
           : applyWith(tx, Optional.empty());
     }
 
     private StoredResult applyWith(CommandTransaction tx, Optional<KekHistory> kek) {
       List<WrappedDek> wrapped = Lists.transform(keys, WrappedKey::wrapped);
-      Optional<KeyRing> ring = KeyTable.ring(tx);
+      Optional<KeyRing> ring = KeyRing.of(tx);
       if (ring.isEmpty()) {
         return Refusal.of(CoreRefusal.NOT_BOOTSTRAPPED);
       }
@@ -139,7 +152,7 @@ public sealed interface KekChange extends Command {
 
     @Override
     public void writeTo(ByteWriter out) {
-      KeyChangeCodec.writeHeader(out.u8(KeyChange.Rotate.OPCODE), createdAt);
+      KeyChangeCodec.writeHeader(out.u8(Opcode.ROTATE_OR_REWRAP.code()), createdAt);
       out.u8(SUBTAG).u32(keys.size());
       keys.forEach(key -> KeyChangeCodec.write(out, key));
     }

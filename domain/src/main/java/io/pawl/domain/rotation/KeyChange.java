@@ -3,6 +3,7 @@ package io.pawl.domain.rotation;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KekHistory;
@@ -10,17 +11,20 @@ import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
+import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.CoreRefusal;
+import io.pawl.domain.machine.Opcode;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Refusal;
 import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.registry.Registration;
+import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.List;
 import java.util.Optional;
@@ -49,9 +53,6 @@ public sealed interface KeyChange extends Command {
       ClusterVersion clusterVersion,
       Optional<KekId> kek)
       implements KeyChange {
-    static final int OPCODE = 0x04;
-    static final int OPCODE_WITH_VERSION = 0x17;
-
     static final int MAX_COHORT_SIZE = 16_384;
 
     public Bootstrap {
@@ -68,7 +69,7 @@ public sealed interface KeyChange extends Command {
 
     @Override
     public StoredResult decide(CommandTransaction tx) {
-      Optional<KeyRing> existing = KeyTable.ring(tx);
+      Optional<KeyRing> existing = KeyRing.of(tx);
       if (existing.isPresent()) {
         return Refusal.of(
             CoreRefusal.ALREADY_BOOTSTRAPPED,
@@ -95,15 +96,40 @@ public sealed interface KeyChange extends Command {
     public void writeTo(ByteWriter out) {
       KeyChangeCodec.writeKek(out, kek);
       if (clusterVersion.equals(ClusterVersion.INITIAL)) {
-        out.u8(OPCODE);
+        out.u8(Opcode.BOOTSTRAP.code());
       } else {
-        clusterVersion.writeTo(out.u8(OPCODE_WITH_VERSION));
+        clusterVersion.writeTo(out.u8(Opcode.BOOTSTRAP_AT_VERSION.code()));
       }
       KeyChangeCodec.writeHeader(out, createdAt);
       KeyChangeCodec.write(out, storage);
       KeyChangeCodec.write(out, raft);
       out.u32(cohort.size());
       cohort.forEach(writer -> writer.writeTo(out));
+    }
+
+    public static Bootstrap read(ByteReader in) {
+      return read(in, ClusterVersion.INITIAL, Optional.empty());
+    }
+
+    public static Bootstrap readAtVersion(ByteReader in) {
+      return readAtVersion(in, Optional.empty());
+    }
+
+    private static Bootstrap readAtVersion(ByteReader in, Optional<KekId> kek) {
+      ClusterVersion first = ClusterVersion.read(in);
+      in.require(first.isAfter(ClusterVersion.INITIAL), "The cluster version must be at least 2.");
+      return read(in, first, kek);
+    }
+
+    private static Bootstrap read(
+        ByteReader in, ClusterVersion clusterVersion, Optional<KekId> kek) {
+      return new Bootstrap(
+          KeyChangeCodec.readHeader(in),
+          KeyChangeCodec.readKey(in),
+          KeyChangeCodec.readKey(in),
+          in.list(in.u32("count"), Registration::read),
+          clusterVersion,
+          kek);
     }
 
     @Override
@@ -131,9 +157,6 @@ public sealed interface KeyChange extends Command {
       Registration proposer,
       Optional<KekId> kek)
       implements KeyChange {
-    /** Shared with {@link KekChange.Rewrap}, which has another subtag. */
-    static final int OPCODE = 0x05;
-
     static final int SUBTAG = 1;
 
     public Rotate {
@@ -148,7 +171,7 @@ public sealed interface KeyChange extends Command {
     @Override
     public StoredResult decide(CommandTransaction tx) {
       DekId id = key.id();
-      Optional<KeyRing> ring = KeyTable.ring(tx);
+      Optional<KeyRing> ring = KeyRing.of(tx);
       if (ring.isEmpty()) {
         return Refusal.of(CoreRefusal.NOT_BOOTSTRAPPED);
       }
@@ -174,9 +197,22 @@ public sealed interface KeyChange extends Command {
     @Override
     public void writeTo(ByteWriter out) {
       KeyChangeCodec.writeKek(out, kek);
-      KeyChangeCodec.writeHeader(out.u8(OPCODE), createdAt);
+      KeyChangeCodec.writeHeader(out.u8(Opcode.ROTATE_OR_REWRAP.code()), createdAt);
       out.u8(SUBTAG).u32(key.id().value()).u8(purpose.code()).blob(key.wrapped().bytes());
       proposer.writeTo(out);
+    }
+
+    private static Command readOrRewrap(ByteReader in, Optional<KekId> kek) {
+      CreatedAt createdAt = KeyChangeCodec.readHeader(in);
+      int subtag = in.u8("kind");
+      if (subtag == KekChange.Rewrap.SUBTAG) {
+        return new KekChange.Rewrap(createdAt, in.list(in.u32("count"), KeyChangeCodec::readKey));
+      }
+      in.require(subtag == SUBTAG, CoreError.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", subtag);
+      DekId id = DekId.read(in);
+      Purpose purpose = Purpose.ofCode(in.u8("purpose"));
+      WrappedKey key = new WrappedKey(id, new WrappedDek(in.blob("wrapped")));
+      return new Rotate(createdAt, purpose, key, Registration.read(in), kek);
     }
 
     @Override
@@ -189,11 +225,9 @@ public sealed interface KeyChange extends Command {
 
   /** Rotates only if {@code replacing} is still active, so two leaders cannot both replace it. */
   record AutoRotate(DekId replacing, Rotate rotation) implements KeyChange {
-    static final int OPCODE = 0x15;
-
     @Override
     public StoredResult decide(CommandTransaction tx) {
-      Optional<DekId> active = KeyTable.ring(tx).map(ring -> ring.active(rotation.purpose()).id());
+      Optional<DekId> active = KeyRing.of(tx).map(ring -> ring.active(rotation.purpose()).id());
       return active.equals(Optional.of(replacing))
           ? rotation.decide(tx)
           : Refusal.of(CoreRefusal.KEY_ALREADY_ROTATED, replacing.value());
@@ -201,7 +235,20 @@ public sealed interface KeyChange extends Command {
 
     @Override
     public void writeTo(ByteWriter out) {
-      rotation.writeTo(CommandHeader.write(out, OPCODE).u32(replacing.value()));
+      rotation.writeTo(CommandHeader.write(out, Opcode.AUTO_ROTATE).u32(replacing.value()));
+    }
+
+    public static AutoRotate read(ByteReader in) {
+      DekId replacing = DekId.read(CommandHeader.requireCurrentFormat(in));
+      int opcode = in.u8("opcode");
+      if (opcode == Opcode.UNDER_KEK.code() && readUnderKek(in) instanceof Rotate rotation) {
+        return new AutoRotate(replacing, rotation);
+      }
+      if (opcode == Opcode.ROTATE_OR_REWRAP.code()
+          && readRotateOrRewrap(in) instanceof Rotate rotation) {
+        return new AutoRotate(replacing, rotation);
+      }
+      throw CoreError.ENTRY_MALFORMED.fault("Expected a rotation.");
     }
 
     @Override
@@ -221,8 +268,6 @@ public sealed interface KeyChange extends Command {
    * @param period in milliseconds; 0 turns the schedule off
    */
   record ScheduleRotation(long period) implements KeyChange {
-    static final int OPCODE = 0x14;
-
     public static final long MIN_PERIOD = TimeUnit.HOURS.toMillis(1);
 
     public ScheduleRotation {
@@ -238,7 +283,11 @@ public sealed interface KeyChange extends Command {
 
     @Override
     public void writeTo(ByteWriter out) {
-      CommandHeader.write(out, OPCODE).u64(period);
+      CommandHeader.write(out, Opcode.SCHEDULE_ROTATION).u64(period);
+    }
+
+    public static ScheduleRotation read(ByteReader in) {
+      return new ScheduleRotation(CommandHeader.requireCurrentFormat(in).u64("period_ms"));
     }
   }
 
@@ -247,14 +296,12 @@ public sealed interface KeyChange extends Command {
    * must first check that no member's log needs the key, because a command cannot read the logs.
    */
   record Retire(DekId key) implements KeyChange {
-    static final int OPCODE = 0x13;
-
     /**
      * Idempotent. The key's writers stay in the registry, as a record of the nonces it has used.
      */
     @Override
     public StoredResult decide(CommandTransaction tx) {
-      Optional<KeyRing> ring = KeyTable.ring(tx).filter(it -> it.find(key).isPresent());
+      Optional<KeyRing> ring = KeyRing.of(tx).filter(it -> it.find(key).isPresent());
       if (ring.isEmpty()) {
         return KeyTable.isRetired(tx, key)
             ? tx.done()
@@ -277,8 +324,31 @@ public sealed interface KeyChange extends Command {
 
     @Override
     public void writeTo(ByteWriter out) {
-      CommandHeader.write(out, OPCODE).u32(key.value());
+      CommandHeader.write(out, Opcode.RETIRE).u32(key.value());
     }
+
+    public static Retire read(ByteReader in) {
+      return new Retire(DekId.read(CommandHeader.requireCurrentFormat(in)));
+    }
+  }
+
+  /** Reads a rotation that does not name its KEK, or a rewrap. The two share an opcode. */
+  static Command readRotateOrRewrap(ByteReader in) {
+    return Rotate.readOrRewrap(in, Optional.empty());
+  }
+
+  /** Reads a bootstrap or a rotation that names its KEK. */
+  static KeyChange readUnderKek(ByteReader in) {
+    Optional<KekId> kek = Optional.of(KekId.read(CommandHeader.requireCurrentFormat(in)));
+    int opcode = in.u8("opcode");
+    if (opcode == Opcode.BOOTSTRAP_AT_VERSION.code()) {
+      return Bootstrap.readAtVersion(in, kek);
+    }
+    if (opcode == Opcode.ROTATE_OR_REWRAP.code()
+        && Rotate.readOrRewrap(in, kek) instanceof Rotate rotation) {
+      return rotation;
+    }
+    throw CoreError.ENTRY_MALFORMED.fault("Expected a bootstrap or a rotation.");
   }
 
   /** Registers a command's writers, and refuses any under a key that the command does not add. */

@@ -7,6 +7,7 @@ import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.CommandHeader;
+import io.pawl.domain.machine.Opcode;
 import io.pawl.domain.registry.Registration;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -34,13 +35,10 @@ import java.util.Optional;
  * </pre>
  */
 final class KeyChangeCodec {
-  /** Precedes a command that adds keys, and names the KEK that has wrapped them. */
-  static final int UNDER_KEK = 0x22;
-
   private KeyChangeCodec() {}
 
   static void writeKek(ByteWriter out, Optional<KekId> kek) {
-    kek.ifPresent(id -> id.writeTo(CommandHeader.write(out, UNDER_KEK)));
+    kek.ifPresent(id -> id.writeTo(CommandHeader.write(out, Opcode.UNDER_KEK)));
   }
 
   /** Writes the format version and the time. */

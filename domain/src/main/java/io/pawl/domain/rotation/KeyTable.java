@@ -12,45 +12,33 @@ import io.pawl.domain.machine.Refusal;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StoredResult;
-import io.pawl.domain.machine.TableSpec;
-import io.pawl.domain.registry.KeyOwner;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The cluster's wrapped keys, in one row that {@link KeyRingCodec} encodes, and their lifecycle.
  *
  * <pre>
- * "!retired|" dek_id u32    u64, the revision that retired the key
- * "!rotation-period"        u64, in milliseconds
+ * "!retired|" dek_id u32         u64, the revision that retired the key
+ * "!rotation-period"             u64, in milliseconds
+ * "!sealed-total|" dek_id u32    u64, the number of envelopes under a storage key
  * </pre>
  */
 public final class KeyTable {
-  private static final Bytes RETIRED = Bytes.utf8("!retired|");
-  private static final Bytes ROTATION_PERIOD = Bytes.utf8("!rotation-period");
+  public static final Bytes RETIRED = Bytes.utf8("!retired|");
+  public static final Bytes ROTATION_PERIOD = Bytes.utf8("!rotation-period");
+  public static final Bytes CIPHERTEXT_COUNTS = Bytes.utf8("!sealed-total|");
 
   private KeyTable() {}
 
-  static List<TableSpec> tables() {
-    return List.of(
-        new TableSpec(KeyRingCodec.KEY, (key, row) -> KeyRingCodec.decode(row).orElseThrow()),
-        TableSpec.ofNumbers(RETIRED),
-        TableSpec.ofNumbers(ROTATION_PERIOD));
-  }
-
-  /** The key ring, or empty before the bootstrap. */
-  public static Optional<KeyRing> ring(State state) {
-    return state.get(KeyRingCodec.KEY).map(row -> KeyRingCodec.decode(row).orElseThrow());
-  }
-
   /** Looks up a key, whether or not it is active. */
   public static Optional<RingKey> get(State state, DekId id) {
-    return ring(state).flatMap(ring -> ring.find(id));
+    return KeyRing.of(state).flatMap(ring -> ring.find(id));
   }
 
-  /** The key that encrypts new data. Cheaper than {@link #ring}, which decodes every key. */
+  /** The key that encrypts new data. Cheaper than {@link KeyRing#of}, which decodes every key. */
   public static Optional<DekId> activeStorageKey(State state) {
     return state.get(KeyRingCodec.KEY).map(KeyRingCodec::activeStorage);
   }
@@ -69,29 +57,33 @@ public final class KeyTable {
         : Optional.of(Refusal.of(CoreRefusal.KEY_REPLACED, key.value(), active.get().value()));
   }
 
-  /**
-   * Whether an id is unavailable for new keys, because it is retired or a {@link KeyOwner} has it.
-   */
+  /** Whether an id is unavailable for new keys. */
   public static boolean isTaken(State state, DekId id) {
-    return isRetired(state, id)
-        || state.slices().implementing(KeyOwner.class).stream()
-            .anyMatch(it -> it.hasKey(state, id));
+    return isRetired(state, id) || get(state, id).isPresent();
   }
 
   public static boolean isRetired(State state, DekId id) {
-    return state.get(retiredKey(id)).isPresent();
+    return state.get(keyOf(RETIRED, id)).isPresent();
   }
 
   /** How many stored envelopes are encrypted under a key. */
   public static long ciphertextsUnder(State state, DekId id) {
-    return state.slices().implementing(EnvelopeOwner.class).stream()
-        .mapToLong(slice -> slice.envelopesUnder(state, id))
-        .sum();
+    return state.counter(keyOf(CIPHERTEXT_COUNTS, id));
+  }
+
+  public static void addCiphertexts(CommandTransaction tx, DekId id, long delta) {
+    tx.add(keyOf(CIPHERTEXT_COUNTS, id), delta);
+  }
+
+  /** Decodes a row of {@link #CIPHERTEXT_COUNTS}, for tools. */
+  public static Map<Long, Long> describeCiphertextCount(Bytes key, Bytes row) {
+    long id = Rows.parse(key.suffix(CIPHERTEXT_COUNTS.length()), in -> in.u32("dek_id"));
+    return Map.of(id, Rows.number(row));
   }
 
   /** How many stored envelopes have yet to be re-encrypted under the active storage key. */
   public static long ciphertextsUnderOldKeys(State state) {
-    return ring(state).stream()
+    return KeyRing.of(state).stream()
         .flatMap(ring -> ring.keys().stream().filter(key -> !key.id().equals(ring.activeStorage())))
         .filter(key -> key.purpose() == Purpose.STORAGE)
         .mapToLong(key -> ciphertextsUnder(state, key.id()))
@@ -112,10 +104,10 @@ public final class KeyTable {
   }
 
   static void markRetired(CommandTransaction tx, DekId id) {
-    tx.put(retiredKey(id), Rows.u64(tx.newRevision()));
+    tx.put(keyOf(RETIRED, id), Rows.u64(tx.newRevision()));
   }
 
-  private static Bytes retiredKey(DekId id) {
-    return new ByteWriter().bytes(RETIRED).u32(id.value()).toBytes();
+  private static Bytes keyOf(Bytes table, DekId id) {
+    return new ByteWriter().bytes(table).u32(id.value()).toBytes();
   }
 }

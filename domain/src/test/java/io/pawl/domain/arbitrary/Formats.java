@@ -3,7 +3,8 @@ package io.pawl.domain.arbitrary;
 
 import static java.util.stream.Collectors.toCollection;
 
-import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.dispatch.Commands;
+import io.pawl.domain.dispatch.StateTable;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CoreRefusal;
@@ -13,6 +14,7 @@ import io.pawl.domain.wire.Decoded;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Lists the opcodes and the tables of the state machine, so that a test can check that it covers
@@ -30,7 +32,7 @@ public final class Formats {
   }
 
   private static boolean isUnknown(String opcode) {
-    Decoded<Command> decoded = CommitSlice.CATALOG.decodeCommand(Bytes.ofHex(opcode));
+    Decoded<Command> decoded = Commands.decode(Bytes.ofHex(opcode));
     return decoded instanceof Decoded.Malformed<Command> malformed
         && malformed.sentinel() == CoreError.ENTRY_OPCODE_UNKNOWN;
   }
@@ -41,23 +43,23 @@ public final class Formats {
 
   /** The prefix of every table. */
   public static SortedSet<String> tables() {
-    return CommitSlice.CATALOG.slices().tables().stream()
+    return Stream.of(StateTable.values())
         .map(table -> Rows.string(table.prefix()))
         .collect(toCollection(TreeSet::new));
   }
 
   /** Returns the prefix of the table that a row belongs to. */
   public static String tableOf(Bytes key) {
-    return Rows.string(CommitSlice.CATALOG.slices().tableOf(key).orElseThrow().prefix());
+    return Rows.string(StateTable.of(key).prefix());
   }
 
   /** Decodes a row as the offline tools do. */
   public static Object decodeRow(Bytes key, Bytes row) {
-    return CommitSlice.CATALOG.slices().tableOf(key).orElseThrow().decode(key, row);
+    return StateTable.of(key).decode(key, row);
   }
 
   /** The number under which a refusal is stored. */
   public static int codeOf(CoreRefusal refusal) {
-    return refusal.format().layout().code();
+    return refusal.code();
   }
 }

@@ -18,12 +18,12 @@ import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.BeforeTry;
 
 class ExpireResultsProperties {
-  private InMemoryMachine machine = InMemoryMachine.withRegistry();
+  private InMemoryMachine machine = new InMemoryMachine();
   private long requests;
 
   @BeforeTry
   void start() {
-    machine = InMemoryMachine.withRegistry();
+    machine = new InMemoryMachine();
     machine.execute(new Noop());
   }
 
@@ -67,7 +67,7 @@ class ExpireResultsProperties {
   void the_results_from_before_a_restore_are_due_at_once() {
     write(249);
     assertThat(next(0)).isEmpty();
-    machine.skipTo(CommandTransaction.REVISIONS_SKIPPED_BY_RESTORE);
+    machine.skipTo(StateMachine.REVISIONS_SKIPPED_BY_RESTORE);
 
     apply(proposal(next(0).orElseThrow())).orThrow();
 

@@ -14,15 +14,13 @@ import io.pawl.domain.arbitrary.Edit;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.machine.Extension.Guard;
 import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.rotation.KeyChange.AutoRotate;
-import io.pawl.domain.wire.ByteReader;
-import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -30,12 +28,52 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
-/** What the state machine does around every command, whichever slice defines it. */
+/** What the state machine does around every command. */
 class StateMachineTest {
   private static final Command NOOP = new Noop();
-  private static final Result STALE = new Result.Refused(CoreError.AUTHORIZATION_STALE, "");
+  private static final Bytes TOTAL = Bytes.utf8("!total");
 
-  private final InMemoryMachine machine = InMemoryMachine.withRegistry();
+  private final InMemoryMachine machine = new InMemoryMachine();
+
+  /** Writes before it checks, so a refusal must undo the write. */
+  private static Command add(int amount) {
+    return new Edit(
+        tx -> {
+          tx.add(TOTAL, amount);
+          if (tx.counter(TOTAL) > 100) {
+            tx.refuse(Refusal.of(CoreRefusal.READS_CHANGED));
+          }
+        });
+  }
+
+  @Property
+  void each_command_takes_effect_once_or_not_at_all(
+      @ForAll @Size(max = 10) List<@IntRange(max = 60) Integer> amounts) {
+    StateMachine empty = new StateMachine(new State(OrderedBytes.EMPTY));
+    long total = 0;
+    for (int amount : amounts) {
+      Proposal proposal = new Proposal(new RequestId(0, 0, empty.state().revision()), add(amount));
+      boolean fits = total + amount <= 100;
+      total += fits ? amount : 0;
+
+      Result result = empty.apply(proposal);
+
+      assertThat(result).isInstanceOf(fits ? Done.class : Result.Refused.class);
+      assertThat(empty.apply(proposal)).as("a retry").isEqualTo(result);
+      assertThat(empty.state().counter(TOTAL)).isEqualTo(total);
+    }
+  }
+
+  @Test
+  void a_dry_run_reports_writes_without_making_them() {
+    State state = machine.view();
+
+    assertThat(StateMachine.dryRun(state, add(7)))
+        .isEqualTo(
+            new StateMachine.Decision(new Done(1, 0), Map.of(TOTAL, Optional.of(Rows.u64(7)))));
+    assertThat(StateMachine.dryRun(state, add(101)).writes()).isEmpty();
+    assertThat(state.counter(TOTAL)).isZero();
+  }
 
   @Test
   void a_request_id_must_name_a_retained_revision() {
@@ -44,37 +82,6 @@ class StateMachineTest {
     assertRefused(noop(MAX_REVISIONS + 6), CoreError.INPUT_MALFORMED);
     assertRefused(noop(4), CoreError.REQUEST_FORGOTTEN);
     assertThat(machine.apply(List.of(noop(5)))).containsExactly(new Done(MAX_REVISIONS + 6, 0));
-  }
-
-  @Test
-  void a_proposal_that_the_extension_intercepts_can_be_retried_under_the_same_id() {
-    InMemoryMachine extended = InMemoryMachine.withRegistry(new ChecksRevisions());
-    Proposal guarded = new Proposal(new RequestId(0, 0, 0), NOOP, new AtRevision(1));
-
-    assertThat(extended.apply(List.of(guarded))).containsExactly(STALE);
-    extended.execute(NOOP);
-
-    assertThat(extended.apply(List.of(guarded))).containsExactly(new Done(2, 0));
-  }
-
-  @Test
-  void only_the_extension_can_decode_a_guard() {
-    Proposal guarded = new Proposal(new RequestId(0, 0, 0), NOOP, new AtRevision(1));
-    Bytes entry = Proposal.encode(List.of(guarded));
-
-    assertThat(new Catalog(List.of(new ChecksRevisions())).decodeEntry(entry).orElseThrow())
-        .containsExactly(guarded);
-    assertThatThrownBy(new Catalog(List.of()).decodeEntry(entry)::orElseThrow)
-        .hasMessageStartingWith("ENTRY_MALFORMED: Unknown guard 01.");
-  }
-
-  @Test
-  void without_an_extension_nothing_pauses_and_every_row_is_backed_up() {
-    Extension none = Extension.of(machine.view().slices());
-
-    assertThat(none.pausesJobs(machine.view())).isFalse();
-    assertThat(none.outage(machine.view())).isEmpty();
-    assertThat(none.belongsInBackup(State.REVISION, Bytes.EMPTY)).isTrue();
   }
 
   @Test
@@ -99,7 +106,7 @@ class StateMachineTest {
   @Property
   void the_cluster_version_is_the_highest_target_so_far(
       @ForAll @Size(max = 5) List<@IntRange(min = 1, max = 4) Integer> targets) {
-    InMemoryMachine cluster = InMemoryMachine.withRegistry();
+    InMemoryMachine cluster = new InMemoryMachine();
     int highest = 1;
     for (int target : targets) {
       cluster.execute(new Upgrade(new ClusterVersion(target), List.of()));
@@ -183,49 +190,22 @@ class StateMachineTest {
   }
 
   @Test
-  void slices_clean_up_every_thousand_revisions() {
-    List<Long> cleanups = new ArrayList<>();
-    InMemoryMachine cluster =
-        InMemoryMachine.withRegistry(
-            new EmptySlice() {
-              @Override
-              public void cleanUp(CommandTransaction tx, int interval) {
-                cleanups.add(tx.newRevision());
-              }
-            });
-    cluster.skipTo(998);
+  void a_restore_activates_new_keys_and_skips_the_revisions_that_clients_may_have_seen() {
+    machine.execute(NOOP);
+    StateMachine restored = new StateMachine(machine.view());
 
-    cluster.apply(List.of(noop(1), noop(2), noop(3)));
+    restored.restore(tx -> tx.add(TOTAL, 1));
 
-    assertThat(cleanups).containsExactly(1000L);
-  }
-
-  @Test
-  void a_restore_adapts_every_slice_and_skips_the_revisions_that_clients_may_have_seen() {
-    Bytes credential = Bytes.utf8("credential");
-    InMemoryMachine backup =
-        InMemoryMachine.withRegistry(
-            new EmptySlice() {
-              @Override
-              public void restore(CommandTransaction tx) {
-                tx.remove(credential);
-              }
-            });
-    backup.putCounter(credential, 1);
-    StateMachine restored = new StateMachine(backup.view());
-
-    restored.restore(tx -> {});
-
-    assertThat(restored.state().get(credential)).isEmpty();
-    assertThat(restored.state().revision()).isEqualTo(backup.view().revision() + (1L << 32));
+    assertThat(restored.state().counter(TOTAL)).isOne();
+    assertThat(restored.state().revision()).isEqualTo(machine.view().revision() + (1L << 32));
     assertThat(restored.state().applied()).isEqualTo(new LogPosition(1, 1));
   }
 
   @Test
-  void only_results_are_exempt_from_caching() {
+  void only_the_rows_of_the_result_table_are_results() {
     machine.execute(bootstrap(STORAGE, RAFT));
 
-    assertThat(machine.rows().keySet().stream().filter(StateMachine::isReadOnce))
+    assertThat(machine.rows().keySet().stream().filter(StateMachine::isResult))
         .isNotEmpty()
         .containsExactlyElementsOf(machine.rows("!result|").keySet());
   }
@@ -237,30 +217,5 @@ class StateMachineTest {
   private void assertRefused(Proposal proposal, CoreError error) {
     assertThatThrownBy(machine.apply(List.of(proposal)).get(0)::orThrow)
         .hasMessageStartingWith(error.name());
-  }
-
-  private record AtRevision(long revision) implements Guard {
-
-    @Override
-    public ByteWriter writeTo(ByteWriter out) {
-      return out.u8(1).u64(revision);
-    }
-  }
-
-  private static final class ChecksRevisions implements Slice, Extension {
-    @Override
-    public void declare(Schema schema) {}
-
-    @Override
-    public Optional<Result> intercept(State state, RequestId id, Command command, Guard guard) {
-      return guard instanceof AtRevision at && at.revision() != state.revision()
-          ? Optional.of(STALE)
-          : Optional.empty();
-    }
-
-    @Override
-    public Guard readGuard(int kind, ByteReader in, Slices slices) {
-      return new AtRevision(in.u64("revision"));
-    }
   }
 }

@@ -56,13 +56,13 @@ class WriteLimitsTest {
   @ParameterizedTest
   @MethodSource("withinTheLimits")
   void a_command_can_reach_each_limit(Command command) {
-    assertThat(newMachine().execute(command)).isInstanceOf(Result.Done.class);
+    assertThat(new InMemoryMachine().execute(command)).isInstanceOf(Result.Done.class);
   }
 
   @ParameterizedTest
   @MethodSource("beyondTheLimits")
   void a_command_beyond_a_limit_is_refused(Command command) {
-    InMemoryMachine machine = newMachine();
+    InMemoryMachine machine = new InMemoryMachine();
 
     assertThat(outcomeOf(machine.execute(command))).isEqualTo("WRITE_LIMIT_EXCEEDED");
     assertThat(machine.rows()).isEqualTo(machine.rows("!"));
@@ -72,7 +72,7 @@ class WriteLimitsTest {
   void an_endless_command_ends_at_the_limit() {
     Command endless = new Edit(writeMebibytes(0, Integer.MAX_VALUE));
 
-    assertThat(outcomeOf(newMachine().execute(endless))).isEqualTo("WRITE_LIMIT_EXCEEDED");
+    assertThat(outcomeOf(new InMemoryMachine().execute(endless))).isEqualTo("WRITE_LIMIT_EXCEEDED");
   }
 
   @Test
@@ -83,14 +83,14 @@ class WriteLimitsTest {
               throw CoreError.STORED_VALUE_MALFORMED.fault("");
             });
 
-    assertThatThrownBy(() -> newMachine().execute(failing))
+    assertThatThrownBy(() -> new InMemoryMachine().execute(failing))
         .hasMessageStartingWith("STORED_VALUE_MALFORMED");
   }
 
   @Property(tries = 20)
   void batching_changes_no_outcome_and_no_entry_exceeds_the_limit(
       @ForAll @Size(max = 5) List<@IntRange(max = 130) Integer> mebibytes) {
-    InMemoryMachine machine = newMachine();
+    InMemoryMachine machine = new InMemoryMachine();
     List<Proposal> queue = new ArrayList<>();
     mebibytes.forEach(size -> queue.add(proposal(queue.size(), size)));
     Map<Integer, String> outcomes = new HashMap<>();
@@ -117,14 +117,14 @@ class WriteLimitsTest {
   void a_proposal_that_overfills_its_entry_does_not_hold_up_a_smaller_one() {
     List<Proposal> entry = List.of(proposal(0, 100), proposal(1, 100), proposal(2, 1));
 
-    assertThat(newMachine().apply(entry))
+    assertThat(new InMemoryMachine().apply(entry))
         .map(WriteLimitsTest::outcomeOf)
         .containsExactly("done", "ENTRY_FULL", "done");
   }
 
   @Test
   void the_number_of_changes_is_limited_for_a_command_and_for_its_entry() {
-    InMemoryMachine machine = newMachine();
+    InMemoryMachine machine = new InMemoryMachine();
     assertThat(outcomeOf(machine.execute(removeRows(400_001)))).isEqualTo("WRITE_LIMIT_EXCEEDED");
     StateMachine entry = new StateMachine(machine.view());
 
@@ -132,39 +132,6 @@ class WriteLimitsTest {
         .map(count -> entry.apply(new Proposal(new RequestId(0, 0, count), removeRows(count))))
         .map(WriteLimitsTest::outcomeOf)
         .containsExactly("done", "ENTRY_FULL");
-  }
-
-  @Test
-  void a_cleanup_beyond_the_limits_is_skipped() {
-    InMemoryMachine machine =
-        newMachine(
-            cleaning(writeMebibytes(1, 20)),
-            cleaning(tx -> tx.put(bytes(MAX_KEY_BYTES + 1), KEY)),
-            cleaning(writeMebibytes(2, 19)));
-    machine.skipTo(999);
-    StateMachine entry = new StateMachine(machine.view());
-
-    List<Result> results = entry.apply(new LogPosition(9, 9), List.of(proposal(0, 100)));
-
-    assertThat(results).map(WriteLimitsTest::outcomeOf).containsExactly("done");
-    assertThat(sizeOf(entry.pendingWrites()) / MIB).isEqualTo(119);
-    assertThat(entry.pendingWrites()).doesNotContainKey(bytes(MAX_KEY_BYTES + 1));
-  }
-
-  private static Slice cleaning(Consumer<CommandTransaction> cleanup) {
-    return new Slice() {
-      @Override
-      public void declare(Schema schema) {}
-
-      @Override
-      public void cleanUp(CommandTransaction tx, int interval) {
-        cleanup.accept(tx);
-      }
-    };
-  }
-
-  private static InMemoryMachine newMachine(Slice... slices) {
-    return new InMemoryMachine(new Catalog(List.of(slices)));
   }
 
   private static Proposal proposal(int number, int mebibytes) {

@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.arbitrary.DomainArbitraries;
 import io.pawl.domain.arbitrary.InMemoryMachine;
+import io.pawl.domain.dispatch.Commands;
+import io.pawl.domain.dispatch.StateTable;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.machine.Catalog;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.registry.RegistrySlice;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.util.List;
@@ -27,12 +27,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Domain(DomainArbitraries.class)
 class CommandCodecTest {
-  private final Catalog catalog = new Catalog(List.of(new RegistrySlice(), new KeyRingSlice()));
 
   @Property
   void a_command_round_trips(@ForAll @Size(5) List<Command> commands) {
     assertThat(commands)
-        .map(command -> catalog.decodeCommand(command.encode()).orElseThrow())
+        .map(command -> Commands.decode(command.encode()).orElseThrow())
         .isEqualTo(commands);
   }
 
@@ -44,7 +43,7 @@ class CommandCodecTest {
     for (int i = 0; i < original.length(); i++) {
       byte[] corrupt = original.toArray();
       corrupt[i] ^= (byte) mask;
-      if (catalog.decodeCommand(Bytes.copyOf(corrupt)) instanceof Decoded.Value<Command> decoded) {
+      if (Commands.decode(Bytes.copyOf(corrupt)) instanceof Decoded.Value<Command> decoded) {
         assertThat(decoded.value().encode().toArray()).isEqualTo(corrupt);
       }
     }
@@ -52,15 +51,12 @@ class CommandCodecTest {
 
   @Property
   void every_row_belongs_to_a_table_that_decodes_it(@ForAll @Size(10) List<Command> commands) {
-    InMemoryMachine machine = new InMemoryMachine(catalog);
+    InMemoryMachine machine = new InMemoryMachine();
     machine.execute(bootstrap(STORAGE, RAFT));
     commands.forEach(machine::execute);
 
     assertThat(machine.rows())
-        .allSatisfy(
-            (key, row) ->
-                assertThat(catalog.slices().tableOf(key).map(table -> table.decode(key, row)))
-                    .isPresent());
+        .allSatisfy((key, row) -> assertThat(StateTable.of(key).decode(key, row)).isNotNull());
   }
 
   @ParameterizedTest
@@ -72,7 +68,7 @@ class CommandCodecTest {
     "17 0001 01 00000001 00000000 00000002 00000000 00000000, ENTRY_MALFORMED"
   })
   void an_invalid_command_is_reported_with_its_own_sentinel(String hex, CoreError expected) {
-    assertThatThrownBy(catalog.decodeCommand(Bytes.ofHex(hex.replace(" ", "")))::orElseThrow)
+    assertThatThrownBy(Commands.decode(Bytes.ofHex(hex.replace(" ", "")))::orElseThrow)
         .hasMessageStartingWith(expected.name());
   }
 }

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.arbitrary.InMemoryMachine;
-import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
@@ -32,7 +31,7 @@ class FullRingRestoreTest {
 
   private static final String COUNT = "!sealed-total|";
 
-  private final InMemoryMachine machine = new InMemoryMachine(CommitSlice.CATALOG);
+  private final InMemoryMachine machine = new InMemoryMachine();
 
   @ParameterizedTest
   @CsvSource({"4094, 0", "4095, 1", "4096, 2"})
@@ -42,7 +41,7 @@ class FullRingRestoreTest {
     restore(FIRST_NEW_ID);
 
     assertThat(retiredKeys()).hasSize(retired);
-    assertThat(KeyTable.ring(machine.view()).orElseThrow().isFull()).isTrue();
+    assertThat(KeyRing.of(machine.view()).orElseThrow().isFull()).isTrue();
   }
 
   @Test

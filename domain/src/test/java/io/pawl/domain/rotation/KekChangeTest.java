@@ -27,7 +27,7 @@ class KekChangeTest {
   private static final KekId B = KekId.parse("0000000b");
   private static final KekId C = KekId.parse("0000000c");
 
-  private final InMemoryMachine machine = InMemoryMachine.withRegistry();
+  private final InMemoryMachine machine = new InMemoryMachine();
 
   @BeforeEach
   void bootstrap() {
@@ -88,6 +88,6 @@ class KekChangeTest {
   }
 
   private KekHistory history() {
-    return KeyTable.ring(machine.view()).flatMap(KeyRing::kek).orElseThrow();
+    return KeyRing.of(machine.view()).flatMap(KeyRing::kek).orElseThrow();
   }
 }

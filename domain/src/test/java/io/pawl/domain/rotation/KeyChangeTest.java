@@ -17,6 +17,7 @@ import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
@@ -24,6 +25,7 @@ import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CoreRefusal;
+import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Refusal;
 import io.pawl.domain.machine.Result.Refused;
 import io.pawl.domain.machine.StoredResult;
@@ -45,7 +47,7 @@ class KeyChangeTest {
   private static final WrappedKey EMPTY_RAFT = new WrappedKey(RAFT, WrappedDek.EMPTY);
   private static final WrappedKey RAFT_AS_STORAGE = new WrappedKey(RAFT, key(STORAGE).wrapped());
 
-  private final InMemoryMachine machine = InMemoryMachine.withRegistry();
+  private final InMemoryMachine machine = new InMemoryMachine();
 
   @Test
   void a_bootstrap_sets_the_version_and_registers_its_cohort_once() {
@@ -158,7 +160,7 @@ class KeyChangeTest {
     machine.restore(bootstrap(NEXT, new DekId(10)), first);
     machine.restore(bootstrap(new DekId(11), new DekId(12)), second);
 
-    assertThat(KeyTable.ring(machine.view()).orElseThrow().keys())
+    assertThat(KeyRing.of(machine.view()).orElseThrow().keys())
         .extracting(key -> key.origin().orElse(null))
         .containsExactly(first, first, second, second, null, null);
   }
@@ -210,8 +212,8 @@ class KeyChangeTest {
 
   @Test
   void only_the_bootstrap_bypasses_a_full_queue() {
-    assertThat(bootstrap(STORAGE, RAFT).priority().bypassesFullQueue()).isTrue();
-    assertThat(rotation(Purpose.RAFT, NEXT).priority().bypassesFullQueue()).isFalse();
+    assertThat(bootstrap(STORAGE, RAFT).priority()).isEqualTo(Priority.ESSENTIAL);
+    assertThat(rotation(Purpose.RAFT, NEXT).priority()).isEqualTo(Priority.ROUTINE);
   }
 
   private static void assertSizes(int min, int max, IntFunction<Command> constructor) {

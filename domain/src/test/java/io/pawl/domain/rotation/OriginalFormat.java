@@ -3,7 +3,6 @@ package io.pawl.domain.rotation;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.CreatedAt;
-import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.registry.Incarnation;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -62,7 +61,7 @@ public final class OriginalFormat {
     in.require(opcode != REGISTER || in.remaining() > WRITER_LENGTH, "The writer is truncated.");
     int version = in.u8("version");
     in.require(version == 1, CoreError.ENTRY_VERSION_UNKNOWN, "Unknown version %02x.", version);
-    ByteWriter out = CommandHeader.write(new ByteWriter(), opcode);
+    ByteWriter out = new ByteWriter().u8(opcode).u8(2);
     switch (opcode) {
       case REGISTER -> translateWriter(in, out);
       case BOOTSTRAP -> translateBootstrap(in, out.u64(NO_TIME.unixMillis()));

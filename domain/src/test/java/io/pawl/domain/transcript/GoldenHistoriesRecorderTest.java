@@ -28,14 +28,15 @@ import com.google.common.collect.Range;
 import io.pawl.domain.arbitrary.KeyFixtures;
 import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Commit;
-import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.commit.Read;
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.commit.Write;
+import io.pawl.domain.dispatch.Commands;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KekId;
+import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
@@ -409,7 +410,7 @@ class GoldenHistoriesRecorderTest {
     rewraps++;
     return new Rewrap(
         TIME,
-        KeyTable.ring(history.state()).orElseThrow().keys().stream()
+        KeyRing.of(history.state()).orElseThrow().keys().stream()
             .map(key -> wrapped(key.id(), Bytes.utf8(rewraps + "/" + key.id().value())))
             .toList());
   }
@@ -455,7 +456,7 @@ class GoldenHistoriesRecorderTest {
       row(name).writeTo(out);
       out.blob(keyOf(name)).flag(true).blob(envelope(activeKey()));
     }
-    return CommitSlice.CATALOG.decodeCommand(out.toBytes()).orElseThrow();
+    return Commands.decode(out.toBytes()).orElseThrow();
   }
 
   private Read row(String name) {

@@ -7,7 +7,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
 import com.google.common.hash.Hashing;
 import io.pawl.domain.arbitrary.InMemoryMachine;
-import io.pawl.domain.commit.CommitSlice;
+import io.pawl.domain.dispatch.Commands;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Noop;
@@ -62,7 +62,7 @@ public final class GoldenHistory {
     }
   }
 
-  private final InMemoryMachine machine = new InMemoryMachine(CommitSlice.CATALOG);
+  private final InMemoryMachine machine = new InMemoryMachine();
   private final List<Step> steps = new ArrayList<>();
 
   public static List<Transcript> transcripts() {
@@ -106,7 +106,7 @@ public final class GoldenHistory {
   }
 
   private List<String> apply(Bytes encoded) {
-    List<Proposal> entry = CommitSlice.CATALOG.decodeEntry(encoded).orElseThrow();
+    List<Proposal> entry = Commands.decodeEntry(encoded).orElseThrow();
     checkState(Proposal.encode(entry).equals(encoded), "The encoding of %s has changed.", entry);
     Map<Bytes, Bytes> before = machine.rows();
     List<Result> results = machine.apply(entry);
@@ -124,7 +124,7 @@ public final class GoldenHistory {
   }
 
   private void restore(Bytes bootstrap) {
-    Command keys = CommitSlice.CATALOG.decodeCommand(bootstrap).orElseThrow();
+    Command keys = Commands.decode(bootstrap).orElseThrow();
     machine.restore((KeyChange.Bootstrap) keys, ORIGIN);
   }
 

@@ -14,8 +14,8 @@ import io.pawl.core.internal.replica.transaction.ClaimQueue;
 import io.pawl.core.internal.replica.transaction.LocalTransactions;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.commit.Claim;
-import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.dispatch.Commands;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -90,8 +90,7 @@ final class EntryTarget implements FuzzTarget {
     }
     int step = Byte.toUnsignedInt(input.toArray()[0]);
     Bytes encoded = input.suffix(1);
-    Optional<List<Proposal>> entry =
-        Errors.unlessRejected(CommitSlice.CATALOG.decodeEntry(encoded));
+    Optional<List<Proposal>> entry = Errors.unlessRejected(Commands.decodeEntry(encoded));
     if (entry.isEmpty() || step >= steps.size()) {
       return Optional.empty();
     }
@@ -104,12 +103,11 @@ final class EntryTarget implements FuzzTarget {
 
   private static Optional<Outcome> applyOnMember(Map<Bytes, Bytes> before, List<Proposal> entry) {
     VirtualTime time = new VirtualTime();
-    try (LocalStore store = TestStates.newStore(CommitSlice.CATALOG)) {
+    try (LocalStore store = TestStates.newStore()) {
       store.commit(Maps.transformValues(before, Optional::of));
       LocalTransactions transactions = new LocalTransactions(store, new NodeName("n1"), time);
       StoreApplier applier =
           new StoreApplier(
-              CommitSlice.CATALOG,
               TestStates.CLUSTER,
               store,
               TestStates.KEK::unwrap,
@@ -145,7 +143,7 @@ final class EntryTarget implements FuzzTarget {
   }
 
   private static void check(Step step) {
-    InMemoryMachine plain = new InMemoryMachine(CommitSlice.CATALOG);
+    InMemoryMachine plain = new InMemoryMachine();
     step.before().forEach(plain::putRow);
     assertThat(step.results()).isEqualTo(plain.apply(step.entry()));
     assertThat(withoutPosition(step.after())).isEqualTo(withoutPosition(plain.rows()));
@@ -166,7 +164,7 @@ final class EntryTarget implements FuzzTarget {
       stored.add(Envelope.decode(envelope).orElseThrow().dek());
     }
     Multiset<DekId> counted = HashMultiset.create();
-    for (RingKey key : KeyTable.ring(state).map(KeyRing::keys).orElse(List.of())) {
+    for (RingKey key : KeyRing.of(state).map(KeyRing::keys).orElse(List.of())) {
       counted.add(key.id(), Math.toIntExact(KeyTable.ciphertextsUnder(state, key.id())));
     }
     assertThat(counted).as("The number of envelopes under each key").isEqualTo(stored);

@@ -8,7 +8,6 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.machine.AppliedEntry;
 import io.pawl.domain.machine.ClusterVersion;
-import io.pawl.domain.machine.CoreRefusal;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
@@ -23,7 +22,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The rows of the replicated state. One that decodes must encode to the same bytes. The first byte
@@ -79,8 +77,7 @@ final class RowTarget implements FuzzTarget {
       case "!cluster-version" -> ((ClusterVersion) decoded).writeTo(new ByteWriter()).toBytes();
       case "!encryption|keyring" -> KeyRingCodec.encode((KeyRing) decoded);
       case "!encryption|writers|" -> StoredRowCodec.encodeValue(((StoredRow) decoded).row());
-      case "!result|" ->
-          StoredResult.decode(row, Stream.of(CoreRefusal.values())).orElseThrow().encode();
+      case "!result|" -> StoredResult.decode(row).orElseThrow().encode();
       default -> decoded instanceof Long number ? Rows.u64(number) : row;
     };
   }

@@ -9,7 +9,6 @@ import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.core.internal.replica.store.LocalStore;
-import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.transcript.GoldenHistory;
@@ -47,10 +46,9 @@ final class SnapshotTarget implements FuzzTarget {
 
   @Override
   public List<Bytes> seeds() throws IOException {
-    LocalStore store = TestStates.newStore(CommitSlice.CATALOG);
+    LocalStore store = TestStates.newStore();
     store.commit(Maps.transformValues(original, Optional::of));
-    var unused =
-        new StoreApplier(CommitSlice.CATALOG, TestStates.CLUSTER, store, KEYS).writeSnapshot(file);
+    var unused = new StoreApplier(TestStates.CLUSTER, store, KEYS).writeSnapshot(file);
     return List.of(Bytes.wrap(Files.readAllBytes(file)));
   }
 

@@ -7,7 +7,6 @@ import io.pawl.adapters.ratis.relay.RelayProtocol.RelayRequest;
 import io.pawl.checks.fuzz.Errors;
 import io.pawl.checks.fuzz.FuzzTarget;
 import io.pawl.core.internal.replica.TestStates;
-import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -26,7 +25,6 @@ import java.util.function.Function;
 
 /** The messages that members exchange with the leader. Whatever decodes must round-trip. */
 public final class RelayTarget implements FuzzTarget {
-  private final RelayProtocol protocol = new RelayProtocol(CommitSlice.CATALOG);
 
   @Override
   public List<Bytes> seeds() {
@@ -49,7 +47,8 @@ public final class RelayTarget implements FuzzTarget {
             request ->
                 decode(request.arguments(), RelayProtocol::readApplicant, RelayProtocol::encode));
     try {
-      List<Result> results = protocol.valueOf(input, in -> in.listToEnd(protocol::readResult));
+      List<Result> results =
+          RelayProtocol.valueOf(input, in -> in.listToEnd(RelayProtocol::readResult));
       assertThat(RelayProtocol.response(RelayProtocol.encode(results))).isEqualTo(input);
     } catch (Fault refusal) {
       assertThat(refusal.sentinel()).isNotNull();

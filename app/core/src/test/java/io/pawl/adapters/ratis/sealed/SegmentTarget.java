@@ -12,7 +12,6 @@ import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.domain.arbitrary.UnencryptedEnvelope;
-import io.pawl.domain.commit.CommitSlice;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
@@ -87,10 +86,7 @@ public final class SegmentTarget implements FuzzTarget {
 
   private RaftCipher newCipher() {
     return new RaftCipher(
-        CommitSlice.CATALOG,
-        new UnwrappedKeys(kek, new Keystore(TestStates.CLUSTER)),
-        Optional::empty,
-        id -> false);
+        new UnwrappedKeys(kek, new Keystore(TestStates.CLUSTER)), Optional::empty, id -> false);
   }
 
   @Override

@@ -8,7 +8,6 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.rotation.KeyTable;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -72,7 +71,7 @@ final class KekOrderCheck {
    */
   private void onceRingExists() {
     if (!hasPassed) {
-      Optional<KeyRing> ring = KeyTable.ring(stored);
+      Optional<KeyRing> ring = KeyRing.of(stored);
       ring.ifPresent(new KekChoice(node.kek(), member.clusterId())::requireOrder);
       hasPassed = ring.isPresent();
     }

@@ -7,7 +7,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.node.monitor.ReadinessProblem.Kind;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.rotation.KeyTable;
+import io.pawl.domain.key.KeyRing;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus;
@@ -76,7 +76,7 @@ public final class MemberMonitor {
             status,
             replica.consensus().log().members(),
             survey.get(),
-            KeyTable.ring(replica.storage().storedState()),
+            KeyRing.of(replica.storage().storedState()),
             pausedWork.get());
     // Until a member has first caught up, it may have only a fraction of the rows.
     boolean hasRows = problems.isEmpty() || latest().usage().isPresent();
