@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -74,8 +73,7 @@ public record Backup(Application application, Testbed cluster, Machine source)
 
   private void verify(Path file) {
     try (Kek kek = new KekLocation.InFile(cluster.kek()).open()) {
-      assertThat(BackupCheck.of(file, kek, Optional.empty(), (step, bytes) -> {}).keys())
-          .isPositive();
+      assertThat(BackupCheck.of(file, kek, (step, bytes) -> {}).keys()).isPositive();
     }
   }
 
