@@ -43,7 +43,7 @@ record Startup(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
         return running.self().clusterId(); // It was only renamed, or has been recovered already.
       }
     }
-    return setup.recover(force, List.of(), state -> {});
+    return setup.recover(force, List.of());
   }
 
   private void requireAlone(Suspension member) {
@@ -80,8 +80,7 @@ record Startup(NodeResources node, Supervisor supervisor, ClusterSetup setup) {
             ? "{} was copied or moved, or has lost its identity. Continuing under new keys and a new database ID."
             : "{} has lost its vote, or its recovery was interrupted. Continuing under new keys.",
         node.settings().data());
-    var unused =
-        setup.recover(isCopy ? RecoveryMode.FORK : RecoveryMode.LOSSLESS, List.of(), state -> {});
+    var unused = setup.recover(isCopy ? RecoveryMode.FORK : RecoveryMode.LOSSLESS, List.of());
   }
 
   private Fault notStandalone(String owner) {

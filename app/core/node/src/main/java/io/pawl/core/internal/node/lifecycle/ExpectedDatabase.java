@@ -8,9 +8,8 @@ import io.pawl.domain.key.DatabaseId;
 import java.util.Optional;
 
 /**
- * Which database a node may open, join or create. An empty directory may be a typo or a missing
- * volume, so it never asks for a new database. Only the ID can show that a full one is the wrong
- * one.
+ * Which database a node may open or join. An empty directory may be a typo or a missing volume, so
+ * it never asks for a new database. Only the ID can show that a full one is the wrong one.
  *
  * @param id the configured ID. Without one, the node opens or joins any database
  */
@@ -41,14 +40,5 @@ public record ExpectedDatabase(Optional<DatabaseId> id) {
             ClusterError.DATABASE_MISMATCH.fault(
                 "%s holds database %s, but this node is configured with database %s.",
                 directory, cluster.database(), id.orElseThrow()));
-  }
-
-  /** Refuses to create a database on a running node that is waiting for an existing one. */
-  Optional<Fault> refusalToInitialize() {
-    return id.map(
-        expected ->
-            ClusterError.ALREADY_INITIALIZED.fault(
-                "This node is configured with database %s, and joins it once a peer serves it.",
-                expected));
   }
 }

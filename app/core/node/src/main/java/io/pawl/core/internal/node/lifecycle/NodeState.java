@@ -34,9 +34,6 @@ public sealed interface NodeState {
    */
   record Empty(String progress) implements NodeState {}
 
-  /** The first member of a new cluster is being built. */
-  record Initializing() implements NodeState {}
-
   /** A member is being allocated, to join a cluster with the given origin. */
   record Joining(Optional<Origin> origin, Optional<Suspension> suspended) implements NodeState {}
 

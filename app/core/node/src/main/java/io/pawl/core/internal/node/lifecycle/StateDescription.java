@@ -5,7 +5,6 @@ import io.pawl.core.internal.node.lifecycle.NodeState.Active;
 import io.pawl.core.internal.node.lifecycle.NodeState.AwaitingKek;
 import io.pawl.core.internal.node.lifecycle.NodeState.Empty;
 import io.pawl.core.internal.node.lifecycle.NodeState.Halted;
-import io.pawl.core.internal.node.lifecycle.NodeState.Initializing;
 import io.pawl.core.internal.node.lifecycle.NodeState.Joining;
 import io.pawl.core.internal.node.lifecycle.NodeState.Repairing;
 import io.pawl.core.internal.node.lifecycle.NodeState.Running;
@@ -39,7 +38,7 @@ record StateDescription(NodeState state, Repairs repairs, Wording wording) {
       String more = state instanceof Suspended suspended ? suspended.obstacle() : joinProgress();
       Suspension member = state.suspended().get();
       return ClusterError.MEMBER_SUSPENDED.fault((member.explain(wording) + " " + more).strip());
-    } else if (state instanceof Initializing || state instanceof Joining) {
+    } else if (state instanceof Joining) {
       return ClusterError.NOT_INITIALIZED.fault("This node is creating its member.");
     } else if (state instanceof Active active && active.self().isJoining()) {
       return ClusterError.NOT_INITIALIZED.fault(progressOf(active.self()));

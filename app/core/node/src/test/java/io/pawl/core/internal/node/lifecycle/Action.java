@@ -29,7 +29,6 @@ record Action(Kind kind, int node, int peers, int effects) {
     CORRUPT_LOG,
     LOSE_VOTE,
     TOGGLE_KEK,
-    INITIALIZE,
     REMOVE,
     RECOVER,
     /** Recovers on one side of a new partition. */

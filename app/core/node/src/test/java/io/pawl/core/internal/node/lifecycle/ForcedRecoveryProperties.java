@@ -185,7 +185,7 @@ final class ForcedRecoveryProperties {
 
     Optional<Fault> force(int index, Survey survey) {
       SimulatedNode node = nodes.get(index);
-      node.process().accept(new Event.Recover(survey, RecoveryMode.FORCED, any -> {}));
+      node.process().accept(new Event.Recover(survey, RecoveryMode.FORCED));
       node.advance(TO_COMPLETION);
       return node.process().refusal();
     }

@@ -206,7 +206,6 @@ final class LifecycleProperties {
         Tuple.of(2, Kind.HEAL),
         Tuple.of(2, Kind.MOVE_DISK),
         Tuple.of(1, Kind.TOGGLE_KEK),
-        Tuple.of(1, Kind.INITIALIZE),
         Tuple.of(1, Kind.REMOVE),
         Tuple.of(4, Kind.RECOVER),
         Tuple.of(12, Kind.RECOVER_APART),
