@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.MoreFiles;
+import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.MemberRole;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -77,7 +79,7 @@ final class CorruptionTest {
    */
   private void assertReadStopsMember(int member) {
     ObservedNode node = cluster.node(member).embedded();
-    int stops = node.memberStops();
+    Optional<Replica> before = Optional.of(node.replica());
     CompletableFuture<Boolean> succeeded = new CompletableFuture<>();
     CompletableFuture<Void> call =
         node.database()
@@ -94,7 +96,7 @@ final class CorruptionTest {
                 });
 
     assertThat(join(succeeded)).isFalse();
-    await(() -> "the member stops", () -> node.memberStops() > stops);
+    await(() -> "the member stops", () -> !node.serving().equals(before));
     call.cancel(false);
   }
 

@@ -15,9 +15,14 @@ public final class LoggedWarnings implements AutoCloseable {
   private final Logger logger;
 
   public LoggedWarnings(String packageName) {
+    this(packageName, Level.WARN);
+  }
+
+  /** Also records less severe messages, down to a level. */
+  LoggedWarnings(String packageName, Level level) {
     logger = (Logger) LoggerFactory.getLogger(packageName);
     events.start();
-    logger.setLevel(Level.WARN);
+    logger.setLevel(level);
     logger.addAppender(events);
   }
 
@@ -27,7 +32,7 @@ public final class LoggedWarnings implements AutoCloseable {
     return containing(text);
   }
 
-  private List<String> containing(String text) {
+  List<String> containing(String text) {
     synchronized (events) {
       return events.list.stream()
           .map(ILoggingEvent::getFormattedMessage)

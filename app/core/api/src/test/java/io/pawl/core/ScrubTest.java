@@ -4,7 +4,8 @@ package io.pawl.core;
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.core.internal.node.repair.Scrubber.Outcome;
+import ch.qos.logback.classic.Level;
+import io.pawl.core.internal.node.repair.Scrubber;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.replica.FileDamage;
 import io.pawl.core.internal.replica.TestDirectories;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,10 +31,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ScrubTest {
   private static final String CONTENT = "x".repeat(100_000);
 
+  // The messages of a scrub, each of which is followed by the ID of its member.
+  private static final String INTACT = "Scrubbed the store, the log and the snapshot of ";
+  private static final String DAMAGED = "The scrub found damage in ";
+  private static final String FAILED = "The scrub could not read all files of ";
+
+  private static final LoggedWarnings LOG =
+      new LoggedWarnings(Scrubber.class.getName(), Level.INFO);
+
   @TempDir Path directory;
 
   private TestCluster cluster;
   private TestNode node;
+  private String id;
 
   private void start(String engine, long snapshotEvery) throws IOException {
     cluster =
@@ -44,6 +55,7 @@ final class ScrubTest {
             },
             engine);
     node = cluster.node(0);
+    id = node.memberId();
   }
 
   @AfterEach
@@ -51,14 +63,19 @@ final class ScrubTest {
     cluster.close();
   }
 
-  private int scrubs(Outcome outcome) {
-    return node.embedded().scrubs(outcome);
+  @AfterAll
+  static void stopRecording() {
+    LOG.close();
+  }
+
+  private int scrubs(String outcome) {
+    return LOG.containing(outcome + id).size();
   }
 
   private void awaitIntactScrub() {
     node.awaitReady();
-    int before = scrubs(Outcome.INTACT);
-    await(() -> "a scrub finds nothing", () -> scrubs(Outcome.INTACT) > before + 1);
+    int before = scrubs(INTACT);
+    await(() -> "a scrub finds nothing", () -> scrubs(INTACT) > before + 1);
   }
 
   @ParameterizedTest
@@ -78,7 +95,6 @@ final class ScrubTest {
     node.stop(); // MVStore writes its file only now.
     node.start();
     node.awaitReady();
-    String id = node.memberId();
     node.put("a", CONTENT);
     node.takeSnapshot();
     node.put("b", CONTENT);
@@ -90,9 +106,9 @@ final class ScrubTest {
       TestDirectories.corrupt(file, FileDamage.usedLength(file) * 2L / 3);
     }
 
-    await(() -> "a scrub finds the damage", () -> scrubs(Outcome.DAMAGED) > 0);
+    await(() -> "a scrub finds the damage", () -> scrubs(DAMAGED) > 0);
     awaitIntactScrub();
-    assertThat(scrubs(Outcome.DAMAGED)).isEqualTo(1);
+    assertThat(scrubs(DAMAGED)).isEqualTo(1);
     assertThat(node.memberId()).isEqualTo(id);
     node.stop();
     // Rebuilds the store from the snapshot and the log.
@@ -115,6 +131,6 @@ final class ScrubTest {
 
     awaitIntactScrub();
 
-    assertThat(scrubs(Outcome.DAMAGED) + scrubs(Outcome.FAILED)).isZero();
+    assertThat(scrubs(DAMAGED) + scrubs(FAILED)).isZero();
   }
 }

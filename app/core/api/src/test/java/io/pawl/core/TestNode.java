@@ -13,7 +13,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.ObservedNode.Query;
 import io.pawl.core.internal.node.NewDatabase;
 import io.pawl.core.internal.node.RunningNode;
-import io.pawl.core.internal.node.peers.ApplicationFrontend;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.testkit.Deadline;
@@ -57,17 +56,13 @@ final class TestNode {
 
   /** Creates a database in the data directory, and returns its ID. */
   String create() {
-    return new NewDatabase(config.build(ApplicationFrontend::new), config.settings())
-        .create()
-        .toString();
+    return new NewDatabase(config.build(), config.settings()).create().toString();
   }
 
   /** Stops the node, recovers its cluster, and configures the node with the resulting ID. */
   void recover(boolean force) {
     stop();
-    config.database =
-        RunningNode.recover(config.build(ApplicationFrontend::new), config.settings(), force)
-            .toString();
+    config.database = RunningNode.recover(config.build(), config.settings(), force).toString();
   }
 
   /** Starts the node, without waiting until it is ready. */
@@ -240,7 +235,7 @@ final class TestNode {
     DataDirectories.awaitSettled(data());
   }
 
-  /** Waits until the cluster next confirms the member, which then deletes any leftover upload. */
+  /** Waits until the cluster next confirms the member, which then deletes any leftover file. */
   void awaitConfirmation() throws IOException {
     Path leftover = Files.createFile(data().resolve("pawl.internal/source"));
     await(() -> home + " is confirmed", () -> Files.notExists(leftover));

@@ -53,7 +53,7 @@ final class Housekeeping {
   /** Writes a missing kind marker, once this node has shown that it can apply its log. */
   private void recordKindOnceReady() {
     if (monitor.latest().problems().isEmpty() && !hasRecordedKind.getAndSet(true)) {
-      node.directory().recordKind(node.build().kind());
+      node.directory().recordKind();
     }
   }
 

@@ -4,8 +4,8 @@ package io.pawl.core.internal.node;
 import com.google.common.base.Throwables;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Survey;
+import io.pawl.core.internal.protocol.DatabaseKind;
 import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
@@ -104,7 +104,7 @@ record JoinClient(NodeResources node) {
     peer.versions().cluster().requireSupported(subject);
     try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(peer.cluster()))) {
       MemberApi.Ring response = node.peers().keyRing(peer.member().clientAddress()).join();
-      response.kind().ifPresent(kind -> requireOwnKind(kind, subject));
+      response.kind().ifPresent(kind -> DatabaseKind.requireSupported(kind, subject));
       Optional<KeyRing> ring = response.ring().map(it -> KeyRingCodec.decode(it).orElseThrow());
       if (ring.isEmpty()) {
         return false; // A new cluster has neither keys nor a version to check yet.
@@ -117,13 +117,6 @@ record JoinClient(NodeResources node) {
       return true;
     } catch (CompletionException unreachable) {
       return false;
-    }
-  }
-
-  private void requireOwnKind(String kind, String subject) {
-    if (!kind.equals(node.build().kind())) {
-      throw ClusterError.WRONG_DATABASE_KIND.fault(
-          "%s has a database of the kind '%s', not '%s'.", subject, kind, node.build().kind());
     }
   }
 
@@ -160,8 +153,9 @@ record JoinClient(NodeResources node) {
           } else if (!isSpecificToNode(refusal.sentinel())) {
             throw refusal;
           } else if (!MOST_TELLING.contains(last.sentinel())) {
+            // The detail of a suspension is dropped, because it would seem to describe this node.
             last =
-                isAboutOtherNode(refusal.sentinel())
+                refusal.sentinel() == ClusterError.MEMBER_SUSPENDED
                     ? LogError.NO_LEADER.fault("%s failed with %s.", address, refusal.sentinel())
                     : refusal;
           }
@@ -193,16 +187,6 @@ record JoinClient(NodeResources node) {
     ordered.removeIf(address -> node.peers().lastFailure(address).isPresent());
     ordered.addAll(addresses);
     return ordered;
-  }
-
-  /**
-   * Whether an error describes the responding node: that node is suspended, or the error is
-   * specific to its frontend. The detail of such an error is dropped, because it would seem to
-   * describe this node.
-   */
-  private static boolean isAboutOtherNode(Sentinel refusal) {
-    return refusal == ClusterError.MEMBER_SUSPENDED
-        || Problem.NODE_SENTINELS.named(refusal.name()).isEmpty();
   }
 
   /** Whether another node is worth trying, because it may respond differently. */

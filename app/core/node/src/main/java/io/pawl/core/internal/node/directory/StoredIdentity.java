@@ -3,6 +3,7 @@ package io.pawl.core.internal.node.directory;
 
 import com.google.common.io.MoreFiles;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.protocol.DatabaseKind;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
@@ -156,13 +157,14 @@ public final class StoredIdentity {
    *
    * @throws Fault {@code WRONG_DATABASE_KIND}
    */
-  public void requireKind(String kind) {
+  public void requireSupportedKind() {
     Path root = layout.root().get();
     try {
-      Optional<String> other = layout.kind().otherThan(kind);
-      if (member.isPresent() && other.isPresent()) {
-        throw ClusterError.WRONG_DATABASE_KIND.fault(
-            "%s holds a database of the kind '%s', not '%s'.", root, other.get(), kind);
+      if (member.isPresent()) {
+        layout
+            .kind()
+            .recorded()
+            .forEach(kind -> DatabaseKind.requireSupported(kind, root.toString()));
       }
     } catch (IOException e) {
       throw DiskFaults.unavailable(root, e);

@@ -8,7 +8,6 @@ import io.pawl.core.internal.protocol.OperatorApi.Backup;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.LogError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.peers.DiskSpace;
 import java.io.IOException;
@@ -26,7 +25,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Keeps a member's latest backup in a file until a client has downloaded it, part by part. Its
+ * Keeps a member's latest backup in a file until an operator has downloaded it, part by part. Its
  * methods block.
  */
 public final class BackupSpool {
@@ -37,11 +36,10 @@ public final class BackupSpool {
   private final StoreApplier applier;
   private final Supplier<DiskSpace> disk;
 
-  /** Guards the file. Only operators queue to write, because each waiter holds a pool thread. */
+  /** Guards the file. */
   private final Lock lock = new ReentrantLock();
 
   private volatile Optional<String> current = Optional.empty();
-  private boolean isHeldByOperator;
   private long lastUsedNanos;
 
   /**
@@ -53,33 +51,22 @@ public final class BackupSpool {
     this.disk = disk;
   }
 
-  /**
-   * Writes a backup, which replaces the previous one. Only an operator's may replace that of an
-   * operator, or use the disk reserve.
-   */
-  public Backup write(boolean isForOperator) {
-    if (isForOperator) {
-      lock.lock();
-    } else if (!lock.tryLock()) {
-      throw LogError.OVERLOADED.fault("This member is busy with another backup.");
-    }
+  /** Writes a backup, which replaces the previous one. It may use the disk reserve. */
+  public Backup write() {
+    lock.lock();
     try {
-      return replace(isForOperator);
+      return replace();
     } finally {
       lock.unlock();
     }
   }
 
-  private Backup replace(boolean isForOperator) {
-    if (current.isPresent() && isHeldByOperator && !isForOperator) {
-      throw LogError.OVERLOADED.fault("An operator is downloading a backup from this member.");
-    }
-    isHeldByOperator = isForOperator;
+  private Backup replace() {
     current = Optional.empty();
     Path file = path.get();
     try {
       Files.deleteIfExists(file);
-      applier.writeBackup(file, isForOperator ? disk.get().floor() : disk.get().margin());
+      applier.writeBackup(file, disk.get().floor());
       Backup backup = new Backup(UUID.randomUUID().toString(), Files.size(file));
       current = Optional.of(backup.id());
       lastUsedNanos = System.nanoTime();
@@ -140,11 +127,11 @@ public final class BackupSpool {
   }
 
   /**
-   * Frees the space of a backup that its client has abandoned.
+   * Frees the space of a backup that its operator has abandoned.
    *
    * @param nowNanos the time on the {@link System#nanoTime} clock
    */
-  void discardIfAbandoned(long nowNanos) {
+  public void discardIfAbandoned(long nowNanos) {
     if (!lock.tryLock()) {
       return;
     }

@@ -21,9 +21,6 @@ public interface Standby {
     CompletableFuture<List<Report>> survey();
   }
 
-  /** The kind of database that the node is for, such as {@code application}. */
-  String kind();
-
   /** Whether the member that was attached last may serve requests. */
   boolean isServing();
 

@@ -29,10 +29,6 @@ public record ReadinessProblem(Kind kind, String message) {
     LOG,
     STORE,
     CERTIFICATE,
-    /** Only a frontend that acts on the time has this problem. */
-    CLOCK,
-    /** The frontend, or its extension of the state machine, cannot serve. */
-    FRONTEND,
     /** Does not by itself make a node unready, but may explain its other problems. */
     HINT;
 

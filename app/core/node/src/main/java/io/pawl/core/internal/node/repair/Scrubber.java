@@ -29,17 +29,9 @@ public final class Scrubber implements AutoCloseable {
   /** Added to each row or entry for rate limiting, because small ones cost CPU time, not I/O. */
   private static final int OVERHEAD_BYTES = 256;
 
-  /** How a scrub has ended. */
-  public enum Outcome {
-    INTACT,
-    DAMAGED,
-    /** A file could not be read. */
-    FAILED
-  }
-
+  private final String member;
   private final LocalStore store;
   private final LogMaintenance log;
-  private final Consumer<Outcome> onOutcome;
   private final Consumer<Fault> onMemberFailure;
   private final RateLimiter limiter = RateLimiter.create(BYTES_PER_SECOND);
 
@@ -47,17 +39,15 @@ public final class Scrubber implements AutoCloseable {
   private volatile boolean isClosed;
 
   /**
+   * @param member the ID of the member, for the log
    * @param onMemberFailure starts the repair, or halts the node after an {@link Error}, without
    *     blocking
    */
   public Scrubber(
-      LocalStore store,
-      LogMaintenance log,
-      Consumer<Outcome> onOutcome,
-      Consumer<Fault> onMemberFailure) {
+      String member, LocalStore store, LogMaintenance log, Consumer<Fault> onMemberFailure) {
+    this.member = member;
     this.store = store;
     this.log = log;
-    this.onOutcome = onOutcome;
     this.onMemberFailure = onMemberFailure;
   }
 
@@ -75,8 +65,10 @@ public final class Scrubber implements AutoCloseable {
     try {
       store.scrub(this::pace);
       log.scrub(this::pace);
-      onOutcome.accept(Outcome.INTACT);
-      LOG.info("Scrubbed the store, the log and the snapshot in {}. All are intact.", elapsed);
+      LOG.info(
+          "Scrubbed the store, the log and the snapshot of {} in {}. All are intact.",
+          member,
+          elapsed);
     } catch (RuntimeException e) {
       onFailure(e);
     } catch (Error e) {
@@ -99,12 +91,14 @@ public final class Scrubber implements AutoCloseable {
       return; // The member is stopping, and its files may be in any state.
     }
     if (failure instanceof Fault fault && Damage.isDamage(fault)) {
-      onOutcome.accept(Outcome.DAMAGED);
-      LOG.warn("The scrub found damage. Check the disk. {}: {}", fault.sentinel(), fault.detail());
+      LOG.warn(
+          "The scrub found damage in {}. Check the disk. {}: {}",
+          member,
+          fault.sentinel(),
+          fault.detail());
       onMemberFailure.accept(fault);
     } else {
-      onOutcome.accept(Outcome.FAILED);
-      LOG.warn("The scrub could not read all files. Check the disk.", failure);
+      LOG.warn("The scrub could not read all files of {}. Check the disk.", member, failure);
     }
   }
 

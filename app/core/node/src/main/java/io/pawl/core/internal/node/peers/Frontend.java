@@ -3,37 +3,62 @@ package io.pawl.core.internal.node.peers;
 
 import io.pawl.core.internal.node.frontend.BackupSpool;
 import io.pawl.core.internal.node.frontend.ClusterHeaders;
-import io.pawl.core.internal.node.frontend.Frontend;
-import io.pawl.core.internal.node.monitor.Readiness;
+import io.pawl.core.internal.node.frontend.Initializer;
+import io.pawl.core.internal.node.frontend.Standby;
 import io.pawl.core.internal.node.routes.LocalNode;
 import io.pawl.core.internal.node.routes.PeerCall;
 import io.pawl.core.internal.node.routes.PeerRoute;
+import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.replica.Replica;
-import io.pawl.domain.fault.Advice;
-import io.pawl.domain.fault.ClusterError;
+import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Recommendations;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.ports.support.ResourceStack;
+import io.pawl.ports.support.SystemScheduler;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
 import io.pawl.ports.support.WarningLimit;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The frontend of an application's node. It serves each {@link PeerRoute} to members, and the
- * {@link OperatorRequests} of anyone with a certificate from the members' CA. An operator's
- * certificate is client-only, and may use a peer route only for monitoring.
+ * Serves a node's HTTP address. It serves each {@link PeerRoute} to members, and the {@link
+ * OperatorRequests} of anyone with a certificate from the members' CA. An operator's certificate is
+ * client-only, and may use a peer route only for monitoring.
+ *
+ * <p>A node runs one member at a time, and starts another after each repair. The frontend outlives
+ * them all, and responds even while none is serving.
  */
-public final class ApplicationFrontend implements Frontend {
-  private static final Logger LOG = LoggerFactory.getLogger(ApplicationFrontend.class);
+public final class Frontend {
+  private static final Logger LOG = LoggerFactory.getLogger(Frontend.class);
+  private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
+
+  /**
+   * What a node offers to its frontend.
+   *
+   * @param credentials null without TLS
+   * @param spool a file on the data disk for a backup, which a restart deletes. Ask for it before
+   *     each use, because this throws once the data directory has been replaced
+   */
+  public record Context(
+      NodeSettings settings,
+      ThreadOwner threads,
+      SystemScheduler scheduler,
+      @Nullable MemberCredentials credentials,
+      Initializer initializer,
+      Standby standby,
+      Supplier<Path> spool,
+      Calls calls,
+      Wording wording) {}
 
   private final Context node;
   private final boolean servesOperators;
@@ -42,16 +67,16 @@ public final class ApplicationFrontend implements Frontend {
   /** What belongs to the member that has started last. */
   private record Attached(Replica replica, BackupSpool backups, ClusterHeaders headers) {}
 
-  public ApplicationFrontend(Context node) {
-    this(node, /* servesOperators= */ true);
-  }
-
-  public ApplicationFrontend(Context node, boolean servesOperators) {
+  public Frontend(Context node, boolean servesOperators) {
     this.node = node;
     this.servesOperators = servesOperators;
   }
 
-  @Override
+  /**
+   * Starts to accept requests.
+   *
+   * @param resources closed when the node stops, before its member does
+   */
   public void listen(ResourceStack resources) {
     if (node.settings().isStandalone()) {
       return;
@@ -65,11 +90,19 @@ public final class ApplicationFrontend implements Frontend {
         .listen(node.settings().http());
   }
 
-  @Override
-  public void attach(Replica replica, Readiness readiness, ResourceStack resources) {
-    attached =
-        Optional.of(
-            new Attached(replica, node.newSpool(replica, resources), new ClusterHeaders(replica)));
+  /**
+   * Prepares to serve a member that is starting. Requests do not reach the member until {@link
+   * Standby#isServing} returns true.
+   *
+   * @param resources closed when that member stops
+   */
+  public void attach(Replica replica, ResourceStack resources) {
+    BackupSpool backups =
+        new BackupSpool(node.spool(), replica.storage().applier(), node.settings()::diskSpace);
+    resources.add(
+        node.scheduler()
+            .repeat(() -> backups.discardIfAbandoned(System.nanoTime()), SPOOL_CHECK_INTERVAL));
+    attached = Optional.of(new Attached(replica, backups, new ClusterHeaders(replica)));
   }
 
   private Optional<Attached> serving() {
@@ -144,11 +177,8 @@ public final class ApplicationFrontend implements Frontend {
 
     @Override
     public Fault unknownRoute() {
-      return Recommendations.add(
-          Advice.OPERATE_APPLICATION,
-          ClusterError.WRONG_DATABASE_KIND.fault(
-              "%s belongs to an application, which does not serve this request.",
-              node.settings().name().value()));
+      return RequestError.REQUEST_MALFORMED.fault(
+          "%s does not serve this request.", node.settings().name().value());
     }
 
     @Override
