@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.peers;
 
-import io.pawl.core.internal.node.frontend.BackupSpool;
-import io.pawl.core.internal.node.frontend.ClusterHeaders;
-import io.pawl.core.internal.node.frontend.Initializer;
-import io.pawl.core.internal.node.frontend.Standby;
+import io.pawl.core.internal.node.routes.Initializer;
 import io.pawl.core.internal.node.routes.LocalNode;
 import io.pawl.core.internal.node.routes.PeerCall;
 import io.pawl.core.internal.node.routes.PeerRoute;
+import io.pawl.core.internal.node.routes.Standby;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;

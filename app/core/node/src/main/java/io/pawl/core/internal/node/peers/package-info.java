@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * Sends the HTTP requests between members, and serves those of members and operators on an
- * application's node.
- */
+/** Sends the HTTP requests between members, and serves those of members and operators. */
 @NullMarked
 package io.pawl.core.internal.node.peers;
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The routes that members call on each other, and those that operators call. Every listener serves
- * these same definitions, and adds only its transport and its access control. The listener also
- * decides on which threads a step that blocks runs.
+ * The routes that members call on each other, and those that operators call. A route parses a
+ * request and does its work. The transport, the access control and the threads are those of the
+ * listener.
  */
 @NullMarked
 package io.pawl.core.internal.node.routes;

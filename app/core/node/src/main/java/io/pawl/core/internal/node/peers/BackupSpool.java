@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.node.frontend;
+package io.pawl.core.internal.node.peers;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
@@ -28,8 +28,8 @@ import java.util.function.Supplier;
  * Keeps a member's latest backup in a file until an operator has downloaded it, part by part. Its
  * methods block.
  */
-public final class BackupSpool {
-  public static final int MAX_PART_BYTES = 1 << 20;
+final class BackupSpool {
+  static final int MAX_PART_BYTES = 1 << 20;
   private static final long MAX_IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private final Supplier<Path> path;
@@ -45,14 +45,14 @@ public final class BackupSpool {
   /**
    * @param path returns the file, or throws if its directory no longer belongs to this node
    */
-  public BackupSpool(Supplier<Path> path, StoreApplier applier, Supplier<DiskSpace> disk) {
+  BackupSpool(Supplier<Path> path, StoreApplier applier, Supplier<DiskSpace> disk) {
     this.path = path;
     this.applier = applier;
     this.disk = disk;
   }
 
   /** Writes a backup, which replaces the previous one. It may use the disk reserve. */
-  public Backup write() {
+  Backup write() {
     lock.lock();
     try {
       return replace();
@@ -83,7 +83,7 @@ public final class BackupSpool {
   }
 
   /** Reads the part that starts at the offset. The backup is discarded after its last part. */
-  public Bytes read(String id, long offset) {
+  Bytes read(String id, long offset) {
     requireCurrent(id); // Fails fast during a write, instead of waiting for the lock.
     lock.lock();
     try {
@@ -131,7 +131,7 @@ public final class BackupSpool {
    *
    * @param nowNanos the time on the {@link System#nanoTime} clock
    */
-  public void discardIfAbandoned(long nowNanos) {
+  void discardIfAbandoned(long nowNanos) {
     if (!lock.tryLock()) {
       return;
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.node.frontend;
+package io.pawl.core.internal.node.routes;
 
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.registry.NodeName;

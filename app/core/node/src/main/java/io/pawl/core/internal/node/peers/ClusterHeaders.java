@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.core.internal.node.frontend;
+package io.pawl.core.internal.node.peers;
 
 import static java.util.stream.Collectors.joining;
 
@@ -10,20 +10,20 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Tells clients the revision, the cluster and its members with every response. */
-public final class ClusterHeaders {
+final class ClusterHeaders {
   /** The header with the cluster's ID, followed by a space and the URLs of its members. */
-  public static final String CLUSTER = "Pawl-Cluster";
+  static final String CLUSTER = "Pawl-Cluster";
 
   private final Replica replica;
   private final Supplier<String> cluster =
       Suppliers.memoizeWithExpiration(this::describeCluster, Duration.ofSeconds(1));
 
-  public ClusterHeaders(Replica replica) {
+  ClusterHeaders(Replica replica) {
     this.replica = replica;
   }
 
   /** Passes each header's name and value to a response. */
-  public void addTo(BiConsumer<String, Object> response) {
+  void addTo(BiConsumer<String, Object> response) {
     long revision = replica.storage().applier().revision();
     response.accept("Pawl-Revision", revision);
     // Omit the header while the state is empty, because this member may yet join another cluster.
