@@ -2,17 +2,14 @@
 package io.pawl.operator;
 
 import io.pawl.adapters.ratis.OfflineLog;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.ports.log.Applier;
 import org.bouncycastle.asn1.x500.X500Name;
 
-/** A client that knows an adapter, the state machine and Bouncy Castle, but not its own error. */
+/** A client that knows an adapter, the state machine and Bouncy Castle. */
 interface OperatorViolations {
   OfflineLog adapter();
 
   Applier applier();
 
   X500Name subject();
-
-  record Unlisted(String name, Sentinel.Definition definition) implements Sentinel {}
 }

@@ -8,21 +8,17 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.Wording;
-import io.pawl.domain.wire.Sentinels;
 import java.net.http.HttpResponse;
 import java.util.Set;
 
 /**
  * Interprets the responses of a node.
  *
- * @param sentinels the errors that are recognized by name. Any other becomes {@code
- *     SENTINEL_UNKNOWN}
  * @param rekeyDelays the errors with which a node puts off a rekey until other work has ended
  */
-public record Responses(Sentinels sentinels, Set<Sentinel> rekeyDelays) {
+public record Responses(Set<Sentinel> rekeyDelays) {
   /** Understands an application's node, and the core's errors from any other. */
-  public static final Responses CORE =
-      new Responses(Problem.NODE_SENTINELS.with(OperatorError.values()), Set.of());
+  public static final Responses CORE = new Responses(Set.of());
 
   /** Returns the body of a response with status 200, and throws the fault of any other. */
   public <T extends Record> T bodyOrThrow(Class<T> type, HttpResponse<byte[]> response) {
@@ -34,7 +30,7 @@ public record Responses(Sentinels sentinels, Set<Sentinel> rekeyDelays) {
 
   /** Returns the fault that an error response describes. */
   public Fault faultOf(HttpResponse<byte[]> response) {
-    Fault fault = Problem.faultOf(response, sentinels);
+    Fault fault = Problem.faultOf(response);
     // An application's node has worded its own advice, which fits it better.
     return isFromApplication(response) && fault.sentinel() != RequestError.SENTINEL_UNKNOWN
         ? Wording.withRemedy(fault, Json.readResponse(response.body(), Problem.class).remedy())

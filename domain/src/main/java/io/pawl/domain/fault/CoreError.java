@@ -31,11 +31,6 @@ public enum CoreError implements Sentinel {
       Kind.NOT_ADMITTED,
       "The cluster no longer retains the result for this idempotency key.",
       "Check whether the change took effect. If it did not, retry with a new key."),
-  AUTHORIZATION_STALE(
-      Kind.STALE,
-      "The credential or the access rules changed while the request was in flight. It had no"
-          + " effect.",
-      "Retry the request."),
   INPUT_MALFORMED(Kind.INVALID, "The input is invalid.", "Correct the input and retry."),
   WRITE_LIMIT_EXCEEDED(
       Kind.REQUEST_TOO_LARGE,

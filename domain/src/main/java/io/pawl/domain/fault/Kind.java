@@ -4,16 +4,10 @@ package io.pawl.domain.fault;
 /** The category of a {@link Sentinel}. Response statuses and retry decisions derive from it. */
 public enum Kind {
   INVALID(Retry.NEVER),
-  UNAUTHENTICATED(Retry.NEVER),
   FORBIDDEN(Retry.NEVER),
   NOT_FOUND(Retry.NEVER),
-  GONE(Retry.NEVER),
-  UNSUPPORTED(Retry.NEVER),
   CONFLICT(Retry.NEVER),
-  PRECONDITION_FAILED(Retry.NEVER),
-  PRECONDITION_REQUIRED(Retry.NEVER),
   REQUEST_TOO_LARGE(Retry.NEVER),
-  RESULT_TOO_LARGE(Retry.NEVER),
   CORRUPT(Retry.NEVER),
   /** A setting, a file or a connection of this process is unusable. */
   ENVIRONMENT(Retry.NEVER),

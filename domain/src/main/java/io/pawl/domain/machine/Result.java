@@ -15,13 +15,11 @@ public sealed interface Result {
    * The request took effect.
    *
    * @param revision the revision at which it took effect
-   * @param version the version of whatever the command changed, or 0 if that has none
    * @param attachment what else the command has to report
    */
-  record Done(long revision, long version, Optional<Attachment> attachment)
-      implements Result, StoredResult {
-    public Done(long revision, long version) {
-      this(revision, version, Optional.empty());
+  record Done(long revision, Optional<Attachment> attachment) implements Result, StoredResult {
+    public Done(long revision) {
+      this(revision, Optional.empty());
     }
 
     @Override
@@ -34,13 +32,13 @@ public sealed interface Result {
       ByteWriter out = new ByteWriter();
       return attachment
           .map(it -> out.u8(it.kind()).u64(revision).bytes(it.content()))
-          .orElseGet(() -> out.u8(1).u64(revision).u64(version))
+          .orElseGet(() -> out.u8(1).u64(revision).u64(0))
           .toBytes();
     }
   }
 
   /**
-   * A command's own part of its result, which is stored in place of the version.
+   * A command's own part of its result, such as the row that a registration has written.
    *
    * @param kind the first byte of the {@link StoredResult}
    */

@@ -23,7 +23,7 @@ public final class RegistrationResults {
           case REPLAYED -> REPLAYED;
         };
     Bytes row = StoredRowCodec.encodeValue(outcome.row());
-    return new Result.Done(revision, 0, Optional.of(new Result.Attachment(kind, row)));
+    return new Result.Done(revision, Optional.of(new Result.Attachment(kind, row)));
   }
 
   /** The inverse of {@link #of}, for the result of a {@link Register}. */

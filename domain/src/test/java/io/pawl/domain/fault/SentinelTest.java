@@ -2,9 +2,7 @@
 package io.pawl.domain.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.pawl.domain.wire.Sentinels;
 import org.junit.jupiter.api.Test;
 
 class SentinelTest {
@@ -20,18 +18,8 @@ class SentinelTest {
 
   @Test
   void a_sentinel_is_found_by_its_exact_name() {
-    Sentinels known = Sentinels.CORE.with(OtherError.OUT_OF_PAPER, CoreError.SLOT_TAKEN);
-
-    assertThat(known.named("OUT_OF_PAPER")).contains(OtherError.OUT_OF_PAPER);
-    assertThat(known.named("SLOT_TAKEN")).contains(CoreError.SLOT_TAKEN);
-    assertThat(known.named("slot_taken")).isEmpty();
-  }
-
-  @Test
-  void two_sentinels_cannot_share_a_name() {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> Sentinels.CORE.with(OtherError.SLOT_TAKEN))
-        .withMessageContaining("SLOT_TAKEN is used twice");
+    assertThat(Sentinels.ALL).allSatisfy(it -> assertThat(Sentinels.named(it.name())).contains(it));
+    assertThat(Sentinels.named("slot_taken")).isEmpty();
   }
 
   @Test

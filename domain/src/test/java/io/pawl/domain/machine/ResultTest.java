@@ -12,7 +12,7 @@ class ResultTest {
 
   @Test
   void a_success_is_returned() {
-    Result done = new Result.Done(3, 2);
+    Result done = new Result.Done(3);
 
     assertThat(done.orThrow()).isSameAs(done);
   }

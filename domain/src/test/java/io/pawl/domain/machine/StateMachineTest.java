@@ -69,8 +69,7 @@ class StateMachineTest {
     State state = machine.view();
 
     assertThat(StateMachine.dryRun(state, add(7)))
-        .isEqualTo(
-            new StateMachine.Decision(new Done(1, 0), Map.of(TOTAL, Optional.of(Rows.u64(7)))));
+        .isEqualTo(new StateMachine.Decision(new Done(1), Map.of(TOTAL, Optional.of(Rows.u64(7)))));
     assertThat(StateMachine.dryRun(state, add(101)).writes()).isEmpty();
     assertThat(state.counter(TOTAL)).isZero();
   }
@@ -81,7 +80,7 @@ class StateMachineTest {
 
     assertRefused(noop(MAX_REVISIONS + 6), CoreError.INPUT_MALFORMED);
     assertRefused(noop(4), CoreError.REQUEST_FORGOTTEN);
-    assertThat(machine.apply(List.of(noop(5)))).containsExactly(new Done(MAX_REVISIONS + 6, 0));
+    assertThat(machine.apply(List.of(noop(5)))).containsExactly(new Done(MAX_REVISIONS + 6));
   }
 
   @Test
@@ -91,7 +90,7 @@ class StateMachineTest {
     assertRefused(newer, CoreError.UPGRADE_REQUIRED);
     machine.execute(new Upgrade(ClusterVersion.V6, List.of()));
 
-    assertThat(machine.apply(List.of(newer))).containsExactly(new Done(2, 0));
+    assertThat(machine.apply(List.of(newer))).containsExactly(new Done(2));
   }
 
   @Test
@@ -100,7 +99,7 @@ class StateMachineTest {
 
     assertRefused(new Proposal(noop(0).id(), stale), CoreError.KEY_REPLACED);
 
-    assertThat(machine.apply(List.of(noop(0)))).containsExactly(new Done(1, 0));
+    assertThat(machine.apply(List.of(noop(0)))).containsExactly(new Done(1));
   }
 
   @Property
@@ -144,7 +143,7 @@ class StateMachineTest {
 
     machine.apply(List.of(noop(MAX_REVISIONS)));
 
-    assertThat(machine.apply(List.of(noop(1000)))).containsExactly(new Done(1001, 0));
+    assertThat(machine.apply(List.of(noop(1000)))).containsExactly(new Done(1001));
   }
 
   /** The limit and the position change the state, so every release must agree on them. */

@@ -14,7 +14,6 @@ import io.pawl.core.harness.Jvm;
 import io.pawl.core.harness.MemberClient;
 import io.pawl.core.internal.node.peers.HttpPeerTransport;
 import io.pawl.core.internal.node.peers.PeerClient;
-import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
@@ -124,8 +123,7 @@ public final class BankProcess {
     PeerClient peers =
         new PeerClient(
             new HttpPeerTransport(
-                settings.tls().map(it -> Credentials.of(it.files()).context()).orElse(null),
-                Problem.NODE_SENTINELS));
+                settings.tls().map(it -> Credentials.of(it.files()).context()).orElse(null)));
     new BankRoutes(node, peers, settings.advertised(settings.peerPort()))
         .listen(settings.clientPort());
     node.awaitReady(Duration.ofDays(1));

@@ -10,11 +10,9 @@ import static io.pawl.checks.architecture.Uses.neverDependOn;
 
 import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.checks.architecture.ClientRules;
-import io.pawl.operator.Responses;
 
 /** What the operator's client and the {@code pawl} command may use. */
 final class CommandRules {
-  /** A plug-in is in no layer, so the command cannot depend on one. */
   static final ArchRule modules_depend_only_on_lower_ones =
       layeredArchitecture()
           .consideringOnlyDependenciesInAnyPackage("io.pawl..")
@@ -54,9 +52,6 @@ final class CommandRules {
 
   static final ArchRule the_client_does_not_reach_the_state_machine =
       ClientRules.doNotReachTheStateMachine("io.pawl.operator..");
-
-  static final ArchRule the_client_knows_its_own_errors =
-      ClientRules.errorsAreListedIn(Responses.CORE.sentinels(), named("io.pawl.operator.."));
 
   /** The launcher puts it on the class path only for {@code pawl certs}. */
   static final ArchRule only_the_certs_command_uses_bouncy_castle =

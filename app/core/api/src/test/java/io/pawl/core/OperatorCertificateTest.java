@@ -8,7 +8,6 @@ import io.pawl.core.internal.node.peers.HttpPeerTransport;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.routes.PeerRoute;
 import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
@@ -45,9 +44,7 @@ final class OperatorCertificateTest {
     operatorCertificate = ca.issueForOperator("n0");
     nodes = new Nodes(home, 1);
     nodes.startAll(n -> nodes.builderWithTls(n, memberCertificate, ca).disableOperatorRoutes());
-    transport =
-        new HttpPeerTransport(
-            Credentials.of(operatorCertificate).context(), Problem.NODE_SENTINELS);
+    transport = new HttpPeerTransport(Credentials.of(operatorCertificate).context());
     operator = new PeerClient(transport);
     leader = operator.members(nodes.http(0)).join().members().get(0);
     Ledger.put(nodes.database(0), KEY, "token").join();

@@ -11,7 +11,6 @@ import com.google.common.net.HostAndPort;
 import io.pawl.core.internal.node.peers.HttpPeerTransport;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
@@ -50,9 +49,7 @@ final class PeerAccessTest {
     TlsFiles own = ca.issueForServer("n0");
     TlsFiles foreign = new TestCa(home, "others").issueForServer("n1").withAuthorities(ca.file());
     PeerClient member =
-        new PeerClient(
-            new HttpPeerTransport(
-                Credentials.of(ca.issueForServer("n2")).context(), Problem.NODE_SENTINELS));
+        new PeerClient(new HttpPeerTransport(Credentials.of(ca.issueForServer("n2")).context()));
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.expect(TestStates.CLUSTER.database().toString());
       nodes.start(0, nodes.builderWithTls(0, own, ca));
@@ -61,13 +58,9 @@ final class PeerAccessTest {
       Deadline.await(() -> member.objectionToNewCluster(address).join().isEmpty());
       assertThat(
               List.of(
-                  new PeerClient(new HttpPeerTransport(null, Problem.NODE_SENTINELS)),
-                  new PeerClient(
-                      new HttpPeerTransport(
-                          Credentials.trusting(ca.file()), Problem.NODE_SENTINELS)),
-                  new PeerClient(
-                      new HttpPeerTransport(
-                          Credentials.of(foreign).context(), Problem.NODE_SENTINELS))))
+                  new PeerClient(new HttpPeerTransport(null)),
+                  new PeerClient(new HttpPeerTransport(Credentials.trusting(ca.file()))),
+                  new PeerClient(new HttpPeerTransport(Credentials.of(foreign).context()))))
           .noneMatch(stranger -> stranger.objectionToNewCluster(address).join().isEmpty());
       String cluster = TestStates.CLUSTER.toString();
       assertThatThrownBy(
@@ -93,13 +86,9 @@ final class PeerAccessTest {
     TestCa clients = ca.intermediate("clients", Duration.ofDays(1));
     TlsFiles files = clients.issueForServer("n1").withAuthorities(ca.file());
     Files.writeString(files.certificate(), Files.readString(clients.file()), APPEND);
-    PeerClient client =
-        new PeerClient(
-            new HttpPeerTransport(Credentials.of(files).context(), Problem.NODE_SENTINELS));
+    PeerClient client = new PeerClient(new HttpPeerTransport(Credentials.of(files).context()));
     PeerClient member =
-        new PeerClient(
-            new HttpPeerTransport(
-                Credentials.of(ca.issueForServer("n2")).context(), Problem.NODE_SENTINELS));
+        new PeerClient(new HttpPeerTransport(Credentials.of(ca.issueForServer("n2")).context()));
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.expect(TestStates.CLUSTER.database().toString());
       nodes.start(0, nodes.builderWithTls(0, own, ca));

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableList;
 import io.pawl.checks.architecture.violations.ThreadViolations;
 import io.pawl.core.internal.node.lifecycle.LifecycleViolations;
-import io.pawl.core.internal.protocol.ProposalViolations;
 import io.pawl.domain.machine.DeterminismViolations;
 import io.pawl.ports.PortViolations;
 import io.pawl.ports.support.ThreadRole;
@@ -16,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks the core against the rules in this package. Start at {@link HexagonRules}. */
+/** Checks the library against the rules in this package. Start at {@link HexagonRules}. */
 final class ArchitectureTest extends ArchitectureContract {
   ArchitectureTest() {
     super(
@@ -69,12 +68,6 @@ final class ArchitectureTest extends ArchitectureContract {
 
     assertThat(ThreadRole.values())
         .allSatisfy(role -> assertThat(guide).contains("| `%s` |".formatted(role.prefix())));
-  }
-
-  @Test
-  void every_way_to_propose_is_detected() {
-    assertThat(violationsOf(WriteRules.only_the_core_proposes_without_a_guard))
-        .contains(methodsOf(ProposalViolations.class));
   }
 
   @Test

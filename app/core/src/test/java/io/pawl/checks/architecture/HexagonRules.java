@@ -9,7 +9,10 @@ import io.pawl.core.NodeBuilder;
 
 /** The hexagon: dependencies point inward, toward the domain. Read these rules first. */
 final class HexagonRules {
-  /** Whatever is built on the core, such as the secret store, is in no layer and so off limits. */
+  /**
+   * Whatever is built on the library, such as the {@code pawl} command, is in no layer and so off
+   * limits.
+   */
   static final ArchRule dependencies_point_inward =
       layeredArchitecture()
           .consideringOnlyDependenciesInAnyPackage("io.pawl..")

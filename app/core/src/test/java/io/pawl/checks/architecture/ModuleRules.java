@@ -10,7 +10,6 @@ import static io.pawl.checks.architecture.RuleNames.named;
 import static io.pawl.checks.architecture.Uses.neverDependOn;
 
 import com.tngtech.archunit.lang.ArchRule;
-import io.pawl.core.internal.protocol.Problem;
 
 /** What each of the core's modules may use, within the layers of {@link HexagonRules}. */
 final class ModuleRules {
@@ -69,7 +68,7 @@ final class ModuleRules {
       ClientRules.doNotReachTheStateMachine("io.pawl.core.internal.protocol..");
 
   static final ArchRule clients_know_every_error_of_a_node =
-      ClientRules.errorsAreListedIn(Problem.NODE_SENTINELS, named("io.pawl.."));
+      ClientRules.errorsAreKnown(named("io.pawl.."));
 
   /** In particular, the application that embeds the core chooses its own Netty (ADR 0105). */
   static final ArchRule the_core_uses_only_the_listed_libraries =

@@ -16,7 +16,7 @@ import java.io.UncheckedIOException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StreamingCipherTest {
   private static final int SEGMENT_BYTES = 64 << 10;
@@ -26,8 +26,8 @@ final class StreamingCipherTest {
   private final StreamingCipher cipher = new StreamingCipher(key, Bytes.utf8("snapshot"));
 
   @ParameterizedTest
-  @CsvSource({"0, 1", "100, 7", "70000, 65536", "70000, 100000"})
-  void a_stream_decrypts_whole_or_in_parts(int length, int partLength) throws IOException {
+  @ValueSource(ints = {0, 100, 70_000})
+  void a_stream_decrypts_to_its_plaintext(int length) throws IOException {
     byte[] random = new byte[length];
     new Random(1).nextBytes(random);
     Bytes plaintext = Bytes.wrap(random);
@@ -35,7 +35,6 @@ final class StreamingCipherTest {
     Bytes ciphertext = encrypt(plaintext);
 
     assertThat(decrypt(cipher, ciphertext)).isEqualTo(plaintext);
-    assertThat(decryptInParts(ciphertext, partLength)).isEqualTo(plaintext);
   }
 
   @Test
@@ -59,7 +58,6 @@ final class StreamingCipherTest {
     Bytes truncated = encrypt(Bytes.wrap(new byte[SEGMENT_BYTES])).prefix(SEGMENT_BYTES);
 
     assertThatIOException().isThrownBy(() -> decrypt(cipher, truncated));
-    assertThatIOException().isThrownBy(() -> decryptInParts(truncated, SEGMENT_BYTES));
   }
 
   @Test
@@ -82,17 +80,5 @@ final class StreamingCipherTest {
   private static Bytes decrypt(StreamingCipher cipher, Bytes ciphertext) throws IOException {
     return Bytes.wrap(
         cipher.decrypt(new ByteArrayInputStream(ciphertext.toArray())).readAllBytes());
-  }
-
-  private Bytes decryptInParts(Bytes ciphertext, int partLength) throws IOException {
-    StreamingCipher.Decrypter decrypter = cipher.new Decrypter();
-    Bytes plaintext = Bytes.EMPTY;
-    for (int start = 0; start < ciphertext.length(); start += partLength) {
-      int end = Math.min(start + partLength, ciphertext.length());
-      plaintext =
-          plaintext.concat(
-              decrypter.update(ciphertext.prefix(end).suffix(start), end == ciphertext.length()));
-    }
-    return plaintext;
   }
 }

@@ -3,11 +3,10 @@ package io.pawl.app.cli.offline;
 
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ExitCode;
-import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.Sentinels;
 import io.pawl.operator.OperatorWording;
-import io.pawl.operator.Responses;
 import java.util.List;
 
 /** A defect found in the scanned files, or an error that prevented reading them completely. */
@@ -27,12 +26,7 @@ public record Defect(String sentinel, String detail) {
     return OperatorWording.INSTANCE.messageOf(new Fault(error(), detail));
   }
 
-  /** An error of the plug-in can only come from one of its decoders. */
   private Sentinel error() {
-    return Responses.CORE
-        .sentinels()
-        .with(CliError.values())
-        .named(sentinel)
-        .orElse(CoreError.STORED_VALUE_MALFORMED);
+    return Sentinels.named(sentinel).orElseGet(() -> CliError.valueOf(sentinel));
   }
 }

@@ -21,7 +21,7 @@ public interface CoreViolations {
 
   NodeViolations node();
 
-  /** Stands for the secret store, which is not on the core's class path. */
+  /** Stands for any code outside the library. */
   Sources outsider();
 
   default void commits(LocalStore store) {

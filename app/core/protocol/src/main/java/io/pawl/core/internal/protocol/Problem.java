@@ -2,28 +2,15 @@
 package io.pawl.core.internal.protocol;
 
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.KekError;
-import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.fault.StoreError;
-import io.pawl.domain.wire.Sentinels;
+import io.pawl.domain.fault.Sentinels;
 import java.net.http.HttpResponse;
 
 /** An error response in the format of RFC 9457. */
 public record Problem(String title, int status, String detail, String sentinel, String remedy) {
   public static final String MEDIA_TYPE = "application/problem+json";
-
-  /** The errors that a node can report, whatever its application. */
-  public static final Sentinels NODE_SENTINELS =
-      Sentinels.CORE
-          .with(LogError.values())
-          .with(StoreError.values())
-          .with(KekError.values())
-          .with(ClusterError.values())
-          .with(RequestError.values());
 
   public static Problem of(Fault fault) {
     Sentinel error = fault.sentinel();
@@ -34,16 +21,10 @@ public record Problem(String title, int status, String detail, String sentinel, 
   public static int statusOf(Sentinel sentinel) {
     return switch (sentinel.kind()) {
       case INVALID -> 400;
-      case UNAUTHENTICATED -> 401;
       case FORBIDDEN -> 403;
       case NOT_FOUND -> 404;
-      case UNSUPPORTED -> 405;
       case CONFLICT, CORRUPT, ENVIRONMENT, NOT_ADMITTED -> 409;
-      case GONE -> 410;
-      case PRECONDITION_FAILED -> 412;
       case REQUEST_TOO_LARGE -> 413;
-      case RESULT_TOO_LARGE -> 422;
-      case PRECONDITION_REQUIRED -> 428;
       case OVERLOADED -> 429;
       case BUG -> 500;
       case STALE, NO_QUORUM, UNRESOLVED, DEPENDENCY_FAILED, NOT_SERVING, STORE_FAILED -> 503;
@@ -52,9 +33,9 @@ public record Problem(String title, int status, String detail, String sentinel, 
   }
 
   /** Returns the fault that an error response describes. */
-  public static Fault faultOf(HttpResponse<byte[]> response, Sentinels known) {
+  public static Fault faultOf(HttpResponse<byte[]> response) {
     try {
-      return Json.readResponse(response.body(), Problem.class).toFault(known);
+      return Json.readResponse(response.body(), Problem.class).toFault();
     } catch (Fault malformed) {
       return RequestError.REQUEST_MALFORMED.fault(
           "Unexpected response from %s (HTTP %s). Check that this is a Pawl node.",
@@ -63,10 +44,9 @@ public record Problem(String title, int status, String detail, String sentinel, 
   }
 
   /** The inverse of {@link #of}. An error that is not known becomes {@code SENTINEL_UNKNOWN}. */
-  public Fault toFault(Sentinels known) {
+  public Fault toFault() {
     String reason = detail.isEmpty() ? title : detail;
-    return known
-        .named(sentinel)
+    return Sentinels.named(sentinel)
         .map(error -> new Fault(error, detail))
         .orElseGet(
             () -> RequestError.SENTINEL_UNKNOWN.fault("%s: %s %s", sentinel, reason, remedy));

@@ -8,7 +8,6 @@ import io.pawl.core.internal.protocol.CloseableHttpClient;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Handshakes;
-import io.pawl.domain.wire.Sentinels;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
 import io.pawl.ports.support.Timers;
@@ -39,15 +38,12 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
   private final String scheme;
   private final ThreadOwner threads = new ThreadOwner();
   private final CloseableHttpClient http;
-  private final Sentinels sentinels;
   private final WarningLimit warnings = new WarningLimit();
 
   /**
    * @param tls has this node's certificate and trusts only members; null without TLS
-   * @param sentinels the errors that the other members can respond with
    */
-  public HttpPeerTransport(@Nullable SSLContext tls, Sentinels sentinels) {
-    this.sentinels = sentinels;
+  public HttpPeerTransport(@Nullable SSLContext tls) {
     this.scheme = tls == null ? "http" : "https";
     HttpClient.Builder client =
         HttpClient.newBuilder()
@@ -106,7 +102,7 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
 
   private <T extends Record> T bodyOrThrow(Class<T> type, HttpResponse<byte[]> response) {
     if (response.statusCode() != 200) {
-      throw Problem.faultOf(response, sentinels);
+      throw Problem.faultOf(response);
     }
     return Json.readResponse(response.body(), type);
   }

@@ -10,7 +10,6 @@ import ch.qos.logback.core.read.ListAppender;
 import com.google.common.net.HostAndPort;
 import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.replica.PortRange;
@@ -72,7 +71,7 @@ final class HandshakeWarningsTest {
                 Optional.of(own),
                 new FixedHandler(() -> new MemberApi.Needed(false)),
                 Runnable::run);
-        HttpPeerTransport transport = new HttpPeerTransport(client, Problem.NODE_SENTINELS)) {
+        HttpPeerTransport transport = new HttpPeerTransport(client)) {
       listener.listen(Address.of(address));
       PeerClient peer = new PeerClient(transport);
       for (int i = 0; i < 3; i++) {

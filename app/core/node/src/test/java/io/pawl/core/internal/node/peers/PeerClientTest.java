@@ -9,8 +9,7 @@ import com.google.common.io.ByteStreams;
 import com.sun.net.httpserver.HttpServer;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
-import io.pawl.domain.fault.Kind;
-import io.pawl.domain.fault.Sentinel;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -25,7 +24,7 @@ final class PeerClientTest {
   /** A peer's response can contain such an address. */
   @Test
   void a_member_with_an_invalid_address_counts_as_unreachable() {
-    PeerClient peers = new PeerClient(new HttpPeerTransport(null, Problem.NODE_SENTINELS));
+    PeerClient peers = new PeerClient(new HttpPeerTransport(null));
     Member member = new Member("n1-00000001", "127.0.0.1:7001", "pawl_1:8001");
 
     assertThat(peers.status(member)).isCompletedExceptionally();
@@ -33,8 +32,9 @@ final class PeerClientTest {
   }
 
   @Test
-  void an_error_of_the_frontend_keeps_its_sentinel() throws IOException {
-    byte[] problem = Json.write(Problem.of(FrontendError.OUT_OF_PAPER.fault(""))).getBytes(UTF_8);
+  void an_error_of_a_peer_keeps_its_sentinel() throws IOException {
+    byte[] problem =
+        Json.write(Problem.of(ClusterError.MEMBER_SUSPENDED.fault(""))).getBytes(UTF_8);
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
@@ -46,13 +46,11 @@ final class PeerClientTest {
         });
     server.start();
     try {
-      PeerClient peers =
-          new PeerClient(
-              new HttpPeerTransport(null, Problem.NODE_SENTINELS.with(FrontendError.values())));
+      PeerClient peers = new PeerClient(new HttpPeerTransport(null));
 
       assertThatThrownBy(peers.keyRing("127.0.0.1:" + server.getAddress().getPort())::join)
           .cause()
-          .hasMessageStartingWith("OUT_OF_PAPER");
+          .hasMessageStartingWith("MEMBER_SUSPENDED");
     } finally {
       server.stop(0);
     }
@@ -61,8 +59,7 @@ final class PeerClientTest {
   @Test
   void a_proxy_without_a_backend_is_not_a_running_node() throws Exception {
     try (ServerSocket proxy = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-        HttpPeerTransport transport =
-            new HttpPeerTransport(SSLContext.getDefault(), Problem.NODE_SENTINELS)) {
+        HttpPeerTransport transport = new HttpPeerTransport(SSLContext.getDefault())) {
       new Thread(() -> closeEachConnection(proxy)).start();
 
       assertThatThrownBy(
@@ -81,15 +78,6 @@ final class PeerClientTest {
       } catch (IOException closed) {
         // The client has reset the connection, or the test has ended.
       }
-    }
-  }
-
-  private enum FrontendError implements Sentinel {
-    OUT_OF_PAPER;
-
-    @Override
-    public Definition definition() {
-      return new Definition(Kind.NOT_SERVING, "The tray is empty.", "Use another member.");
     }
   }
 }

@@ -35,8 +35,7 @@ import java.util.Optional;
  *
  * @param kek the KEK that has wrapped the key, if the ring names it
  */
-public record SnapshotHeader(
-    ClusterId cluster, DekId key, WrappedDek wrapped, Optional<KekId> kek) {
+record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped, Optional<KekId> kek) {
   static final Bytes MAGIC = Bytes.utf8("PAWLSNP1");
 
   private static final int WITHOUT_KEK = 2;

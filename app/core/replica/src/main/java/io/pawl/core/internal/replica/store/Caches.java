@@ -6,7 +6,7 @@ import io.pawl.domain.wire.Bytes;
 import java.util.function.ToIntFunction;
 
 /** Configures caches for keys that clients choose. */
-public final class Caches {
+final class Caches {
   /** The estimated memory overhead of an entry and its key, in bytes. */
   private static final int ENTRY_OVERHEAD = 160;
 

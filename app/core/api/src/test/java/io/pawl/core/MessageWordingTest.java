@@ -16,10 +16,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Keeps the secret store's language out of every module of the core. It reads the sources, because
- * the architecture rules see neither parameter names nor messages.
+ * Keeps the names of commands and Java methods out of the library's messages, except where they are
+ * worded for their reader. It reads the sources, because the architecture rules do not see
+ * messages.
  */
-final class CoreVocabularyTest {
+final class MessageWordingTest {
   private static final Path ROOT = Path.of("..", "..", "..");
   private static final Pattern CORE_SOURCE =
       Pattern.compile("(domain|ports|adapters-\\w+|app/core)/(\\w+/)?src/main/java/.+\\.java");
@@ -33,10 +34,6 @@ final class CoreVocabularyTest {
   private static final List<Source> SOURCES = new ArrayList<>();
 
   private record Source(String path, String text) {
-    /** Returns everything but comments and literals. */
-    Stream<String> code() {
-      return PROSE.splitAsStream(text);
-    }
 
     /** Omits literals without a space, such as an argument for another program. */
     Stream<String> commentsAndMessages() {
@@ -61,19 +58,6 @@ final class CoreVocabularyTest {
         .contains("domain", "ports", "ports/support", "adapters-ratis", "app/core/node");
   }
 
-  /** The JSON parser has tokens of its own, and so do PKCS#11 and the key services. */
-  @Test
-  void no_identifier_is_about_tokens() {
-    assertThat(find("\\w*(?i:token)\\w*", Source::code, "/internal/kek/", "/protocol/json/"))
-        .isEmpty();
-  }
-
-  /** Matches whole words only, unlike in {@code LogIndex}. */
-  @Test
-  void no_identifier_is_about_logins() {
-    assertThat(find("\\w*(\\blogin|Login|LOGIN)[sS]?(?![a-z])\\w*", Source::code)).isEmpty();
-  }
-
   /** Any other text can reach a user for whom the command is the wrong one. */
   @Test
   void only_the_wording_names_a_command_or_an_option() {
@@ -85,10 +69,7 @@ final class CoreVocabularyTest {
         .isEmpty();
   }
 
-  /**
-   * The secret store replaces these two kinds of phrases, so its users would see a Java method in
-   * any other. They never get a message of the application API or of the simulation.
-   */
+  /** The {@code pawl} command shows the messages of every other module to operators. */
   @Test
   void only_the_api_names_a_java_method() {
     assertThat(
