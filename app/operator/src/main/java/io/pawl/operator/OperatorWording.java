@@ -45,6 +45,8 @@ public enum OperatorWording implements Wording {
       case CHECK_PERMISSIONS ->
           "An operator can find the cause with `pawl access explain`, and change the"
               + " policies.";
+      case USE_EARLIER_RELEASE ->
+          "If it is the secret store's, stay on Pawl 5.1.0, the last release that includes the secret store.";
       case RESTORE_WITHOUT_NEW_KEYS ->
           "Run `pawl init` on an empty node, and then `pawl restore --force` with a backup.";
       case RESTORE_AROUND_DAMAGE -> "`pawl init --from` restores the rest.";
@@ -57,9 +59,6 @@ public enum OperatorWording implements Wording {
           "None of the --join nodes has any data. Check --join, and every node's --data and volume."
               + " Only if the data is lost on all nodes, restart one without --database, run `pawl init"
               + " --from` there, and give every node the new ID.";
-      case START_EVERY_PEER ->
-          "Every --join node must confirm that it has no cluster, so start any that is down. Only if"
-              + " one is lost for good, or does not exist yet, leave it out of --join until it runs.";
       case CHECK_PEERS ->
           "None of the --join nodes is in a cluster with a leader. Check that --join lists the"
               + " --http addresses of members.";
@@ -77,10 +76,7 @@ public enum OperatorWording implements Wording {
       case ADVERTISE_REACHABLE_ADDRESSES ->
           "Set --advertise-listen and --advertise-http to addresses that others can connect to.";
       case SEPARATE_MEMBERS_CA -> "Use separate CAs for --members-ca and --tls-ca.";
-      case SEPARATE_PUBLIC_CA -> "Keep the CA of --public-cert out of --tls-ca and --members-ca.";
       case CHECK_MEMBERS_CA -> "--members-ca sets the members' CA.";
-      case OPERATE_APPLICATION ->
-          "To create or restore an application's database, run `pawl database create` or `pawl database restore`.";
     };
   }
 }

@@ -4,7 +4,7 @@ package io.pawl.domain.fault;
 import io.pawl.domain.visibility.Internal;
 
 /**
- * An action that helps in some situation. The core only says which. The Java API and the {@code
+ * An action that helps in some situation. The library only says which. The Java API and the {@code
  * pawl} command each have a {@link Wording} that names their own method, command or option for it.
  */
 @Internal
@@ -30,6 +30,7 @@ public enum Advice {
   CONFIGURE_BOTH_KEKS,
   CONFIGURE_TLS,
   CHECK_PERMISSIONS,
+  USE_EARLIER_RELEASE,
 
   // Actions for situations that are more specific than a sentinel.
   RESTORE_WITHOUT_NEW_KEYS,
@@ -38,7 +39,6 @@ public enum Advice {
   INITIALIZE_PEERS,
   LIST_PEERS,
   RESTORE_LOST_DATABASE,
-  START_EVERY_PEER,
   CHECK_PEERS,
   CONSIDER_RECOVERY,
   RESUME_ALONE,
@@ -50,7 +50,5 @@ public enum Advice {
   ONLY_READ,
   ADVERTISE_REACHABLE_ADDRESSES,
   SEPARATE_MEMBERS_CA,
-  SEPARATE_PUBLIC_CA,
-  CHECK_MEMBERS_CA,
-  OPERATE_APPLICATION
+  CHECK_MEMBERS_CA
 }

@@ -26,8 +26,8 @@ public enum ClusterError implements Sentinel {
           + " database is not the one that you want, move the directory away and keep it."),
   WRONG_DATABASE_KIND(
       Kind.CONFLICT,
-      "An application's database and the secret store have different commands, and cannot use each other's data. Nothing was changed.",
-      "Check the address or the path, and use a command for that kind of database."),
+      "This release does not support that kind of database. Nothing was changed.",
+      "Check that the address or the path leads to the right database."),
   NODE_NOT_READY(
       Kind.NOT_SERVING,
       "The node is not ready to serve.",

@@ -68,7 +68,7 @@ public enum CoreError implements Sentinel {
           + " first follow the advice of that release."),
   TABLE_UNKNOWN(
       Kind.CONFLICT,
-      "The data contains a table that this node does not support.",
+      "The data contains a table or a command that this release does not support.",
       "Check that the data belongs to this application."),
   TRANSACTION_CONFLICT(
       Kind.CONFLICT,

@@ -19,6 +19,8 @@ public final class Recommendations {
           Map.entry(CoreError.UPGRADE_REQUIRED, Advice.UPGRADE),
           Map.entry(ClusterError.UPGRADE_BLOCKED, Advice.UPGRADE),
           Map.entry(CoreError.CLUSTER_TOO_OLD, Advice.UPGRADE_AND_COMPACT),
+          Map.entry(CoreError.TABLE_UNKNOWN, Advice.USE_EARLIER_RELEASE),
+          Map.entry(ClusterError.WRONG_DATABASE_KIND, Advice.USE_EARLIER_RELEASE),
           Map.entry(CoreError.NOT_BOOTSTRAPPED, Advice.LIST_MEMBERS),
           Map.entry(LogError.NO_LEADER, Advice.LIST_MEMBERS),
           Map.entry(LogError.LOG_NOT_PURGED, Advice.LIST_MEMBERS),

@@ -52,6 +52,8 @@ enum JavaWording implements Wording {
       case CHECK_PERMISSIONS ->
           "Members accept requests only from each other. Pass `NodeBuilder.tls` a"
               + " certificate from the members' CA, with the node's name as its common name.";
+      case USE_EARLIER_RELEASE ->
+          "If it is the secret store's, stay on Pawl 5.1.0, the last release that includes the secret store.";
       case RESTORE_WITHOUT_NEW_KEYS ->
           "Pass `NodeBuilder.restore` a backup from before the key ring was full.";
       case RESTORE_AROUND_DAMAGE -> "`NodeBuilder.restore` restores the rest.";
@@ -63,7 +65,6 @@ enum JavaWording implements Wording {
           "No peer has any data. Check the list of peers, and every node's path and volume. Only if"
               + " the data is lost on all nodes, stop one, run `pawl database restore` or call `NodeBuilder.restore` there, and give"
               + " every node the new ID.";
-      case START_EVERY_PEER -> "Start every peer, so that it can confirm that it has no cluster.";
       case CHECK_PEERS ->
           "No peer can add this node. Check that `NodeBuilder.peers`"
               + " lists the addresses at which members serve requests, not those for Raft.";
@@ -88,10 +89,7 @@ enum JavaWording implements Wording {
       case ADVERTISE_REACHABLE_ADDRESSES ->
           "Pass `NodeBuilder.advertise` addresses that others can connect to.";
       case SEPARATE_MEMBERS_CA -> "Give the members a CA of their own.";
-      case SEPARATE_PUBLIC_CA -> "Do not trust that CA for clients or members.";
       case CHECK_MEMBERS_CA -> "`NodeBuilder.tls` sets the certificate and the members' CA.";
-      case OPERATE_APPLICATION ->
-          "Only an application's own code can use its rows. To create or restore its database, stop the node, and run `pawl database create` or `pawl database restore`.";
     };
   }
 
