@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The production sources of the core's modules. */
+/** The production sources of Pawl's modules. */
 final class CoreSources {
   static final Path ROOT = Path.of("..", "..");
 

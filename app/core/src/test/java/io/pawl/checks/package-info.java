@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Checks the core's declared API, and builds its Javadoc. Start with {@code ApiTest}. */
+/** Checks Pawl's declared API, and builds its Javadoc. Start with {@code ApiTest}. */
 @NullMarked
 package io.pawl.checks;
 

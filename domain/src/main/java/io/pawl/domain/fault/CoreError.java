@@ -6,8 +6,7 @@ public enum CoreError implements Sentinel {
   SLOT_TAKEN(
       Kind.CONFLICT,
       "Another node owns this writer slot under this key.",
-      "Register under a fallback name, for example alpha#1 instead of alpha. Members do this"
-          + " automatically."),
+      "Register under a fallback name, for example alpha#1 instead of alpha. Members do this automatically."),
   WRITER_CLONED(
       Kind.CONFLICT,
       "Another process with the same node name has already registered this epoch.",
@@ -158,12 +157,11 @@ public enum CoreError implements Sentinel {
   ENVELOPE_MALFORMED(
       Kind.CORRUPT,
       "The ciphertext is truncated, or has an unknown format.",
-      "Supply the complete envelope, as Pawl has returned it."),
+      "The data is damaged, or was not written by Pawl. Use an intact copy."),
   INTEGRITY(
       Kind.CORRUPT,
       "The ciphertext failed authentication.",
-      "Use the context that it was encrypted with. If the context is correct, the ciphertext was"
-          + " modified or corrupted.");
+      "The data was modified or corrupted. Use an intact copy.");
 
   private final Definition definition;
 

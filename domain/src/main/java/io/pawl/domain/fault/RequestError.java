@@ -16,16 +16,17 @@ public enum RequestError implements Sentinel {
   REQUEST_MALFORMED(
       Kind.NOT_FOUND,
       "The node does not support this request.",
-      "Check the request path, and that the client and server versions match."),
+      "Check the address, and that the sender and the node run the same release."),
   SENTINEL_UNKNOWN(
       Kind.ENVIRONMENT,
       "A newer member reported an error that this version does not know.",
-      "Upgrade this client or node to the version of the cluster."),
+      "Upgrade this command or node to the version of the cluster."),
   FILE_UNREADABLE(
       Kind.ENVIRONMENT,
       "A file or directory could not be read.",
       "Check the path, its permissions and the disk, then retry."),
-  NOT_PERMITTED(Kind.FORBIDDEN, "Permission denied.", "Use a credential that has the permission.");
+  NOT_PERMITTED(
+      Kind.FORBIDDEN, "Permission denied.", "Use a certificate that permits the request.");
 
   private final Definition definition;
 

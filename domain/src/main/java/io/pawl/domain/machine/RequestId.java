@@ -12,11 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Identifies a request across its retries. It is derived from an idempotency key of the form {@code
- * REVISION-RANDOM}, for example {@code 17-f81d4fae}. Requests from different principals never share
- * an id.
+ * Identifies a request across its retries. A member generates the ids of its own requests. That of
+ * an operator's request is derived from an idempotency key of the form {@code REVISION-RANDOM}, for
+ * example {@code 17-f81d4fae}.
  *
- * @param seenRevision a revision that the client had seen before its first attempt, from which the
+ * @param seenRevision a revision that the caller had seen before its first attempt, from which the
  *     state machine can tell whether it still retains the result
  * @param high the first half of a digest of the scope and the random part
  * @param low the second half
@@ -30,10 +30,10 @@ public record RequestId(long seenRevision, long high, long low) {
   }
 
   /**
-   * Derives the id from a client's idempotency key.
+   * Derives the id from an operator's idempotency key.
    *
-   * @param scope the principal and the operation, so that the same key yields a different id for
-   *     another principal or operation
+   * @param scope the operator and the operation, so that the same key yields a different id for
+   *     another operator or operation
    * @throws IllegalArgumentException if the key is malformed
    */
   public static RequestId of(String scope, String key) {

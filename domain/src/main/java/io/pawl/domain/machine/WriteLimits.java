@@ -17,10 +17,7 @@ public final class WriteLimits {
   /** The length of the largest row, which is enough for a full key ring. */
   public static final int MAX_ROW_BYTES = 17_000_000;
 
-  /**
-   * The total {@linkplain #sizeOf size} of a command's changes. It is enough to purge 1,000 values
-   * with 100 versions each.
-   */
+  /** The total {@linkplain #sizeOf size} of a command's changes. */
   public static final int MAX_TOTAL_BYTES = 120 << 20;
 
   /** The number of rows that a command changes. Each needs heap, even if it is empty. */

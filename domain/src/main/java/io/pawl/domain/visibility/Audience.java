@@ -2,11 +2,11 @@
 package io.pawl.domain.visibility;
 
 /**
- * The users of the core's API. Each audience may also use the API of the audiences that are listed
+ * The users of Pawl's API. Each audience may also use the API of the audiences that are listed
  * before it.
  */
 public enum Audience {
-  /** Applications that store their data in the core. */
+  /** Applications that store their data in Pawl. */
   APPLICATIONS,
 
   /** Authors of storage engines and KEK providers. */

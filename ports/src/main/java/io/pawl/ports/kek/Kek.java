@@ -20,8 +20,8 @@ import java.util.Optional;
 public interface Kek extends AutoCloseable {
 
   /**
-   * Opens KEKs of a kind that Pawl does not know, for applications on the core. It is discovered
-   * through {@link java.util.ServiceLoader}.
+   * Opens KEKs of a kind that Pawl does not know. It is discovered through {@link
+   * java.util.ServiceLoader}.
    */
   interface Provider {
     /**

@@ -10,8 +10,9 @@ import io.pawl.domain.registry.NodeName;
  *
  * @param id the node name plus a random suffix that is unique to the data directory, such as {@code
  *     n1-5f2a9c41}
- * @param address the peer address, as {@code HOST:PORT}
- * @param clientAddress the address of the client API, as {@code HOST:PORT}
+ * @param address the Raft address, as {@code HOST:PORT}
+ * @param clientAddress the address for HTTP requests from members and operators, as {@code
+ *     HOST:PORT}
  */
 public record Member(String id, String address, String clientAddress) {
   private static final char SEPARATOR = '-';
@@ -20,7 +21,7 @@ public record Member(String id, String address, String clientAddress) {
     checkArgument(id.lastIndexOf(SEPARATOR) > 0, "Invalid member id '%s'.", id);
     checkArgument(
         !address.isEmpty() && !clientAddress.isEmpty(),
-        "Member %s must have a peer address and a client address.",
+        "Member %s must have a Raft address and an HTTP address.",
         id);
   }
 

@@ -6,11 +6,11 @@ import com.google.common.math.LongMath;
 /**
  * The space on a member's data disk, in bytes.
  *
- * @param reserve the free space below which the cluster accepts only purges and revocations
+ * @param reserve the free space below which the cluster accepts only removals
  */
 public record DiskSpace(long free, long reserve) {
 
-  /** The free space that even purges, snapshots and backups must leave. */
+  /** The free space that even removals, snapshots and backups must leave. */
   public long floor() {
     return reserve / 2;
   }

@@ -68,7 +68,7 @@ public record MemberStatus(
   public record Versions(String release, ClusterVersion supported, ClusterVersion cluster) {}
 
   /**
-   * A condition that leads to an outage or to a loss if nobody acts. Any client may see it.
+   * A condition that leads to an outage or to a loss if nobody acts. Any operator may see it.
    *
    * @param kind a name for programs. A later release may add others
    * @param message says what is wrong and what to do, in whole sentences
@@ -90,7 +90,7 @@ public record MemberStatus(
   public record Clock(Instant time, boolean trusted) {}
 
   /**
-   * A member's scheduled backups. Any client may see this, so the reason for a failure is only
+   * A member's scheduled backups. Any operator may see this, so the reason for a failure is only
    * logged.
    *
    * @param failures since the node started

@@ -32,6 +32,6 @@ public interface Peers {
   /** Asks whether a member's log needs a key, or may come to need it. This can take a minute. */
   CompletableFuture<Boolean> needsKey(Member member, DekId key);
 
-  /** Where clients reach a member. */
+  /** The URL of a member's HTTP address. */
   String url(Member member);
 }

@@ -6,10 +6,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Wording;
 import java.util.function.Supplier;
 
-/**
- * Words the core's advice for an application. Its code calls the Java API, and its operators run
- * commands.
- */
+/** Words advice for an application. Its code calls the Java API, and its operators run commands. */
 enum JavaWording implements Wording {
   INSTANCE;
 

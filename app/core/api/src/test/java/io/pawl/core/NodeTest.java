@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** An application on the public API alone. This module's class path has no secret store. */
+/** An application on the public API alone. */
 @Execution(ExecutionMode.CONCURRENT)
 final class NodeTest {
   @TempDir Path home;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.google.common.base.Throwables;
 import com.google.common.net.HostAndPort;
 import io.pawl.core.internal.node.peers.HttpPeerTransport;
 import io.pawl.core.internal.node.peers.PeerClient;
@@ -15,6 +16,8 @@ import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -55,13 +58,13 @@ final class PeerAccessTest {
       nodes.start(0, nodes.builderWithTls(0, own, ca));
       String address = nodes.http(0);
 
-      Deadline.await(() -> member.objectionToNewCluster(address).join().isEmpty());
+      Deadline.await(() -> getsAResponse(member, address));
       assertThat(
               List.of(
                   new PeerClient(new HttpPeerTransport(null)),
                   new PeerClient(new HttpPeerTransport(Credentials.trusting(ca.file()))),
                   new PeerClient(new HttpPeerTransport(Credentials.of(foreign).context()))))
-          .noneMatch(stranger -> stranger.objectionToNewCluster(address).join().isEmpty());
+          .noneMatch(stranger -> getsAResponse(stranger, address));
       String cluster = TestStates.CLUSTER.toString();
       assertThatThrownBy(
               member.join(
@@ -93,9 +96,9 @@ final class PeerAccessTest {
       nodes.expect(TestStates.CLUSTER.database().toString());
       nodes.start(0, nodes.builderWithTls(0, own, ca));
       String address = nodes.http(0);
-      Deadline.await(() -> member.objectionToNewCluster(address).join().isEmpty());
+      Deadline.await(() -> getsAResponse(member, address));
 
-      assertThat(client.objectionToNewCluster(address).join()).isNotEmpty();
+      assertThat(getsAResponse(client, address)).isFalse();
     }
   }
 
@@ -144,5 +147,17 @@ final class PeerAccessTest {
         assertThat(socket.getInputStream().read() >= 0).isEqualTo(isServed);
       }
     }
+  }
+
+  /** Whether a node that has no cluster yet tells this caller so. */
+  private static boolean getsAResponse(PeerClient caller, String address) {
+    return caller
+        .status(address, Deadline.TIMEOUT)
+        .handle(
+            (status, failure) ->
+                failure != null
+                    && Throwables.getRootCause(failure) instanceof Fault refusal
+                    && refusal.sentinel() == ClusterError.NOT_INITIALIZED)
+        .join();
   }
 }

@@ -30,8 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Pawl. A rule is a static field of type {@link ArchRule}.
  *
  * <p>Each of the modules' own rules must also detect a violation in the test classes, in those
- * named {@code *Violations} or in a package {@code violations}. The general rules are the core's
- * own.
+ * named {@code *Violations} or in a package {@code violations}. The general rules are Pawl's own.
  */
 @TestInstance(PER_CLASS)
 public abstract class ArchitectureContract {

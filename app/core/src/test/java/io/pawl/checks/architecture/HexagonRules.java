@@ -33,7 +33,7 @@ final class HexagonRules {
           .whereLayer("core")
           .mayOnlyAccessLayers("adapters", "ports", "domain");
 
-  /** The rest of the core knows only the ports, so replacing an adapter changes one class. */
+  /** The rest of the library knows only the ports, so replacing an adapter changes one class. */
   static final ArchRule only_the_wiring_depends_on_adapters =
       noClasses()
           .that()

@@ -11,7 +11,7 @@ import static io.pawl.checks.architecture.Uses.neverDependOn;
 
 import com.tngtech.archunit.lang.ArchRule;
 
-/** What each of the core's modules may use, within the layers of {@link HexagonRules}. */
+/** What each of Pawl's modules may use, within the layers of {@link HexagonRules}. */
 final class ModuleRules {
   static final ArchRule modules_depend_only_on_lower_ones =
       layeredArchitecture()
@@ -70,7 +70,7 @@ final class ModuleRules {
   static final ArchRule clients_know_every_error_of_a_node =
       ClientRules.errorsAreKnown(named("io.pawl.."));
 
-  /** In particular, the application that embeds the core chooses its own Netty (ADR 0105). */
+  /** In particular, the application that embeds Pawl chooses its own Netty (ADR 0105). */
   static final ArchRule the_core_uses_only_the_listed_libraries =
       classes()
           .should(

@@ -15,7 +15,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
-/** The core's guarantees, for an application without the secret store. */
+/** Pawl's guarantees, for any application. */
 final class CoreProperties {
   @Property(tries = 30, seed = "1")
   void transactions_are_strictly_serializable_under_all_incidents(

@@ -35,7 +35,7 @@ import net.jqwik.api.lifecycle.PropertyExecutionResult;
 
 /**
  * Shows that the simulation finds bugs in applications, jobs and tests, and that its failures
- * shrink. {@link CoreControlsTest} plants bugs in the core itself.
+ * shrink. {@link CoreControlsTest} plants bugs in Pawl itself.
  */
 final class PlantedBugsProperties {
   private static final int MAX_SHRUNK_SIZE = 3;

@@ -63,7 +63,7 @@ public final class MemberApi {
    * are empty.
    *
    * @param id unique to the member's data directory
-   * @param address the address of the client API
+   * @param address its HTTP address
    * @param listen the address for Raft traffic from other members
    * @param state {@code up} or {@code down}
    * @param detail why the member is down
@@ -209,11 +209,6 @@ public final class MemberApi {
           backups,
           maintenance.orElse(MemberStatus.Maintenance.UNKNOWN));
     }
-
-    /** Returns whether this member is the leader or a follower. */
-    public boolean isLeaderOrFollower() {
-      return role.equals(Optional.of("leader")) || role.equals(Optional.of("follower"));
-    }
   }
 
   /**
@@ -226,7 +221,7 @@ public final class MemberApi {
   /**
    * A node's request to join a cluster, or to confirm that it is still a member.
    *
-   * @param address the address of its client API
+   * @param address its HTTP address
    * @param listen its address for Raft traffic
    * @param member whether the node has already been accepted as a member
    * @param supportedVersion the highest cluster version that its release supports
@@ -264,8 +259,7 @@ public final class MemberApi {
    * What a node checks before it joins.
    *
    * @param ring the encoded key ring with its wrapped keys; empty if the cluster has no keys yet
-   * @param kind tells an application's database from others. Absent if the member is too old to
-   *     report it
+   * @param kind the {@link DatabaseKind}. Absent if the member is too old to report it
    */
   public record Ring(Optional<Bytes> ring, Optional<String> kind) {}
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica;
 
-/** Bugs in the core that more than one checker must catch. */
+/** Bugs in Pawl that more than one checker must catch. */
 public final class CoreBugs {
   /**
    * A restarted member repeats its last registration under the keys of the ring. The registry takes

@@ -119,10 +119,6 @@ public final class MemberFiles {
     }
   }
 
-  public boolean hasStore() {
-    return Files.exists(store(engine.name()));
-  }
-
   public boolean hasQuarantinedStore() {
     return Files.exists(quarantine());
   }

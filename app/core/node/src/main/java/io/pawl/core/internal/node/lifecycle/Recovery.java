@@ -175,7 +175,7 @@ public final class Recovery {
                 first.clusterId().database(),
                 end.toShortString(),
                 state.promises().stream().map(Promise::id).collect(joining(", ")),
-                force ? " It was forced, so writes and revocations may have been lost." : "");
+                force ? " It was forced, so writes may have been lost." : "");
     Transition start = Transition.adopt(first, Optional.empty());
     // An earlier or a later member in this directory may have the only copy of the lost writes.
     return (force ? start.after(new DisownAllExcept(List.of(fenced.identity(), first))) : start)

@@ -91,7 +91,7 @@ public record ClusterObservation(
             .map(
                 member ->
                     info(
-                        "Member %s %s. It listens on %s for clients and on %s for members.",
+                        "Member %s %s. It listens on %s for HTTP and on %s for Raft.",
                         member.id(),
                         hasId(before, member) ? "has moved" : "was added",
                         member.clientAddress(),

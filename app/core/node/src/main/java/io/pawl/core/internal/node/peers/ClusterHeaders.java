@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** Tells clients the revision, the cluster and its members with every response. */
+/** Tells an operator's client the revision, the cluster and its members with every response. */
 final class ClusterHeaders {
   /** The header with the cluster's ID, followed by a space and the URLs of its members. */
   static final String CLUSTER = "Pawl-Cluster";

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.peers;
 
-import com.google.common.base.Throwables;
 import io.pawl.core.internal.node.routes.PeerRoute;
 import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.domain.fault.ClusterError;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
@@ -76,27 +73,6 @@ public final class PeerClient implements Peers {
             .toList();
     return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
         .thenApply(all -> responses.stream().flatMap(CompletableFuture::join).toList());
-  }
-
-  /**
-   * Returns why a node may have a cluster, or empty if it confirms that it has none. Never fails.
-   */
-  public CompletableFuture<Optional<String>> objectionToNewCluster(String address) {
-    return transport
-        .send(address, STATUS_EVEN_IF_SUSPENDED, CLUSTER_TIMEOUT, MemberApi.MemberReport.class)
-        .thenApply(member -> Optional.of(address + " has a cluster."))
-        .exceptionally(failure -> objection(address, failure));
-  }
-
-  private static Optional<String> objection(String address, Throwable failure) {
-    if (!(Throwables.getRootCause(failure) instanceof Fault refusal)) {
-      return Optional.of(
-          "%s is unreachable (%s), and may have a cluster."
-              .formatted(address, PeerFailure.of(failure).reason()));
-    }
-    return refusal.sentinel() == ClusterError.NOT_INITIALIZED
-        ? Optional.empty()
-        : Optional.of(address + ": " + refusal.detail());
   }
 
   public CompletableFuture<MemberStatus> status(String address, Duration timeout) {

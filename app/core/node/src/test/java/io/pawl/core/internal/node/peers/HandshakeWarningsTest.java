@@ -75,7 +75,7 @@ final class HandshakeWarningsTest {
       listener.listen(Address.of(address));
       PeerClient peer = new PeerClient(transport);
       for (int i = 0; i < 3; i++) {
-        assertThat(Deadline.join(peer.objectionToNewCluster(address.toString()))).isPresent();
+        assertThat(peer.status(address.toString(), Deadline.TIMEOUT)).failsWithin(Deadline.TIMEOUT);
       }
     }
   }

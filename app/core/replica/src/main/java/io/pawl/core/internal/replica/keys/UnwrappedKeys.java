@@ -45,11 +45,6 @@ public final class UnwrappedKeys implements AutoCloseable {
     return problem;
   }
 
-  /** The size of the ring that was last unwrapped. Does not block. */
-  public int ringSize() {
-    return unwrapped.size();
-  }
-
   /** Unwraps the keys that are new or were rewrapped. A failure becomes the {@link #problem}. */
   public synchronized void refresh(KeyRing ring) {
     if (ring.keys().equals(unwrapped) && problem.isEmpty()) {

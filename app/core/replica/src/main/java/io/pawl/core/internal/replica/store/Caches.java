@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.pawl.domain.wire.Bytes;
 import java.util.function.ToIntFunction;
 
-/** Configures caches for keys that clients choose. */
+/** Configures caches for keys that an application's users may choose. */
 final class Caches {
   /** The estimated memory overhead of an entry and its key, in bytes. */
   private static final int ENTRY_OVERHEAD = 160;
