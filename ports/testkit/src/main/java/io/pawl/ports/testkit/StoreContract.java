@@ -106,7 +106,7 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  @Rule("Listing ten names must not read a million rows.")
+  @Rule("Reading ten rows must not scan a million.")
   void a_scan_stops_when_its_visitor_returns_false() {
     try (WriterRegistryStore store = open()) {
       List.of("a", "b", "c", "d").forEach(key -> put(store, key, key));
@@ -157,7 +157,7 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  @Rule("Half a commit could show a grant without the denial that came with it.")
+  @Rule("Half a commit could show a withdrawal without the deposit that came with it.")
   void readers_see_all_of_a_commit_or_none() {
     Workload workload = new Workload(5000, 1, Long.BYTES);
     try (WriterRegistryStore store = open()) {
