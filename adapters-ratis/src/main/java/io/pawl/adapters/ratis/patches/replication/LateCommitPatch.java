@@ -10,7 +10,7 @@ import org.apache.ratis.util.Timestamp;
  * next periodic heartbeat, and the follower cannot apply the committed entries until then.
  *
  * <p>An index that somebody is waiting for is sent at once. Any other is sent after a short delay,
- * because under load the next entry carries it for free (ADR 0078).
+ * because under load the next entry carries it for free.
  */
 public final class LateCommitPatch {
   /** The Ratis property with which tests change the delay. */
