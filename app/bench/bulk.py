@@ -32,7 +32,7 @@ def add_options(group):
         "--baseline",
         type=lambda path: Path(path).resolve(),
         metavar="CHECKOUT",
-        help="alternate with the core of another checkout. Run `mvn compile -Pjetcd` there first",
+        help="alternate with the Pawl of another checkout. Run `mvn compile -Pjetcd` there first",
     )
 
 

@@ -35,7 +35,7 @@ def url(port):
 def generate_certificates(launcher):
     """Writes the files that every cluster uses for TLS to the working directory."""
     members = f"--members={','.join(MEMBERS)}"
-    run(launcher, "certs", "generate", "certs", members, "--operator=admin")
+    run(launcher, "certs", "generate", "certs", members)
 
 
 @contextlib.contextmanager
@@ -57,7 +57,6 @@ class Cluster:
         self.ports = dict(zip(MEMBERS, ports))
         self.peer_ports = dict(zip(MEMBERS, ports[len(MEMBERS) :]))
         self.directory = Path(tempfile.mkdtemp(prefix="cluster-", dir=Path.cwd()))
-        self.headers = {}
         self.processes = {}
 
     @functools.cached_property
@@ -97,19 +96,19 @@ class Cluster:
             time.sleep(POLL_SECONDS)
         raise Failure(f"{self.name}: timed out waiting for {what}. {last_error}")
 
-    def call(self, member, method, path, body=None):
+    def get(self, member, path):
         """Returns the response body. Fails unless the status is 2xx."""
         port = self.ports[member]
         connection = http.client.HTTPSConnection(HOST, port, timeout=WAIT_SECONDS, context=self.tls)
         with contextlib.closing(connection):
             try:
-                connection.request(method, path, body, self.headers)
+                connection.request("GET", path)
                 response = connection.getresponse()
                 content = response.read().decode()
             except http.client.HTTPException as error:
-                raise Failure(f"{method} {path} failed: {error!r}") from error
+                raise Failure(f"GET {path} failed: {error!r}") from error
         if response.status // 100 != 2:
-            raise Failure(f"{method} {path} returned {response.status}: {content}")
+            raise Failure(f"GET {path} returned {response.status}: {content}")
         return content
 
     def member_with_role(self, role):
@@ -117,7 +116,7 @@ class Cluster:
         return leader if role == "leader" else next(each for each in MEMBERS if each != leader)
 
     def resident_mb(self, member):
-        """Leaves out mapped files, which would count the page cache only for etcd and Vault."""
+        """Leaves out mapped files, which would count the page cache only for etcd."""
         status = Path(f"/proc/{self.processes[member].pid}/status").read_text()
         return int(re.search(r"RssAnon:\s+(\d+)", status)[1]) / 1024
 
@@ -158,7 +157,7 @@ class Etcd(Cluster):
                 "--peer-client-cert-auth",
             )
         for member in MEMBERS:
-            self.wait_for(member, lambda: self.call(member, "GET", "/health"))
+            self.wait_for(member, lambda: self.get(member, "/health"))
 
     def is_leader(self, member):
-        return "\netcd_server_is_leader 1\n" in self.call(member, "GET", "/metrics")
+        return "\netcd_server_is_leader 1\n" in self.get(member, "/metrics")

@@ -1,4 +1,4 @@
-"""Compares one Java application, in embedded/, on Pawl's core and on etcd."""
+"""Compares one Java application, in embedded/, on Pawl and on etcd."""
 
 import collections
 import itertools
@@ -135,9 +135,9 @@ def build():
 
 
 def class_path_on(checkout):
-    """Returns the class path of this application on the core of a checkout that has been built."""
-    core = (checkout / MODULE / "target/classpath").read_text()
-    return f"{CHECKOUT / MODULE / 'target/classes'}:{core}"
+    """Returns the class path of this application on the Pawl of a checkout that has been built."""
+    pawl = (checkout / MODULE / "target/classpath").read_text()
+    return f"{CHECKOUT / MODULE / 'target/classes'}:{pawl}"
 
 
 def clusters():
@@ -160,7 +160,6 @@ class Case(NamedTuple):
         leader = cluster.member_with_role("leader")
         member = cluster.member_with_role(self.role)
         command = "run", self.callers, COMMANDS[self.operation], self.rows, seconds
-        # A call's template is the number of its caller.
         calls = [Request(*map(int, line.split())) for line in cluster.ask(member, *command)]
         if cluster.member_with_role("leader") != leader:
             progress(f"{cluster.name} elected another leader during {self}")
@@ -192,7 +191,7 @@ def slowest_share(calls, callers, seconds):
     """Returns the calls of the slowest caller, in percent of an equal share. Calls that complete
     after the time is up do not count, because even a starved caller gets its turn then."""
     in_time = [call for call in calls if call.due + call.latency <= seconds * 1e6]
-    completed = collections.Counter(call.template for call in in_time)
+    completed = collections.Counter(call.caller for call in in_time)
     return 100 * min(completed[caller] for caller in range(callers)) * callers / len(in_time)
 
 

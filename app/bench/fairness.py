@@ -1,4 +1,4 @@
-"""Measures whether the core's calls make progress beside others, on each storage engine."""
+"""Measures whether Pawl's calls make progress beside others, on each storage engine."""
 
 import math
 import statistics

@@ -8,7 +8,7 @@ from typing import NamedTuple
 class Request(NamedTuple):
     """A completed request. Times are in microseconds."""
 
-    template: int
+    caller: int
     due: int
     latency: int
 

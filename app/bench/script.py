@@ -13,9 +13,9 @@ class Failure(Exception):
     """The benchmark cannot produce a valid result."""
 
 
-def run(*command, stdin=b""):
+def run(*command):
     """Runs a command to completion, and returns its standard output."""
-    done = subprocess.run([str(word) for word in command], input=stdin, capture_output=True)
+    done = subprocess.run([str(word) for word in command], input=b"", capture_output=True)
     if done.returncode != 0:
         output = (done.stdout[-500:] + done.stderr).decode(errors="replace")
         raise Failure(f"{command[0]} exited with {done.returncode}:\n{output}")
@@ -64,7 +64,7 @@ def main(benchmark, arguments):
         signal.signal(stop, lambda number, frame: sys.exit(128 + number))  # Runs the cleanup.
     for name in list(os.environ):
         # The caller's client and server settings must not reach these clusters.
-        if name.startswith(("PAWL_", "ETCD_", "VAULT_")) and name != "PAWL_JAVA_OPTS":
+        if name.startswith(("PAWL_", "ETCD_")) and name != "PAWL_JAVA_OPTS":
             del os.environ[name]
     try:
         with tempfile.TemporaryDirectory(prefix="pawl-bench-") as directory:
