@@ -55,8 +55,7 @@ final class DocumentationSnippetsTest {
     "read-and-watch, Shop",
     "run-a-job-on-one-instance, JobLease"
   })
-  void a_guide_to_the_core_quotes_its_application(String guide, String application)
-      throws IOException {
+  void a_guide_quotes_its_application(String guide, String application) throws IOException {
     String page = Files.readString(ROOT.resolve("docs/guides/" + guide + ".md"));
     Path source =
         ROOT.resolve(

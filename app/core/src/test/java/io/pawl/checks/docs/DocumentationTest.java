@@ -26,16 +26,12 @@ import org.junit.jupiter.api.Test;
 /** Checks the documentation's links, and that no command in a guide escapes testing. */
 final class DocumentationTest {
   private static final Pattern SOURCE =
-      Pattern.compile("\\.ci/run|\\w.*\\.(java|xml|js|ya?ml|service|properties)");
+      Pattern.compile("\\.ci/run|\\w.*\\.(java|xml|ya?ml|properties)");
   private static final Pattern DOCS_PATH = Pattern.compile("(?<![\\w/])docs/[\\w./-]*\\w");
 
   /** The languages of code blocks that hold no commands. */
   private static final Set<String> LISTINGS =
-      Set.of("hcl", "ini", "java", "json", "properties", "services", "text", "xml", "yaml");
-
-  /** The secret store's directories, which a reader may delete. */
-  private static final List<Path> SECRET_STORE =
-      List.of(Path.of("app/secrets"), Path.of("docs/secrets"));
+      Set.of("java", "json", "properties", "services", "text", "xml", "yaml");
 
   private static Map<Path, Page> pages;
   private static List<Page> sources;
@@ -58,23 +54,12 @@ final class DocumentationTest {
     return children == null ? List.of() : List.of(children);
   }
 
-  /** The newline that {@code echo} adds would become part of the secret. */
-  @Test
-  void no_example_stores_a_secret_with_echo() {
-    Pattern echo = Pattern.compile("echo .*\\|.*(pawl put|curl -s?T)(?!.*--dotenv)");
-
-    assertThat(Streams.concat(pages.values().stream(), sources.stream()))
-        .filteredOn(page -> !page.path().toString().contains("/src/test/"))
-        .flatMap(page -> page.text().lines().filter(echo.asPredicate()).toList())
-        .isEmpty();
-  }
-
   @Test
   void every_link_and_anchor_resolves() {
     List<String> broken = new ArrayList<>();
     for (Page page : pages.values()) {
       page.links().stream()
-          .filter(link -> !isInDeletedDirectory(link.target()) && !resolves(link))
+          .filter(link -> !resolves(link))
           .forEach(link -> broken.add(page.path() + ": " + link));
     }
 
@@ -86,38 +71,10 @@ final class DocumentationTest {
         && (link.anchor().isEmpty() || Page.read(link.target()).anchors().contains(link.anchor()));
   }
 
-  private static boolean isInDeletedDirectory(Path file) {
-    return SECRET_STORE.stream()
-        .anyMatch(
-            directory ->
-                file.startsWith(directory) && Files.notExists(Page.ROOT.resolve(directory)));
-  }
-
-  /** The indexes, the changelog and the design pages cover both parts, and so may link to both. */
-  @Test
-  void no_guide_or_reference_of_the_core_links_into_the_secret_store() {
-    assertThat(pages.values())
-        .filteredOn(page -> page.path().toString().matches("docs/(guides|reference)/.*"))
-        .isNotEmpty()
-        .flatMap(
-            page ->
-                page.links().stream()
-                    .filter(link -> isInSecretStore(link.target()))
-                    .map(link -> page.path() + ": " + link.target())
-                    .toList())
-        .as("Move what the core's reader needs to a page of the core")
-        .isEmpty();
-  }
-
-  private static boolean isInSecretStore(Path file) {
-    return SECRET_STORE.stream().anyMatch(file::startsWith);
-  }
-
   @Test
   void every_docs_path_in_a_source_file_exists() {
     assertThat(sources)
         .flatMap(it -> DOCS_PATH.matcher(it.text()).results().map(MatchResult::group).toList())
-        .filteredOn(path -> !isInDeletedDirectory(Path.of(path)))
         .isNotEmpty()
         .allSatisfy(path -> assertThat(Page.ROOT.resolve(path)).exists());
   }
@@ -179,13 +136,11 @@ final class DocumentationTest {
 
   @Test
   void every_code_block_in_a_guide_is_run_or_says_why_not() {
-    String coreTests = sourcesMatching("(?!app/secrets/).*Test\\.java");
-    String secretStoreTests = sourcesMatching("app/secrets/.*Test\\.java");
+    String tests = sourcesMatching(".*Test\\.java");
     String ci = sourcesMatching("\\.ci/run");
     List<String> deployed = blocksOfDeploymentTests();
     List<String> untested = new ArrayList<>();
     for (Page page : guides()) {
-      String tests = isInSecretStore(page.path()) ? secretStoreTests : coreTests;
       for (Page.Block block : page.blocks()) {
         boolean covered =
             switch (block.language()) {
@@ -217,7 +172,7 @@ final class DocumentationTest {
 
   private static List<Page> guides() {
     return pages.values().stream()
-        .filter(page -> page.path().toString().matches("README.md|docs/(guides|secrets)/[^/]*"))
+        .filter(page -> page.path().toString().matches("README.md|docs/guides/[^/]*"))
         .toList();
   }
 

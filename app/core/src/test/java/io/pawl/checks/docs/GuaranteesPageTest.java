@@ -4,21 +4,20 @@ package io.pawl.checks.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.domain.markdown.Page;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the tests that the guarantees and the threat models cite. */
+/** Checks the tests that the guarantees and the threat model cite. */
 final class GuaranteesPageTest {
   private static final Pattern CITATION = Pattern.compile("\\[`(\\w+)`]\\((\\S+\\.java)\\)");
 
   /** A table whose last column is headed "Test". Group 1 holds its rows. */
   private static final Pattern TABLE = Pattern.compile("(?m)\\| Test \\|\n[-|]+\n((?:\\|.*\n)+)");
 
-  private static final List<Page> CORE_PAGES =
+  private static final List<Page> PAGES =
       Stream.of("guarantees.md", "threat-model.md")
           .map(name -> Page.read(Path.of("docs/design", name)))
           .toList();
@@ -26,8 +25,8 @@ final class GuaranteesPageTest {
   private record Citation(String test, Path file) {}
 
   @Test
-  void every_guarantee_of_the_core_cites_a_test() {
-    for (Page page : CORE_PAGES) {
+  void every_guarantee_cites_a_test() {
+    for (Page page : PAGES) {
       assertThat(TABLE.matcher(page.text()).results().flatMap(table -> table.group(1).lines()))
           .isNotEmpty()
           .allMatch(CITATION.asPredicate(), "cites a test");
@@ -35,24 +34,8 @@ final class GuaranteesPageTest {
   }
 
   @Test
-  void the_tests_of_the_cores_guarantees_run_without_the_secret_store() {
-    assertThat(CORE_PAGES.stream().flatMap(GuaranteesPageTest::citationsIn))
-        .as("Move the test to the core, or the guarantee to docs/secrets")
-        .isNotEmpty()
-        .noneMatch(citation -> citation.file().startsWith("app/secrets"));
-  }
-
-  /** Includes the secret store's pages, if they are present. */
-  @Test
-  void every_citation_names_the_class_that_it_links_to() throws IOException {
-    Stream<Page> pages =
-        Page.all().stream()
-            .filter(
-                page ->
-                    CORE_PAGES.stream()
-                        .anyMatch(it -> page.path().endsWith(it.path().getFileName())));
-
-    assertThat(pages.flatMap(GuaranteesPageTest::citationsIn))
+  void every_citation_names_the_class_that_it_links_to() {
+    assertThat(PAGES.stream().flatMap(GuaranteesPageTest::citationsIn))
         .isNotEmpty()
         .allSatisfy(
             citation ->
