@@ -294,16 +294,12 @@ final class KeyCommands {
     @Option(
         names = "--dek",
         paramLabel = "KEY_ID",
-        description = "List only the writers of this key, as shown by `pawl keys list`.")
+        description =
+            "List only the writers of this key, which may have been retired. Default: the keys in `pawl keys list`.")
     private @Nullable Long dek;
 
     private record Writer(
-        long dekId,
-        String slot,
-        String nodeId,
-        int firstSeen,
-        int lastSeen,
-        @Nullable String incarnation) {
+        long dekId, String slot, String nodeId, int firstSeen, int lastSeen, String incarnation) {
 
       static Writer of(KeyApi.Writer writer) {
         return new Writer(
@@ -312,7 +308,7 @@ final class KeyCommands {
             writer.node(),
             writer.first(),
             writer.last(),
-            writer.incarnation().orElse(null));
+            writer.incarnation());
       }
     }
 

@@ -184,6 +184,7 @@ final class ApplicationOperatorTest {
 
       cluster.startAll(n -> cluster.builder(n).disableOperatorRoutes());
       assertThat(cluster.run("rotate", "--purpose=raft").err()).contains("turned off");
+      assertThat(cluster.run("writers", "list", "--dek=1").err()).contains("turned off");
       assertThat(cluster.run("backup", "create", home.resolve("backup").toString()).err())
           .contains("turned off");
       assertThat(

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.app.cli.ApplicationCluster;
+import io.pawl.app.cli.Output;
+import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.Node;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.registry.Incarnation;
+import io.pawl.domain.registry.LocalEpoch;
+import io.pawl.domain.registry.NodeId;
+import io.pawl.domain.registry.NodeSlot;
+import io.pawl.domain.registry.Registration;
+import io.pawl.ports.testkit.Deadline;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Only the demo's access to the registry can register more writers than a response holds. */
+@Tag("faults")
+final class ManyWritersTest {
+  private static final Incarnation INCARNATION = new Incarnation(1, 2);
+
+  @Test
+  void every_writer_is_listed_once_and_in_order_across_pages(@TempDir Path home) {
+    List<NodeId> writers =
+        LongStream.concat(LongStream.range(0, 300), LongStream.of(NodeSlot.MAX))
+            .mapToObj(slot -> new NodeId((1L << 32) | slot))
+            .toList();
+    try (ApplicationCluster cluster = new ApplicationCluster(home, 1)) {
+      cluster.startAll(cluster::builder);
+      Node node = cluster.node(0);
+      DekId key = new DekId(Deadline.join(node.database().keys().active(Purpose.STORAGE)));
+      ReplicatedRegistry registry = ReplicatedRegistry.of(node);
+      for (NodeId writer : writers) {
+        registry.register(new Registration(key, writer, new LocalEpoch(7), INCARNATION)).orThrow();
+      }
+
+      Output listing = cluster.run("writers", "list", "--dek=" + key);
+
+      // The member may have registered itself too.
+      assertThat(listing.out().lines().filter(line -> line.endsWith(INCARNATION.toString())))
+          .map(line -> line.split(" +", -1)[2])
+          .containsExactlyElementsOf(writers.stream().map(NodeId::toString).toList());
+    }
+  }
+}
