@@ -23,6 +23,7 @@ import io.pawl.core.Member;
 import io.pawl.core.Table;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.kek.Kek;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,6 +98,11 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
         Tone.SAFE,
         "Start %s again".formatted(leader),
         "it catches up, and reads \"%s\"".formatted(NEW_SECRET));
+
+    long key = cluster.node(leader).database().keys().active(Purpose.STORAGE).join();
+    transcript.show(
+        "$ pawl writers list",
+        "%s has %s".formatted(leader, operator.findWriter(new NodeName(leader), key)));
   }
 
   private void rotateKey() {

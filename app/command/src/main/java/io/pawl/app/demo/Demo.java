@@ -3,6 +3,7 @@ package io.pawl.app.demo;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.Node;
 import io.pawl.domain.registry.NodeName;
 import java.io.IOException;
@@ -31,9 +32,11 @@ public final class Demo {
       transcript.heading("2. The defense: the same writer takes its epochs from Pawl's registry");
       cluster.start();
       defend(CounterWriter.create(WRITER, cluster.home().path()), cluster.node("n1"), transcript);
+      Operator operator = new Operator(shell, cluster);
+      showRegistry(operator, cluster.node("n1"), transcript);
 
-      transcript.heading("3. The cluster behind the registry: an application on Pawl's core");
-      new ClusterTour(cluster, new Operator(shell, cluster), transcript).play();
+      transcript.heading("3. The cluster behind the registry: an application on Pawl");
+      new ClusterTour(cluster, operator, transcript).play();
     } catch (IOException | RuntimeException e) {
       if (isInterrupted.get()) {
         return; // The shutdown hook has closed the cluster, which is no failure of a defense.
@@ -77,5 +80,12 @@ public final class Demo {
     checkState(!attack.afterClone(writer), "A clone leaked the password.");
     transcript.skipLine();
     startup.collideWith(writer.name());
+  }
+
+  private static void showRegistry(Operator operator, Node member, Transcript transcript) {
+    long key = member.database().keys().active(Purpose.STORAGE).join();
+    transcript.show(
+        "$ pawl writers list",
+        "%s has %s".formatted(WRITER.value(), operator.findWriter(WRITER, key)));
   }
 }

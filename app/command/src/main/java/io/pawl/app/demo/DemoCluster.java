@@ -34,6 +34,7 @@ final class DemoCluster implements AutoCloseable {
 
   private final Map<String, Addresses> addresses = freeAddresses();
   private final TemporaryHome home = TemporaryHome.create();
+  private final DemoCertificates certificates = new DemoCertificates(home.path().resolve("certs"));
   private final Map<String, NodeBuilder> builders = new LinkedHashMap<>();
   private final Map<String, Node> running = new ConcurrentHashMap<>();
 
@@ -55,19 +56,22 @@ final class DemoCluster implements AutoCloseable {
                     .maxCacheSize(CACHE_BYTES) // The nodes share one heap.
                     .listen(own.raft(), own.http())
                     .peers(peers)
-                    // The demo stores nothing of value. A real cluster calls tls(...) instead.
-                    .allowAnyLocalUserToReadKeysAndDeleteRows()));
+                    .tls(
+                        certificates.certificate(name),
+                        certificates.key(name),
+                        certificates.ca())));
   }
 
   /** Creates a database on n1, and waits until the other nodes have joined it. */
-  void start() {
+  void start() throws IOException {
     createDatabase();
     names().forEach(this::launch);
     names().forEach(name -> node(name).awaitReady(TIMEOUT));
   }
 
-  private synchronized void createDatabase() {
+  private synchronized void createDatabase() throws IOException {
     requireOpen();
+    certificates.generate(names());
     String id = builder("n1").create();
     builders.values().forEach(builder -> builder.database(id));
   }
@@ -110,7 +114,11 @@ final class DemoCluster implements AutoCloseable {
 
   /** The URLs of all nodes, for {@code --addr}. */
   String urls() {
-    return addresses.values().stream().map(node -> "http://" + node.http()).collect(joining(","));
+    return addresses.values().stream().map(node -> "https://" + node.http()).collect(joining(","));
+  }
+
+  DemoCertificates certificates() {
+    return certificates;
   }
 
   TemporaryHome home() {

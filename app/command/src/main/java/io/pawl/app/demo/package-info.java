@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The script of {@code pawl demo}, and the temporary cluster on which it runs. {@code DemoCluster}
- * and {@code ClusterTour} use the core as an application does.
+ * and {@code ClusterTour} use Pawl as an application does.
  */
 @NullMarked
 package io.pawl.app.demo;
