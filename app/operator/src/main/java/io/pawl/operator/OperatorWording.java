@@ -75,7 +75,6 @@ public enum OperatorWording implements Wording {
       case ONLY_READ -> "Only reads and revocations still work.";
       case ADVERTISE_REACHABLE_ADDRESSES ->
           "Set --advertise-listen and --advertise-http to addresses that others can connect to.";
-      case SEPARATE_MEMBERS_CA -> "Use separate CAs for --members-ca and --tls-ca.";
       case CHECK_MEMBERS_CA -> "--members-ca sets the members' CA.";
     };
   }

@@ -89,7 +89,7 @@ public final class BankProcess {
     }
 
     TlsFiles files() {
-      return new TlsFiles(Path.of(certificate), Path.of(key), List.of(Path.of(membersCa)));
+      return new TlsFiles(Path.of(certificate), Path.of(key), Path.of(membersCa));
     }
   }
 
@@ -150,7 +150,7 @@ public final class BankProcess {
     return settings
         .tls()
         .map(Tls::files)
-        .map(it -> builder.tls(it.certificate(), it.key(), it.authorities().get(0)))
+        .map(it -> builder.tls(it.certificate(), it.key(), it.ca()))
         .orElseGet(builder::allowAnyLocalUserToReadKeysAndDeleteRows);
   }
 

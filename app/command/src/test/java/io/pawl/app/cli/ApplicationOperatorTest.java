@@ -9,7 +9,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import com.google.common.collect.Iterables;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -171,15 +170,8 @@ final class ApplicationOperatorTest {
       throws Exception {
     try (ApplicationCluster cluster = start(1)) {
       TlsFiles stranger = new TestCa(home, "others").issue("mallory");
-      List<String> anonymous =
-          List.of(
-              "--timeout=1s", "--addr=https://" + cluster.http(0), "--tls-ca=" + cluster.ca.file());
       for (List<String> command : List.of(List.of("status"), List.of("rotate", "--purpose=raft"))) {
         assertThat(cluster.runAs(stranger, command.toArray(String[]::new)).code()).isNotZero();
-        assertThat(
-                Output.of(Iterables.toArray(Iterables.concat(command, anonymous), String.class))
-                    .code())
-            .isNotZero();
       }
 
       cluster.startAll(n -> cluster.builder(n).disableOperatorRoutes());

@@ -85,7 +85,6 @@ enum JavaWording implements Wording {
       case ONLY_READ -> "Transactions can still read rows, but not remove them.";
       case ADVERTISE_REACHABLE_ADDRESSES ->
           "Pass `NodeBuilder.advertise` addresses that others can connect to.";
-      case SEPARATE_MEMBERS_CA -> "Give the members a CA of their own.";
       case CHECK_MEMBERS_CA -> "`NodeBuilder.tls` sets the certificate and the members' CA.";
     };
   }

@@ -61,9 +61,9 @@ final class MutualTlsTest {
   @MethodSource("ports")
   void a_peer_needs_a_certificate_that_the_members_ca_itself_has_issued(String address)
       throws Exception {
-    TlsFiles foreign = new TestCa(home, "others").issueForServer("n2").withAuthorities(ca.file());
+    TlsFiles foreign = ca.trustedBy(new TestCa(home, "others").issueForServer("n2"));
     TestCa subordinate = ca.intermediate("subordinate", Duration.ofDays(1));
-    TlsFiles indirect = subordinate.issueForServer("n3").withAuthorities(ca.file());
+    TlsFiles indirect = ca.trustedBy(subordinate.issueForServer("n3"));
     Files.writeString(indirect.certificate(), Files.readString(subordinate.file()), APPEND);
 
     sendRequest(address, Credentials.of(ca.issueForServer("n1")).context());

@@ -143,7 +143,7 @@ final class NotebookProcessesTest {
                 String.join(",", http),
                 tls.certificate(),
                 tls.key(),
-                tls.authorities().get(0),
+                tls.ca(),
                 id)
             .map(String::valueOf)
             .toList();

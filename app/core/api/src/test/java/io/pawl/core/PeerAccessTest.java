@@ -50,7 +50,7 @@ final class PeerAccessTest {
   void with_tls_only_members_are_served_and_only_in_their_own_name() {
     TestCa ca = new TestCa(home, "members");
     TlsFiles own = ca.issueForServer("n0");
-    TlsFiles foreign = new TestCa(home, "others").issueForServer("n1").withAuthorities(ca.file());
+    TlsFiles foreign = ca.trustedBy(new TestCa(home, "others").issueForServer("n1"));
     PeerClient member =
         new PeerClient(new HttpPeerTransport(Credentials.of(ca.issueForServer("n2")).context()));
     try (Nodes nodes = new Nodes(home, 2)) {
@@ -87,7 +87,7 @@ final class PeerAccessTest {
     TestCa ca = new TestCa(home, "members");
     TlsFiles own = ca.issueForServer("n0");
     TestCa clients = ca.intermediate("clients", Duration.ofDays(1));
-    TlsFiles files = clients.issueForServer("n1").withAuthorities(ca.file());
+    TlsFiles files = ca.trustedBy(clients.issueForServer("n1"));
     Files.writeString(files.certificate(), Files.readString(clients.file()), APPEND);
     PeerClient client = new PeerClient(new HttpPeerTransport(Credentials.of(files).context()));
     PeerClient member =

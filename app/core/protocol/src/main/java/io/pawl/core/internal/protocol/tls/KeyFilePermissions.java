@@ -9,13 +9,11 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that a node's private key files are not world-readable. Their group may read them, because
- * that is how Kubernetes and systemd pass a key to a service. A symbolic link is judged by its
- * target.
+ * Checks that a node's private key file is not world-readable. Its group may read it, because that
+ * is how Kubernetes and systemd pass a key to a service. A symbolic link is judged by its target.
  *
  * <p>A readable key prevents a start, but is only a warning on a running node. Rejecting a renewed
  * key would not make it secret again, and would let the certificate in use expire. Thread-safe.
@@ -26,18 +24,18 @@ final class KeyFilePermissions {
       "Every user of this node's machine can read its TLS private key, so the node would refuse to"
           + " restart. Its log names the file.";
 
-  private final List<Path> keys;
+  private final Path key;
   private volatile Optional<String> problem = Optional.empty();
 
   /**
-   * @throws Fault {@code CERTIFICATE_UNUSABLE} if a key is world-readable
+   * @throws Fault {@code CERTIFICATE_UNUSABLE} if the key is world-readable
    */
-  KeyFilePermissions(List<Path> keys) {
-    this.keys = List.copyOf(keys);
+  KeyFilePermissions(Path key) {
+    this.key = key;
     Fault.throwIfPresent(findProblem().map(it -> CERTIFICATE_UNUSABLE.fault("%s", it)));
   }
 
-  /** Checks the files again, and logs a problem when it first appears. */
+  /** Checks the file again, and logs a problem when it first appears. */
   synchronized void refresh() {
     Optional<String> latest = findProblem();
     if (!latest.equals(problem)) {
@@ -52,14 +50,13 @@ final class KeyFilePermissions {
   }
 
   private Optional<String> findProblem() {
-    return keys.stream()
-        .filter(KeyFilePermissions::isWorldReadable)
-        .findFirst()
-        .map(
-            key ->
-                key
-                    + " is a private key, but every user of this machine can read it. Change its"
-                    + " mode to 0600 or 0640, and replace the key if someone may have copied it.");
+    if (!isWorldReadable(key)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        key
+            + " is a private key, but every user of this machine can read it. Change its"
+            + " mode to 0600 or 0640, and replace the key if someone may have copied it.");
   }
 
   private static boolean isWorldReadable(Path file) {

@@ -17,7 +17,7 @@ import javax.net.ssl.X509TrustManager;
  * Whether the peer of one connection is still trusted. TLS checks that only in the handshake, so
  * the connection would otherwise outlive the removal of its CA. Thread-safe.
  */
-public final class PeerTrust {
+final class PeerTrust {
   /** The JDK's name for the key exchange of TLS 1.3, which needs only a signature. */
   private static final String ANY_KEY_EXCHANGE = "UNKNOWN";
 
@@ -33,7 +33,7 @@ public final class PeerTrust {
    * Verifies the peer's certificate again if the CAs have changed. It reads no file, so it is cheap
    * enough for every record.
    */
-  public void check(SSLEngine engine) throws SSLException {
+  void check(SSLEngine engine) throws SSLException {
     TlsIdentity latest = loaded.get();
     if (latest.trust().equals(verifier.trust())) {
       return;

@@ -59,7 +59,7 @@ final class ReloadingContext extends SSLContextSpi {
 
   /** Returns a context without a client certificate. */
   static SSLContext trusting(List<X509Certificate> authorities) {
-    return createContext(null, TrustedCas.of(authorities));
+    return createContext(null, new TrustedCas(authorities, TrustedCas.Admitted.ANY_PATH));
   }
 
   private static SSLContext createContext(@Nullable TlsIdentity identity, TrustedCas trust) {

@@ -21,7 +21,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /**
  * A trust manager that verifies hostnames strictly. A server's certificate must be valid for server
  * authentication and list the host as a subject alternative name, which keeps clients from
- * impersonating servers. The common name identifies a principal or a member, and is never matched
+ * impersonating servers. The common name identifies a member or an operator, and is never matched
  * against the host.
  */
 final class StrictTrustManager extends X509ExtendedTrustManager {
@@ -39,10 +39,10 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
   /** Returns a trust manager that checks only the path from a peer's certificate to its CA. */
   static X509ExtendedTrustManager pathValidator(TrustedCas trust, X509Certificate leaf)
       throws CertificateException {
-    List<X509Certificate> anchors = trust.anchorsFor(leaf);
+    trust.checkAdmitted(leaf);
     try {
       KeyStore trusted = emptyStore();
-      for (X509Certificate anchor : anchors) {
+      for (X509Certificate anchor : trust.all()) {
         trusted.setCertificateEntry("ca-" + trusted.size(), anchor);
       }
       TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol.tls;
 
-import com.google.common.collect.Comparators;
-import com.google.common.collect.Iterables;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
@@ -30,9 +28,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,7 +40,7 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
 /** An immutable snapshot of the TLS files: certificate chain, private key and trusted CAs. */
-public record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust) {
+record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust) {
   private static final byte[] PROBE = "pawl".getBytes(StandardCharsets.US_ASCII);
 
   /** Does not match encrypted keys, which have PEM headers or a different label. */
@@ -56,54 +52,41 @@ public record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCa
   private static final byte[] VERSION = {2, 1, 0};
 
   /** Reads and validates the files. A failure names the offending file and the reason. */
-  static TlsIdentity read(TlsFiles files) {
-    TlsIdentity identity = parse(files);
-    X509Certificate leaf = identity.chain().get(0);
-    if (notAfter(leaf).isBefore(Instant.now())) {
-      throw unusable(files.certificate(), "expired at " + notAfter(leaf));
-    }
-    if (commonName(leaf).isEmpty()) {
-      throw unusable(files.certificate(), "must have exactly one common name (CN)");
-    }
-    return identity;
-  }
-
-  /** Like {@link #read}, but the certificate may have expired, and needs no common name. */
-  static TlsIdentity parse(TlsFiles files) {
+  static TlsIdentity read(TlsFiles files, TrustedCas.Admitted admitted) {
     List<X509Certificate> chain = certificates(files.certificate());
     X509Certificate leaf = chain.get(0);
     PrivateKey key = key(files.key(), leaf.getPublicKey());
     if (!isKeyPair(key, leaf.getPublicKey())) {
       throw unusable(files.key(), "does not match the certificate in " + files.certificate());
     }
-    return new TlsIdentity(
-        chain,
-        key,
-        TrustedCas.of(
-            files.authorities().stream().flatMap(file -> certificates(file).stream()).toList()));
+    if (notAfter(leaf).isBefore(Instant.now())) {
+      throw unusable(files.certificate(), "expired at " + notAfter(leaf));
+    }
+    if (commonName(leaf).isEmpty()) {
+      throw unusable(files.certificate(), "must have exactly one common name (CN)");
+    }
+    return new TlsIdentity(chain, key, new TrustedCas(certificates(files.ca()), admitted));
   }
 
   /** Returns the certificates of all trusted CAs. */
-  public List<X509Certificate> authorities() {
+  List<X509Certificate> authorities() {
     return trust.all();
   }
 
-  /** The member or principal, for an identity from {@link #read}. */
+  /** The name of the member or operator. */
   NodeName name() {
     return commonName(chain.get(0)).orElseThrow();
   }
 
-  /** Returns a copy that trusts the given CAs instead. */
-  TlsIdentity trusting(TrustedCas cas) {
-    return new TlsIdentity(chain, key, cas);
+  /** Returns a copy that admits other peers of the same CAs. */
+  TlsIdentity admitting(TrustedCas.Admitted peers) {
+    return new TlsIdentity(chain, key, new TrustedCas(trust.all(), peers));
   }
 
   /** Returns a hash of the contents of all files, for detecting changes. */
   static HashCode fingerprint(TlsFiles files) {
     Hasher hasher = Hashing.sha256().newHasher();
-    Iterable<Path> all =
-        Iterables.concat(List.of(files.certificate(), files.key()), files.authorities());
-    for (Path file : all) {
+    for (Path file : List.of(files.certificate(), files.key(), files.ca())) {
       byte[] content = content(file);
       hasher.putInt(content.length).putBytes(content);
     }
@@ -232,15 +215,6 @@ public record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCa
         .orElseThrow();
   }
 
-  /** Returns when the first CA expires. A renewed CA lasts as long as its latest certificate. */
-  Instant caExpiry() {
-    Map<X500Principal, Instant> expiries = new HashMap<>();
-    for (X509Certificate ca : authorities()) {
-      expiries.merge(ca.getSubjectX500Principal(), notAfter(ca), Comparators::max);
-    }
-    return Collections.min(expiries.values());
-  }
-
   /** Returns why the chain or the CA that issued it is not valid at a time, if it is not. */
   Optional<String> problemAt(Instant now) {
     Optional<String> own = firstViolation(chain.stream(), now);
@@ -257,7 +231,8 @@ public record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCa
     return authorities().stream().filter(ca -> ca.getSubjectX500Principal().equals(issuer));
   }
 
-  static Optional<String> firstViolation(Stream<X509Certificate> certificates, Instant now) {
+  private static Optional<String> firstViolation(
+      Stream<X509Certificate> certificates, Instant now) {
     return certificates.flatMap(certificate -> violation(certificate, now).stream()).findFirst();
   }
 

@@ -8,83 +8,67 @@ import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
- * The CAs that a peer's certificate may come from.
+ * The CAs that a peer's certificate may come from, and which of their certificates count.
  *
- * <p>A member's certificate must be signed directly by a member CA. Otherwise, every subordinate CA
- * could issue member certificates, and a node cannot know which subordinate CAs exist (ADR 0091).
+ * <p>A member's certificate must be signed directly by one of the CAs. Otherwise, every subordinate
+ * CA could issue member certificates, and a node cannot know which subordinate CAs exist (ADR
+ * 0091).
  *
- * <p>A member's certificate must also allow server authentication. A client-only certificate from a
- * member CA identifies an application's operator (ADR 0113).
- *
- * @param ordinary the CAs that are also trusted through any intermediate CA that the peer presents
- * @param members the CAs of members
- * @param admitsOperators whether a client-only certificate from a member CA is trusted
+ * <p>A member's certificate must also allow server authentication. A client-only certificate from
+ * the same CA identifies an operator (ADR 0113).
  */
-public record TrustedCas(
-    List<X509Certificate> ordinary, List<X509Certificate> members, boolean admitsOperators) {
-  /** Creates a set that does not admit operators. */
-  TrustedCas(List<X509Certificate> ordinary, List<X509Certificate> members) {
-    this(ordinary, members, /* admitsOperators= */ false);
-  }
-
-  static TrustedCas of(List<X509Certificate> ordinary) {
-    return new TrustedCas(ordinary, List.of());
-  }
-
-  static TrustedCas ofMembers(List<X509Certificate> members) {
-    return new TrustedCas(List.of(), members);
-  }
-
-  TrustedCas admittingOperators() {
-    return new TrustedCas(ordinary, members, /* admitsOperators= */ true);
-  }
-
-  List<X509Certificate> all() {
-    return Stream.concat(ordinary.stream(), members.stream()).toList();
+record TrustedCas(List<X509Certificate> all, Admitted admitted) {
+  /** Whose certificates are trusted. */
+  enum Admitted {
+    /** Anyone with a path to one of the CAs. This is how a client verifies a server. */
+    ANY_PATH,
+    MEMBERS,
+    MEMBERS_AND_OPERATORS
   }
 
   /**
-   * Returns the trust anchors against which to validate a chain that starts with this certificate.
+   * Checks what path validation does not: that a certificate is of a kind that is admitted.
    *
-   * @throws CertificateException if there are none
+   * @throws CertificateException if it is not
    */
-  List<X509Certificate> anchorsFor(X509Certificate leaf) throws CertificateException {
-    // The certificate of a subordinate CA must not make the owner of its key a member.
-    boolean isCa = leaf.getBasicConstraints() >= 0;
-    if (members.contains(leaf) || (!isCa && isSignedByMemberCa(leaf))) {
-      if (!admitsOperators && !KeyUsages.allowsServer(leaf)) {
-        throw notAMember(leaf);
+  void checkAdmitted(X509Certificate leaf) throws CertificateException {
+    if (admitted == Admitted.ANY_PATH) {
+      return;
+    }
+    if (!all.contains(leaf)) {
+      // The certificate of a subordinate CA must not make the owner of its key a member.
+      if (leaf.getBasicConstraints() >= 0) {
+        throw new CertificateException(
+            "The certificate is that of a CA, but a member's must have CA:FALSE.");
       }
-      return members;
+      if (!isSignedDirectly(leaf)) {
+        throw new CertificateException(
+            "The certificate is not signed by a trusted CA: a member's issuer must itself be one of the members' CAs.");
+      }
     }
-    if (!ordinary.isEmpty()) {
-      return ordinary;
+    if (admitted == Admitted.MEMBERS && !KeyUsages.allowsServer(leaf)) {
+      throw notAMember(leaf);
     }
-    throw new CertificateException(
-        isCa
-            ? "The certificate is that of a CA, but a member's must have CA:FALSE."
-            : "The certificate is not signed by a trusted CA: a member's issuer must itself be one of the members' CAs.");
   }
 
   private static CertificateException notAMember(X509Certificate leaf) {
     String name = TlsIdentity.commonName(leaf).map(NodeName::value).orElse("unnamed");
     return new CertificateException(
-        ("The certificate of %s is client-only, so it is not a member's. Use it only at an"
-                + " application's HTTP port, and give a member a certificate that allows serverAuth.")
+        ("The certificate of %s is client-only, so it is not a member's. Use it only at a"
+                + " node's HTTP port, and give a member a certificate that allows serverAuth.")
             .formatted(UrlEscapers.urlPathSegmentEscaper().escape(name)));
   }
 
-  private boolean isSignedByMemberCa(X509Certificate leaf) {
-    return members.stream()
+  private boolean isSignedDirectly(X509Certificate leaf) {
+    return all.stream()
         .filter(ca -> ca.getSubjectX500Principal().equals(leaf.getIssuerX500Principal()))
         .anyMatch(ca -> isSignedBy(leaf, ca.getPublicKey()));
   }
 
   /** Unlike path validation, this also recognizes an expired certificate. */
-  static boolean isSignedBy(X509Certificate certificate, PublicKey key) {
+  private static boolean isSignedBy(X509Certificate certificate, PublicKey key) {
     try {
       certificate.verify(key);
       return true;

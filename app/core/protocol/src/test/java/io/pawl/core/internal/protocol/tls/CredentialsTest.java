@@ -85,8 +85,8 @@ class CredentialsTest {
     assertRejected(ambiguous, ambiguous.certificate(), "must have exactly one common name");
     assertRejected(withKey(alpha, garbage), garbage, "contains no unencrypted private key");
     assertRejected(withKey(alpha, missing), missing, "cannot be read");
-    assertRejected(new TlsFiles(garbage, alpha.key(), alpha.authorities()), garbage, "contains");
-    assertRejected(alpha.withAuthorities(garbage), garbage, "contains");
+    assertRejected(new TlsFiles(garbage, alpha.key(), alpha.ca()), garbage, "contains");
+    assertRejected(withCa(alpha, garbage), garbage, "contains");
   }
 
   @ParameterizedTest
@@ -101,7 +101,11 @@ class CredentialsTest {
   }
 
   private static TlsFiles withKey(TlsFiles files, Path key) {
-    return new TlsFiles(files.certificate(), key, files.authorities());
+    return new TlsFiles(files.certificate(), key, files.ca());
+  }
+
+  private static TlsFiles withCa(TlsFiles files, Path ca) {
+    return new TlsFiles(files.certificate(), files.key(), ca);
   }
 
   private static void assertRejected(TlsFiles files, Path unusable, String reason) {
@@ -135,24 +139,9 @@ class CredentialsTest {
     Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
     TlsFiles foreign = new TestCa(elsewhere, "ca").issue("billing");
     TlsFiles alpha = ca.issueForServer("alpha");
-    TlsFiles mixed = new TlsFiles(foreign.certificate(), foreign.key(), alpha.authorities());
+    TlsFiles mixed = new TlsFiles(foreign.certificate(), foreign.key(), alpha.ca());
     try (Server server = new Server(Credentials.of(alpha).context())) {
       assertThat(server.authenticate(Credentials.of(mixed).context())).isEqualTo(REJECTED);
-    }
-  }
-
-  @Test
-  void members_are_distinguished_from_clients_by_their_ca() throws IOException {
-    TestCa members = new TestCa(directory, "members");
-    Credentials alpha = Credentials.of(members.issueForServer("alpha"));
-    TlsFiles billing = ca.issue("billing");
-    try (Server server = new Server(alpha.context())) {
-      assertThat(server.authenticate(Credentials.of(members.issue("beta")).context()))
-          .isEqualTo("beta");
-      assertThat(
-              server.authenticate(
-                  Credentials.of(billing.withAuthorities(members.file())).context()))
-          .isEqualTo(REJECTED);
     }
   }
 
@@ -180,9 +169,8 @@ class CredentialsTest {
       throws IOException {
     Path trusted = Files.copy(ca.file(), directory.resolve("trusted.pem"));
     Credentials alpha =
-        Credentials.of(ca.issueForServer("alpha").withAuthorities(isServer ? trusted : ca.file()));
-    Credentials beta =
-        Credentials.of(ca.issue("beta").withAuthorities(isServer ? ca.file() : trusted));
+        Credentials.of(withCa(ca.issueForServer("alpha"), isServer ? trusted : ca.file()));
+    Credentials beta = Credentials.of(withCa(ca.issue("beta"), isServer ? ca.file() : trusted));
     HttpClient client = Server.client(beta.context());
     try (Server server = new Server(alpha.context())) {
       assertThat(server.authenticate(client, "127.0.0.1")).isEqualTo("beta");
@@ -215,10 +203,11 @@ class CredentialsTest {
   @Test
   void an_expired_ca_is_no_problem_next_to_its_renewal() throws IOException {
     ca.reissue(Duration.ofDays(-1));
-    Path expired = Files.copy(ca.file(), directory.resolve("expired.pem"));
+    String expired = Files.readString(ca.file());
     ca.reissue(TestCa.YEAR);
+    Files.writeString(ca.file(), expired + Files.readString(ca.file()));
 
-    Credentials credentials = Credentials.of(ca.issue("alpha").withAuthorities(expired, ca.file()));
+    Credentials credentials = Credentials.of(ca.issue("alpha"));
 
     assertThat(credentials.problemAt(Instant.now())).isEmpty();
     assertThat(credentials.expiry()).isAfter(Instant.now());
@@ -281,21 +270,5 @@ class CredentialsTest {
     public void close() {
       http.stop(0);
     }
-  }
-
-  @Test
-  void the_first_ca_to_expire_counts_unless_it_has_been_renewed(@TempDir Path home)
-      throws IOException {
-    TestCa renewed = new TestCa(home, "renewed");
-    renewed.reissue(Duration.ofDays(1));
-    Path superseded = Files.copy(renewed.file(), home.resolve("superseded.pem"));
-    renewed.reissue(Duration.ofDays(100));
-    TestCa other = new TestCa(home, "other");
-    other.reissue(Duration.ofDays(10));
-
-    TlsFiles files = renewed.issue("n1").withAuthorities(renewed.file(), superseded, other.file());
-
-    assertThat(Credentials.of(files).caExpiry())
-        .isEqualTo(TlsIdentity.certificates(other.file()).get(0).getNotAfter().toInstant());
   }
 }

@@ -28,7 +28,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,7 +55,7 @@ public final class TestCa {
   private static final byte[] SERVER_AUTH_ONLY = hex("30130603551d25040c300a06082b06010505070301");
   private static final byte[] CLIENT_AUTH_ONLY = hex("30130603551d25040c300a06082b06010505070302");
   private static final byte[] SUBJECT_ALT_NAME = hex("0603551d11");
-  private static final byte[] EXAMPLE_OID = hex("06028837");
+
   private static final byte[] LOOPBACK =
       der(0x87, InetAddresses.forString("127.0.0.1").getAddress());
 
@@ -66,11 +65,7 @@ public final class TestCa {
   private final Path file;
 
   public TestCa(Path directory, String name) {
-    this(directory, name, 256);
-  }
-
-  public TestCa(Path directory, String name, int curveBits) {
-    this.keys = keys("EC", curveBits);
+    this.keys = keys("EC", 256);
     this.directory = directory;
     this.name = new X500Principal("CN=" + name);
     this.file = directory.resolve(name + ".pem");
@@ -86,12 +81,6 @@ public final class TestCa {
     write(file, "CERTIFICATE", signed(name, keys.getPublic(), validity, IS_CA));
   }
 
-  /** Enlarges the CA's own certificate with an extension that has no meaning. */
-  public void reissueWithPadding(int bytes) {
-    byte[] padding = der(SEQUENCE, EXAMPLE_OID, der(OCTET_STRING, new byte[bytes]));
-    write(file, "CERTIFICATE", signed(name, keys.getPublic(), YEAR, Bytes.concat(IS_CA, padding)));
-  }
-
   /** Returns a CA whose certificate is signed by this one. */
   public TestCa intermediate(String commonName, Duration validity) {
     TestCa child = new TestCa(directory, commonName);
@@ -102,6 +91,11 @@ public final class TestCa {
   /** Returns the file with the CA's own certificate. */
   public Path file() {
     return file;
+  }
+
+  /** Returns the same certificate and key, for a client that trusts only this CA. */
+  public TlsFiles trustedBy(TlsFiles client) {
+    return new TlsFiles(client.certificate(), client.key(), file);
   }
 
   /** Issues a client certificate. */
@@ -167,8 +161,7 @@ public final class TestCa {
   private TlsFiles issue(String subject, KeyPair subjectKey, Duration validity, byte[] extensions) {
     String base = subject.replaceAll("[^A-Za-z0-9]", "_");
     TlsFiles files =
-        new TlsFiles(
-            directory.resolve(base + ".pem"), directory.resolve(base + ".key"), List.of(file));
+        new TlsFiles(directory.resolve(base + ".pem"), directory.resolve(base + ".key"), file);
     write(files.key(), "PRIVATE KEY", subjectKey.getPrivate().getEncoded());
     write(
         files.certificate(),
