@@ -52,9 +52,9 @@ record CertificateAuthority(X500Principal name, KeyPair keys, Instant expiry) {
   }
 
   /**
-   * Returns the certificate of a member or a client.
+   * Returns the certificate of a member or an operator.
    *
-   * @param hosts empty for a client, whose certificate then cannot authenticate a server
+   * @param hosts empty for an operator, whose certificate then cannot authenticate a server
    */
   X509Certificate issue(
       X500Principal subject, PublicKey key, Collection<String> hosts, Duration validity)

@@ -33,16 +33,13 @@ import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
 /**
- * A directory with two CAs and the certificates that they have issued, as {@code NAME.pem} and
- * {@code NAME.key}. A CA's key is in {@code NAME.p12}.
+ * A directory with the members' CA and the certificates that it has issued, as {@code NAME.pem} and
+ * {@code NAME.key}. The CA's key is in {@code members-ca.p12}. Other files are left alone.
  *
- * @param validity of the certificates that are issued to members and clients
+ * @param validity of the certificates that are issued to members and operators
  */
 record CertificateDirectory(Path directory, Duration validity) {
-  /** The name of the CA that issues client certificates. */
-  static final String CLIENTS_CA = "ca";
-
-  /** The name of the CA that issues the certificates of members and of application operators. */
+  /** The name of the CA that issues the certificates of members and of operators. */
   static final String MEMBERS_CA = "members-ca";
 
   private static final Duration CA_VALIDITY = Duration.ofDays(3650);
@@ -52,16 +49,17 @@ record CertificateDirectory(Path directory, Duration validity) {
 
   /** Whom a certificate identifies. */
   enum Kind {
-    MEMBER(MEMBERS_CA, "a member (--members)"),
-    APPLICATION_OPERATOR(MEMBERS_CA, "an application's operator (--application-operator)"),
-    CLIENT(CLIENTS_CA, "a client of the secret store (--operator or --writer)");
+    MEMBER("a member (--members)"),
+    OPERATOR("an operator (--application-operator)");
 
-    private final String ca;
     private final String description;
 
-    Kind(String ca, String description) {
-      this.ca = ca;
+    Kind(String description) {
       this.description = description;
+    }
+
+    static Kind of(X509Certificate certificate) {
+      return KeyUsages.allowsServer(certificate) ? MEMBER : OPERATOR;
     }
   }
 
@@ -75,12 +73,12 @@ record CertificateDirectory(Path directory, Duration validity) {
   /** A certificate and the content of its key file, which have not been written yet. */
   private record Issued(String name, X509Certificate certificate, Bytes key) {}
 
-  /** Returns the CA with this name, generating it if it does not exist. */
-  Certificate ca(String name) throws IOException, GeneralSecurityException {
+  /** Returns the CA, generating it if it does not exist. */
+  Certificate ca() throws IOException, GeneralSecurityException {
     Files.createDirectories(directory);
-    return isMissing(name)
-        ? write(issueCa(name, generateKeys()))
-        : describe(name, /* isNew= */ false);
+    return isMissing(MEMBERS_CA)
+        ? write(issueCa(generateKeys()))
+        : describe(MEMBERS_CA, /* isNew= */ false);
   }
 
   /**
@@ -91,11 +89,11 @@ record CertificateDirectory(Path directory, Duration validity) {
   Certificate issue(Kind kind, String name, List<String> hosts)
       throws IOException, GeneralSecurityException {
     if (isMissing(name)) {
-      return write(issueLeaf(kind.ca, name, subject(name), hosts));
+      return write(issueLeaf(name, subject(name), hosts));
     }
-    requireKind(kind, name);
-    var covered =
-        Lists.transform(hostsOf(readIssuedBy(kind.ca, name)), CertificateAuthority::encode);
+    X509Certificate existing = readIssued(name);
+    requireKind(kind, name, existing);
+    var covered = Lists.transform(hostsOf(existing), CertificateAuthority::encode);
     for (String host : hosts) {
       if (!covered.contains(CertificateAuthority.encode(host))) {
         throw CERTIFICATE_UNUSABLE.fault(
@@ -106,10 +104,8 @@ record CertificateDirectory(Path directory, Duration validity) {
     return describe(name, /* isNew= */ false);
   }
 
-  private void requireKind(Kind requested, String name)
-      throws IOException, GeneralSecurityException {
-    X509Certificate existing = read(name);
-    Kind actual = kindOf(existing);
+  private void requireKind(Kind requested, String name, X509Certificate existing) {
+    Kind actual = Kind.of(existing);
     if (actual != requested) {
       throw CERTIFICATE_UNUSABLE.fault(
           "%s was issued to %s, not to %s. Choose another name, or delete it and its key and run this"
@@ -121,27 +117,15 @@ record CertificateDirectory(Path directory, Duration validity) {
     }
   }
 
-  private Kind kindOf(X509Certificate certificate) throws IOException, GeneralSecurityException {
-    boolean isFromMembersCa =
-        contains(MEMBERS_CA)
-            && certificate
-                .getIssuerX500Principal()
-                .equals(read(MEMBERS_CA).getSubjectX500Principal());
-    if (!isFromMembersCa) {
-      return Kind.CLIENT;
-    }
-    return KeyUsages.allowsServer(certificate) ? Kind.MEMBER : Kind.APPLICATION_OPERATOR;
-  }
-
   /**
-   * Replaces certificates with ones that have the same names and kinds. CAs come first, because
-   * they limit the others' validity, and keep their keys. No other key is replaced until all are
+   * Replaces certificates with ones that have the same names and kinds. The CA comes first, because
+   * it limits the others' validity, and keeps its key. No other key is replaced until all are
    * issued.
    */
   List<Certificate> renew(List<String> names) throws IOException, GeneralSecurityException {
     List<Certificate> renewed = new ArrayList<>();
-    for (String ca : Iterables.filter(names, CertificateDirectory::isCa)) {
-      renewed.add(write(issueCa(ca, authority(ca).keys())));
+    if (names.contains(MEMBERS_CA)) {
+      renewed.add(write(issueCa(authority().keys())));
     }
     List<Issued> leaves = new ArrayList<>();
     for (String leaf : Iterables.filter(names, name -> !isCa(name))) {
@@ -156,34 +140,33 @@ record CertificateDirectory(Path directory, Duration validity) {
   private Issued reissueLeaf(String name) throws IOException, GeneralSecurityException {
     if (read(name).getBasicConstraints() >= 0) {
       throw CERTIFICATE_UNUSABLE.fault(
-          "%s is the certificate of a CA. Name it as %s or %s.",
-          certificateFile(name), CLIENTS_CA, MEMBERS_CA);
+          "%s is the certificate of a CA. The only CA that can be renewed is %s, by that name.",
+          certificateFile(name), MEMBERS_CA);
     }
-    String ca = kindOf(read(name)).ca;
-    X509Certificate old = readIssuedBy(ca, name);
-    return issueLeaf(ca, name, old.getSubjectX500Principal(), hostsOf(old));
+    X509Certificate old = readIssued(name);
+    return issueLeaf(name, old.getSubjectX500Principal(), hostsOf(old));
   }
 
-  private static Issued issueCa(String name, KeyPair keys)
-      throws IOException, GeneralSecurityException {
+  private static Issued issueCa(KeyPair keys) throws IOException, GeneralSecurityException {
     X509Certificate certificate =
-        new CertificateAuthority(subject(name), keys, Instant.now().plus(CA_VALIDITY)).selfSigned();
+        new CertificateAuthority(subject(MEMBERS_CA), keys, Instant.now().plus(CA_VALIDITY))
+            .selfSigned();
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
     store.setKeyEntry(
-        name, keys.getPrivate(), PASSWORD.toCharArray(), new X509Certificate[] {certificate});
+        MEMBERS_CA, keys.getPrivate(), PASSWORD.toCharArray(), new X509Certificate[] {certificate});
     ByteArrayOutputStream key = new ByteArrayOutputStream();
     store.store(key, PASSWORD.toCharArray());
-    return new Issued(name, certificate, Bytes.wrap(key.toByteArray()));
+    return new Issued(MEMBERS_CA, certificate, Bytes.wrap(key.toByteArray()));
   }
 
-  private Issued issueLeaf(String ca, String name, X500Principal subject, List<String> hosts)
+  private Issued issueLeaf(String name, X500Principal subject, List<String> hosts)
       throws IOException, GeneralSecurityException {
-    CertificateAuthority issuer = authority(ca);
+    CertificateAuthority issuer = authority();
     if (issuer.expiry().isBefore(Instant.now())) {
       throw CERTIFICATE_UNUSABLE.fault(
           "%s has expired. Run `pawl certs renew %s %s` first.",
-          certificateFile(ca), directory, ca);
+          certificateFile(MEMBERS_CA), directory, MEMBERS_CA);
     }
     KeyPair keys = generateKeys();
     X509Certificate certificate = issuer.issue(subject, keys.getPublic(), hosts, validity);
@@ -211,31 +194,32 @@ record CertificateDirectory(Path directory, Duration validity) {
         name, certificateFile(name).toString(), keyFile(name).toString(), isNew, expiry);
   }
 
-  private CertificateAuthority authority(String name) throws IOException, GeneralSecurityException {
-    X509Certificate certificate = read(name);
+  private CertificateAuthority authority() throws IOException, GeneralSecurityException {
+    X509Certificate certificate = read(MEMBERS_CA);
     KeyStore store = KeyStore.getInstance("PKCS12");
-    try (InputStream in = Files.newInputStream(keyFile(name))) {
+    try (InputStream in = Files.newInputStream(keyFile(MEMBERS_CA))) {
       store.load(in, PASSWORD.toCharArray());
     }
     return new CertificateAuthority(
         certificate.getSubjectX500Principal(),
         new KeyPair(
-            certificate.getPublicKey(), (PrivateKey) store.getKey(name, PASSWORD.toCharArray())),
+            certificate.getPublicKey(),
+            (PrivateKey) store.getKey(MEMBERS_CA, PASSWORD.toCharArray())),
         certificate.getNotAfter().toInstant());
   }
 
-  private X509Certificate readIssuedBy(String ca, String name)
-      throws IOException, GeneralSecurityException {
+  /** Refuses a certificate from another CA, whose holder must not gain access through a renewal. */
+  private X509Certificate readIssued(String name) throws IOException, GeneralSecurityException {
     X509Certificate certificate = read(name);
     try {
-      certificate.verify(read(ca).getPublicKey());
+      certificate.verify(read(MEMBERS_CA).getPublicKey());
       return certificate;
     } catch (GeneralSecurityException e) {
       throw CERTIFICATE_UNUSABLE.fault(
           e,
           "%s cannot be verified with %s. Move it and its key elsewhere.",
           certificateFile(name),
-          certificateFile(ca));
+          certificateFile(MEMBERS_CA));
     }
   }
 
@@ -261,7 +245,7 @@ record CertificateDirectory(Path directory, Duration validity) {
   }
 
   private static boolean isCa(String name) {
-    return name.equals(MEMBERS_CA) || name.equals(CLIENTS_CA);
+    return name.equals(MEMBERS_CA);
   }
 
   private static List<String> hostsOf(X509Certificate certificate) throws GeneralSecurityException {

@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.certs;
 
-import static io.pawl.app.cli.certs.CertificateDirectory.CLIENTS_CA;
-import static io.pawl.app.cli.certs.CertificateDirectory.MEMBERS_CA;
-
 import com.google.common.base.Splitter;
-import com.google.common.collect.Streams;
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import io.pawl.app.cli.certs.CertificateDirectory.Certificate;
@@ -29,13 +25,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    description = "Generate and renew CAs and certificates.",
+    description = "Generate and renew the CA and the certificates.",
     footer = "pawl certs generate ./certs --members n1,n2,n3",
     subcommands = {CertsCommand.Generate.class, CertsCommand.Renew.class})
 public final class CertsCommand extends PawlCommand {
   /** Names that are safe to use unquoted in a certificate subject and a file name. */
   private static final Pattern VALID_NAME =
-      Pattern.compile("(?!ca$|members-ca$)[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+      Pattern.compile("(?!members-ca$)[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
   private static final Pattern DNS_NAME =
       Pattern.compile("(\\*\\.)?[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)*");
@@ -82,11 +78,10 @@ public final class CertsCommand extends PawlCommand {
       name = "generate",
       sortOptions = false,
       description = {
-        "Generate the CAs and certificates of a cluster.",
-        "Members and clients get separate CAs, so a client certificate cannot be used to join the"
-            + " cluster. Existing files are kept, so you can add names later. Keep the directory"
-            + " offline, and give each member and operator only their own key: only file permissions"
-            + " protect the CAs' keys."
+        "Generate the CA and the certificates of a cluster.",
+        "Existing files are kept, so you can add names later. Keep the directory offline, and give"
+            + " each member and operator only their own key: only file permissions protect the"
+            + " CA's key."
       },
       footer = "pawl certs generate ./certs --members n1,n2,n3 --application-operator alice")
   static final class Generate extends Issuing {
@@ -117,54 +112,27 @@ public final class CertsCommand extends PawlCommand {
     private List<String> hosts = List.of();
 
     @Option(
-        names = "--operator",
-        split = ",",
-        hideParamSyntax = true,
-        paramLabel = "NAME,...",
-        description =
-            "Operators (administrators) of the secret store to issue client certificates for. An"
-                + " application that embeds Pawl refuses these: see --application-operator.")
-    private List<String> operators = List.of();
-
-    @Option(
         names = "--application-operator",
         split = ",",
         hideParamSyntax = true,
         paramLabel = "NAME,...",
         description =
-            "Operators of an application that embeds Pawl. Each gets a client-only certificate from"
-                + " the members' CA, which cannot act as a member. The secret store refuses these.")
-    private List<String> applicationOperators = List.of();
-
-    @Option(
-        names = "--writer",
-        split = ",",
-        hideParamSyntax = true,
-        paramLabel = "NAME,...",
-        description = "Applications that use the secret store, to issue client certificates for.")
-    private List<String> writers = List.of();
+            "Operators to issue certificates for. Each is client-only, so it cannot act as a member.")
+    private List<String> operators = List.of();
 
     @Override
     protected Stream<Certificates> run(Console console) throws IOException {
       List<Member> nodes = members.stream().map(this::parseMember).toList();
-      List<String> clients = Stream.concat(operators.stream(), writers.stream()).toList();
-      validateNames(
-          Streams.concat(
-                  nodes.stream().map(Member::name), applicationOperators.stream(), clients.stream())
-              .toList());
+      validateNames(Stream.concat(nodes.stream().map(Member::name), operators.stream()).toList());
       CertificateDirectory certificates = open(directory);
       List<Certificate> all = new ArrayList<>();
       try {
-        all.add(certificates.ca(MEMBERS_CA));
-        all.add(certificates.ca(CLIENTS_CA));
+        all.add(certificates.ca());
         for (Member node : nodes) {
           all.add(certificates.issue(Kind.MEMBER, node.name(), node.hosts()));
         }
-        for (String operator : applicationOperators) {
-          all.add(certificates.issue(Kind.APPLICATION_OPERATOR, operator, /* hosts= */ List.of()));
-        }
-        for (String client : clients) {
-          all.add(certificates.issue(Kind.CLIENT, client, /* hosts= */ List.of()));
+        for (String operator : operators) {
+          all.add(certificates.issue(Kind.OPERATOR, operator, /* hosts= */ List.of()));
         }
       } catch (GeneralSecurityException e) {
         throw unusable(directory, e);
@@ -193,7 +161,7 @@ public final class CertsCommand extends PawlCommand {
       for (String name : names) {
         if (!VALID_NAME.matcher(name).matches() || names.indexOf(name) != names.lastIndexOf(name)) {
           throw usageError(
-              ("Invalid name '%s'. Names must be unique, must not be ca or members-ca, and must"
+              ("Invalid name '%s'. Names must be unique, must not be members-ca, and must"
                       + " consist of up to 64 letters, digits, dots, hyphens and underscores,"
                       + " starting with a letter or digit.")
                   .formatted(name));
@@ -206,7 +174,7 @@ public final class CertsCommand extends PawlCommand {
       name = "renew",
       description = {
         "Replace certificates with new ones that have the same names and hosts.",
-        "A member or a client gets a new key. A CA (ca or members-ca) keeps its key, so its"
+        "A member or an operator gets a new key. The CA (members-ca) keeps its key, so its"
             + " certificates stay valid. A certificate keeps its kind, so one that was issued with"
             + " --members remains a member's."
       },
@@ -232,9 +200,7 @@ public final class CertsCommand extends PawlCommand {
       try {
         Certificates renewed = new Certificates(certificates.renew(names));
         console.warn(
-            "Renewing revokes nothing: an old key works until its certificate expires. If the key of a client of the secret store"
-                + " was lost, issue a certificate with a new name, and run `pawl deny` on the old name."
-                + " For the key of a member, an application's operator or a CA, replace the CA.");
+            "Renewing revokes nothing: an old key works until its certificate expires. If a key was lost, replace the CA.");
         return Stream.of(renewed);
       } catch (GeneralSecurityException e) {
         throw unusable(directory, e);
