@@ -42,11 +42,6 @@ final class Endpoints {
         .map(header -> ClusterId.parse(SEPARATOR.splitToList(header).get(0)));
   }
 
-  /** Whether a response names its cluster, but withholds the members' URLs. */
-  static boolean omitsMembers(HttpHeaders headers) {
-    return headers.firstValue(HEADER).filter(header -> !header.contains(" ")).isPresent();
-  }
-
   synchronized URI current() {
     return current;
   }

@@ -2,10 +2,12 @@
 package io.pawl.operator;
 
 import com.google.common.base.Throwables;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
+import io.pawl.domain.fault.Wording;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -29,6 +31,11 @@ final class Failures {
 
   /** Classifies a request that got no response. The member may still have received it. */
   static Fault of(URI member, IOException failure, boolean isRead) {
+    if (isRead && failure instanceof Responses.UnknownServerException) {
+      return Wording.withRemedy(
+          ClusterError.WRONG_DATABASE_KIND.fault(failure, "%s: %s.", member, failure.getMessage()),
+          "Check that --addr lists the HTTP addresses of the members. To operate a secret store, use the `pawl` command of Pawl 5.1.0.");
+    }
     if (wasClosedDuringHandshake(failure)) {
       return OperatorWording.INSTANCE.applyTo(
           LogError.NO_LEADER.fault(
@@ -93,7 +100,10 @@ final class Failures {
 
   /** Returns whether retrying is futile until someone fixes the certificates or addresses. */
   static boolean isPermanent(Fault failure) {
-    return failure.sentinel().isAnyOf(OperatorError.TLS_FAILED, RequestError.TLS_REQUIRED);
+    return failure
+        .sentinel()
+        .isAnyOf(
+            OperatorError.TLS_FAILED, RequestError.TLS_REQUIRED, ClusterError.WRONG_DATABASE_KIND);
   }
 
   /**
@@ -102,6 +112,7 @@ final class Failures {
    */
   private static boolean serverRequiresTls(URI server, IOException failure) {
     if (!server.getScheme().equals("http")
+        || failure instanceof Responses.UnknownServerException
         || failure instanceof ConnectException
         || failure instanceof HttpTimeoutException) {
       return false;

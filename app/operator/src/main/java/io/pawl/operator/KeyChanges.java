@@ -27,7 +27,7 @@ record KeyChanges(HttpTransport transport) {
   /** How long a rekey is retried at least, which allows for a member's restart. */
   private static final Duration MIN_REKEY_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Each request is audited, so do not ask more often. */
+  /** The member logs each request, so do not ask more often. */
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
@@ -69,10 +69,7 @@ record KeyChanges(HttpTransport transport) {
   void rekey(Consumer<KeyApi.RekeyProgress> listener) {
     Duration timeout = Comparators.max(transport.connection().timeout(), MIN_REKEY_TIMEOUT);
     KeyApi.RekeyProgress progress =
-        retry(
-            timeout,
-            transport.connection().responses().rekeyDelays(),
-            () -> post(KeyApi.RekeyProgress.class, "rekey"));
+        retry(timeout, Set.of(), () -> post(KeyApi.RekeyProgress.class, "rekey"));
     listener.accept(progress);
     while (!progress.isDone()) {
       KeyApi.RekeyProgress before = progress;

@@ -6,39 +6,51 @@ import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.Wording;
+import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.util.Set;
 
-/**
- * Interprets the responses of a node.
- *
- * @param rekeyDelays the errors with which a node puts off a rekey until other work has ended
- */
-public record Responses(Set<Sentinel> rekeyDelays) {
-  /** Understands an application's node, and the core's errors from any other. */
-  public static final Responses CORE = new Responses(Set.of());
+/** Interprets the responses of a node. */
+final class Responses {
+  private Responses() {}
+
+  /** A response from a server that this client must not operate. */
+  static final class UnknownServerException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    UnknownServerException(HttpResponse<?> response) {
+      super(
+          "the server does not identify itself as a Pawl node (HTTP %s)"
+              .formatted(response.statusCode()));
+    }
+  }
+
+  /**
+   * Returns a response only if it has the header that every node sends. A read precedes each
+   * change, so a command that is pointed at another server fails before it changes anything there.
+   */
+  static HttpResponse<byte[]> requireFromNode(HttpResponse<byte[]> response)
+      throws UnknownServerException {
+    if (response.headers().firstValue(OperatorApi.APPLICATION_HEADER).isEmpty()) {
+      throw new UnknownServerException(response);
+    }
+    return response;
+  }
 
   /** Returns the body of a response with status 200, and throws the fault of any other. */
-  public <T extends Record> T bodyOrThrow(Class<T> type, HttpResponse<byte[]> response) {
+  static <T extends Record> T bodyOrThrow(Class<T> type, HttpResponse<byte[]> response) {
     if (response.statusCode() != 200) {
       throw faultOf(response);
     }
     return Json.readResponse(response.body(), type);
   }
 
-  /** Returns the fault that an error response describes. */
-  public Fault faultOf(HttpResponse<byte[]> response) {
-    Fault fault = Problem.faultOf(response);
-    // An application's node has worded its own advice, which fits it better.
-    return isFromApplication(response) && fault.sentinel() != RequestError.SENTINEL_UNKNOWN
-        ? Wording.withRemedy(fault, Json.readResponse(response.body(), Problem.class).remedy())
-        : OperatorWording.INSTANCE.applyTo(fault);
-  }
-
-  /** Whether a response is from an application that embeds Pawl. */
-  static boolean isFromApplication(HttpResponse<?> response) {
-    return response.headers().firstValue(OperatorApi.APPLICATION_HEADER).isPresent();
+  /** Returns the fault that an error response describes, with the node's own remedy. */
+  static Fault faultOf(HttpResponse<byte[]> response) {
+    Problem problem = Json.readResponse(response.body(), Problem.class);
+    Fault fault = problem.toFault();
+    return fault.sentinel() == RequestError.SENTINEL_UNKNOWN
+        ? fault
+        : Wording.withRemedy(fault, problem.remedy());
   }
 }

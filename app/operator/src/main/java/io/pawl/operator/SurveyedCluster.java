@@ -48,11 +48,6 @@ public final class SurveyedCluster {
     return responses.stream().map(NodeResponse::url).toList();
   }
 
-  /** Whether the cluster belongs to an application that embeds Pawl, and is no secret store. */
-  public boolean isApplication() {
-    return responses.get(0).isApplication();
-  }
-
   /**
    * The members that the best-informed node lists. A member is down only if no node has reached it.
    * The list is empty if every node has refused the request.
@@ -73,7 +68,7 @@ public final class SurveyedCluster {
    * Whether any member takes part in Raft. That includes one that has refused the survey, because
    * only a running member names its cluster in a refusal.
    */
-  public boolean isRunning() {
+  private boolean isRunning() {
     return responses.stream().anyMatch(it -> it.failure().isPresent())
         || reachable().stream().anyMatch(it -> !it.isSuspended());
   }

@@ -22,8 +22,8 @@ final class KeyChangesTest {
           }
         };
     try (ScriptedMember member = ScriptedMember.start(failsAtTheFirstStep);
-        HttpTransport transport = new HttpTransport(Connection.onLoopback(member.address()))) {
-      assertThatThrownBy(() -> new OperatorClient(transport).rekey(progress -> {}))
+        OperatorClient operator = new OperatorClient(Connection.onLoopback(member.address()))) {
+      assertThatThrownBy(() -> operator.rekey(progress -> {}))
           .hasMessageStartingWith("ROW_LIMIT_REACHED")
           .hasMessageEndingWith("Run it again to finish it.");
     }
@@ -34,9 +34,8 @@ final class KeyChangesTest {
   void no_erasure_is_requested_below_cluster_version_6() {
     try (ScriptedMember member =
             ScriptedMember.start(request -> ScriptedMember.json(request, 200, "{}"));
-        HttpTransport transport = new HttpTransport(Connection.onLoopback(member.address()))) {
+        OperatorClient operator = new OperatorClient(Connection.onLoopback(member.address()))) {
       member.status = "{\"cluster_version\": 5}";
-      OperatorClient operator = new OperatorClient(transport);
 
       assertThatThrownBy(operator::rewrapKeys).hasMessageStartingWith("CLUSTER_TOO_OLD");
       assertThatThrownBy(() -> operator.retireKeys(List.of(new DekId(7))))

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.Iterators;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.RequestError;
+import io.pawl.domain.key.Purpose;
 import java.io.IOException;
 import java.net.SocketException;
 import java.net.URI;
@@ -17,6 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLHandshakeException;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,13 +73,36 @@ final class OperatorClientTest {
           }
         };
     try (ScriptedMember member = ScriptedMember.start(failsHalfway);
-        HttpTransport transport = new HttpTransport(Connection.onLoopback(member.address()))) {
-      assertThatThrownBy(() -> new OperatorClient(transport).backup(backup))
+        OperatorClient operator = new OperatorClient(Connection.onLoopback(member.address()))) {
+      assertThatThrownBy(() -> operator.backup(backup, (bytes, total) -> {}))
           .hasMessageContaining("NOT_PERMITTED");
     }
 
     assertThat(existed).containsExactly(false);
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void a_server_that_does_not_identify_itself_as_a_node_gets_no_change(@TempDir Path directory) {
+    try (ScriptedMember server =
+            ScriptedMember.start(request -> ScriptedMember.json(request, 200, ELECTED));
+        OperatorClient operator = new OperatorClient(Connection.onLoopback(server.address()))) {
+      server.identifiesItself = false;
+      List<ThrowingCallable> requests =
+          List.of(
+              operator::survey,
+              operator::recoveryTarget,
+              operator::compact,
+              () -> operator.rotateKey(Purpose.STORAGE),
+              () -> operator.rekey(progress -> {}),
+              () -> operator.removeMember("n1"),
+              () -> operator.backup(directory.resolve("backup"), (bytes, total) -> {}));
+
+      for (ThrowingCallable request : requests) {
+        assertThatThrownBy(request).hasMessageContainingAll("WRONG_DATABASE_KIND", "Pawl 5.1.0");
+      }
+      assertThat(server.requests()).allMatch(request -> request.startsWith("GET "));
+    }
   }
 
   @Test
@@ -94,9 +119,9 @@ final class OperatorClientTest {
     Iterator<String> responses = Iterators.cycle(surveys);
     try (ScriptedMember member =
             ScriptedMember.start(request -> ScriptedMember.json(request, 200, responses.next()));
-        HttpTransport transport =
-            new HttpTransport(Connection.onLoopback(member.address()).withTimeout(timeout))) {
-      return new OperatorClient(transport).membersAfterElection();
+        OperatorClient operator =
+            new OperatorClient(Connection.onLoopback(member.address()).withTimeout(timeout))) {
+      return operator.survey().sides().get(0).list();
     }
   }
 

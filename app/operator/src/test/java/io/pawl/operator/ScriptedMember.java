@@ -3,9 +3,7 @@ package io.pawl.operator;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsParameters;
-import com.sun.net.httpserver.HttpsServer;
+import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.domain.fault.Sentinel;
 import java.io.ByteArrayInputStream;
@@ -23,14 +21,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 
 /** A fake member that records each request and responds according to a script. */
-public final class ScriptedMember implements AutoCloseable {
-  public static final long REVISION = 17;
-
-  public static final String CLUSTER_HEADER = Endpoints.HEADER;
+final class ScriptedMember implements AutoCloseable {
+  private static final long REVISION = 17;
 
   private static final AtomicBoolean IS_JVM_COLD = new AtomicBoolean(true);
 
@@ -39,50 +33,32 @@ public final class ScriptedMember implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
-  /** The revision that this member reports, unless it is asked for the latest one. */
-  public volatile long applied = REVISION;
+  /** False to play a server that has the same routes, but is not a node. */
+  volatile boolean identifiesItself = true;
 
   /** The response to {@code /v1/status}. */
-  public volatile String status = "{}";
+  volatile String status = "{}";
 
   /** Handles every request except {@code /v1/status} and {@code /v1/revision}. */
-  public interface Script {
+  interface Script {
     void respond(HttpExchange request) throws IOException;
   }
 
-  private ScriptedMember(HttpServer http, String scheme, Script script) {
+  private ScriptedMember(HttpServer http, Script script) {
     this.http = http;
-    this.address = "%s://127.0.0.1:%s".formatted(scheme, http.getAddress().getPort());
+    this.address = "http://127.0.0.1:" + http.getAddress().getPort();
     http.setExecutor(threads);
     http.createContext("/", request -> respond(request, script));
     http.start();
   }
 
-  public static ScriptedMember start(Script script) {
+  static ScriptedMember start(Script script) {
     try {
-      ScriptedMember member = new ScriptedMember(HttpServer.create(anyPort(), 0), "http", script);
+      ScriptedMember member = new ScriptedMember(HttpServer.create(anyPort(), 0), script);
       if (IS_JVM_COLD.getAndSet(false)) {
         member.warmUp();
       }
       return member;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  public static ScriptedMember start(SSLContext tls, Script script) {
-    try {
-      HttpsServer server = HttpsServer.create(anyPort(), 0);
-      server.setHttpsConfigurator(
-          new HttpsConfigurator(tls) {
-            @Override
-            public void configure(HttpsParameters parameters) {
-              SSLParameters ssl = tls.getDefaultSSLParameters();
-              ssl.setNeedClientAuth(true);
-              parameters.setSSLParameters(ssl);
-            }
-          });
-      return new ScriptedMember(server, "https", script);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -101,9 +77,10 @@ public final class ScriptedMember implements AutoCloseable {
   private void respond(HttpExchange request, Script script) throws IOException {
     String path = request.getRequestURI().getPath();
     boolean catchesUp = path.equals("/v1/revision");
-    request
-        .getResponseHeaders()
-        .set("Pawl-Revision", Long.toString(catchesUp ? REVISION : applied));
+    request.getResponseHeaders().set("Pawl-Revision", Long.toString(REVISION));
+    if (identifiesItself) {
+      request.getResponseHeaders().set(OperatorApi.APPLICATION_HEADER, "true");
+    }
     if (catchesUp || path.equals("/v1/status")) {
       json(request, 200, catchesUp ? "{}" : status);
       return;
@@ -119,15 +96,14 @@ public final class ScriptedMember implements AutoCloseable {
     script.respond(request);
   }
 
-  public static void json(HttpExchange request, int status, String document) throws IOException {
+  static void json(HttpExchange request, int status, String document) throws IOException {
     byte[] utf8 = document.getBytes(StandardCharsets.UTF_8);
     request.sendResponseHeaders(status, utf8.length == 0 ? -1 : utf8.length);
     request.getResponseBody().write(utf8);
     request.close();
   }
 
-  public static void problem(HttpExchange request, int status, Sentinel sentinel)
-      throws IOException {
+  static void problem(HttpExchange request, int status, Sentinel sentinel) throws IOException {
     request.getResponseHeaders().set("Content-Type", Problem.MEDIA_TYPE);
     json(
         request,
@@ -138,24 +114,12 @@ public final class ScriptedMember implements AutoCloseable {
             .formatted(status, sentinel));
   }
 
-  /** Responds like a member that has committed a write. */
-  public static void committed(HttpExchange request, long version) throws IOException {
-    request.getResponseHeaders().set("ETag", "\"" + (REVISION + 1) + "\"");
-    request.getResponseHeaders().set("Pawl-Version", Long.toString(version));
-    json(request, 204, "");
-  }
-
-  /** Closes the connection like a member that is killed before it responds. */
-  public static void disconnect(HttpExchange request) {
-    request.close();
-  }
-
-  public String address() {
+  String address() {
     return address;
   }
 
   /** Returns the method, target and body of each request received. */
-  public List<String> requests() {
+  List<String> requests() {
     return requests;
   }
 

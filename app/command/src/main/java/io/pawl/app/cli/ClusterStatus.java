@@ -18,10 +18,9 @@ import java.util.stream.Stream;
  * @param leader empty without a quorum
  * @param problems why nodes are not ready
  */
-public record ClusterStatus(
+record ClusterStatus(
     boolean quorum,
     String database,
-    boolean application,
     Optional<String> leader,
     int members,
     List<String> problems,
@@ -29,13 +28,12 @@ public record ClusterStatus(
     List<String> warnings)
     implements ExitCode.Source {
 
-  public static ClusterStatus of(SurveyedCluster cluster, ClusterSurvey survey) {
+  static ClusterStatus of(SurveyedCluster cluster, ClusterSurvey survey) {
     List<MemberApi.MemberReport> members = cluster.list().members();
     Optional<String> leader = cluster.list().leader();
     return new ClusterStatus(
         leader.isPresent(),
         cluster.id().database().toString(),
-        cluster.isApplication(),
         leader,
         members.size(),
         Stream.concat(
@@ -66,7 +64,7 @@ public record ClusterStatus(
     }
     return """
           Cluster:   %s
-          Database:  %s, of %s
+          Database:  %s
           Leader:    %s
           Members:   %s%s%s\
           """
@@ -75,7 +73,6 @@ public record ClusterStatus(
                 ? serving(writesRefused)
                 : "no quorum. This is what the reachable nodes last knew, and may be out of date.",
             database,
-            application ? "an application" : "a secret store",
             leader.orElse("none"),
             members,
             labeled("Problem:", problems),
@@ -83,12 +80,12 @@ public record ClusterStatus(
   }
 
   /** Describes a cluster that has a quorum. */
-  public static String serving(Optional<String> writesRefused) {
+  private static String serving(Optional<String> writesRefused) {
     return writesRefused.map(reason -> "serving reads. " + reason).orElse("serving");
   }
 
   /** Formats lines that continue a status, each under the same label. */
-  public static String labeled(String label, List<String> lines) {
+  private static String labeled(String label, List<String> lines) {
     return lines.stream().map(line -> "\n%-11s%s".formatted(label, line)).collect(joining());
   }
 }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The query and the body of an HTTP request, whichever server has received it. The accessors throw
- * if that part is malformed.
+ * The query and the body of an HTTP request, whether it has crossed a network or not. The accessors
+ * throw if that part is malformed.
  */
 public interface HttpInput {
   /** Every value of a query parameter. */

@@ -3,7 +3,7 @@ package io.pawl.core.internal.protocol;
 
 /** The JSON bodies for upgrades, recoveries and backups. See {@link Api}. */
 public final class OperatorApi {
-  /** Every response of an application's node has this header, unlike those of the secret store. */
+  /** Every response of a node has this header. The operator's client refuses any other server. */
   public static final String APPLICATION_HEADER = "Pawl-Application";
 
   private OperatorApi() {}
@@ -11,8 +11,8 @@ public final class OperatorApi {
   /** The cluster version after an upgrade, and whether this request raised it. */
   public record Upgraded(int clusterVersion, boolean raised) {}
 
-  /** The id of a newly initialized or recovered cluster. */
-  public record InitResponse(String cluster) {}
+  /** The id of a recovered cluster. */
+  public record Recovered(String cluster) {}
 
   /**
    * A backup that is ready to be downloaded, in chunks, from the member that wrote it.
