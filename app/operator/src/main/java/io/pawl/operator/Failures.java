@@ -7,7 +7,6 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.domain.fault.Wording;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -32,9 +31,8 @@ final class Failures {
   /** Classifies a request that got no response. The member may still have received it. */
   static Fault of(URI member, IOException failure, boolean isRead) {
     if (isRead && failure instanceof Responses.UnknownServerException) {
-      return Wording.withRemedy(
-          ClusterError.WRONG_DATABASE_KIND.fault(failure, "%s: %s.", member, failure.getMessage()),
-          "Check that --addr lists the HTTP addresses of the members. To operate a secret store, use the `pawl` command of Pawl 5.1.0.");
+      return OperatorWording.INSTANCE.applyTo(
+          ClusterError.WRONG_DATABASE_KIND.fault(failure, "%s: %s.", member, failure.getMessage()));
     }
     if (wasClosedDuringHandshake(failure)) {
       return OperatorWording.INSTANCE.applyTo(

@@ -16,10 +16,10 @@ public enum OperatorError implements Sentinel {
   TLS_FAILED(
       Kind.ENVIRONMENT,
       "The TLS handshake failed.",
-      "The client must trust the CA of the port's certificate, and use a host that it names. A client"
-          + " certificate must be current, and from the clients' CA, or for an application, the members' CA."
-          + " `pawl certs generate` issues the first kind with --operator, and the second with --application-operator."
-          + " Also check that the port is the HTTP port, and not Raft's.");
+      "Pass the members' CA with --tls-ca, and use a host that the node's certificate names."
+          + " The certificate in --tls-cert must be current, and from the same CA:"
+          + " `pawl certs generate` issues one with --application-operator."
+          + " Also check that --addr has the HTTP port, and not Raft's.");
 
   private final Definition definition;
 

@@ -34,7 +34,6 @@ public enum Advice {
 
   // Actions for situations that are more specific than a sentinel.
   RESTORE_WITHOUT_NEW_KEYS,
-  RESTORE_AROUND_DAMAGE,
   INITIALIZE_WITHOUT_PEERS,
   INITIALIZE_PEERS,
   LIST_PEERS,

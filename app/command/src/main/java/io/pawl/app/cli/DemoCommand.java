@@ -10,7 +10,6 @@ import io.pawl.app.demo.Demo;
 import io.pawl.app.demo.Line;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -61,7 +60,7 @@ final class DemoCommand extends PawlCommand {
   private String capture(List<String> arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
-    Console console = new Console(InputStream.nullInputStream(), out, err);
+    Console console = new Console(out, err);
     int exitCode = pawl.dispatch(console, arguments.toArray(String[]::new));
     String output = out.toString(UTF_8);
     checkState(

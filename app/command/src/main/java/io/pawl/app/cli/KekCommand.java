@@ -129,7 +129,7 @@ final class KekCommand extends PawlCommand {
       name = "replace",
       description = {
         "Rewrap all data encryption keys with a new KEK.",
-        "First restart every node with both the new KEK and the old one (in the secret store, --old-kek)."
+        "First restart every node with both the new KEK and the old one."
             + " The data encryption keys themselves do not change. Every member"
             + " then rewrites its files, and no longer needs the old KEK. This command is idempotent."
       },

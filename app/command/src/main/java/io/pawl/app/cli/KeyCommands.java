@@ -156,12 +156,11 @@ final class KeyCommands {
 
   @Command(
       description = {
-        "Replace every data encryption key, and erase purged data.",
+        "Replace every data encryption key, and erase removed rows.",
         "Rotates both keys, waits for re-encryption, retires all old keys, and has every member replace"
             + " its files. The cluster keeps serving. Every member must be running, and needs the disk"
             + " space for a snapshot and a copy of its store. Earlier backups still contain the old keys"
-            + " and data. The secret store keeps a value that was deleted without --history."
-            + " If the command fails or is interrupted, run it again."
+            + " and data. If the command fails or is interrupted, run it again."
       },
       footer = "pawl rekey")
   static final class Rekey extends ClusterCommand {
@@ -169,8 +168,8 @@ final class KeyCommands {
       @Override
       public String toString() {
         return """
-        rekeyed: no member's files hold a key that existed at revision %s, or data that had been removed for good by then
-        Earlier backups remain. In the secret store, so do the names of purged values, and values that were deleted without --history.\
+        rekeyed: no member's files hold a key that existed at revision %s, or a row that had been removed by then
+        Earlier backups remain.\
         """
             .formatted(revision);
       }
@@ -203,7 +202,7 @@ final class KeyCommands {
   @Command(
       description = {
         "Replace every member's log entries and snapshots with one new snapshot.",
-        "This frees disk space. To erase purged data, run `pawl rekey` instead."
+        "This frees disk space. To erase removed rows, run `pawl rekey` instead."
       },
       footer = "pawl compact")
   static final class Compact extends ClusterCommand {

@@ -247,7 +247,7 @@ final class MemberCommands {
 
   @Command(
       description = "Take a snapshot on the first reachable member in --addr, and compact its log.",
-      footer = "pawl snapshot --addr http://127.0.0.1:8200")
+      footer = "pawl snapshot --addr https://n1.example.com:7211")
   static final class Snapshot extends ClusterCommand {
     private record SnapshotTaken(String member, long term, long index) {
       @Override

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Applies the core's rules for a recovery to what every address reports. A node applies them too,
- * but only to the members that it can reach, which may be fewer than the operator can.
+ * Applies Pawl's rules for a recovery to what every address reports. A node applies them too, but
+ * only to the members that it can reach, which may be fewer than the operator can.
  *
  * @param cluster the cluster to recover
  */

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the {@code pawl} command makes of the files of an application on the core. */
+/** What the {@code pawl} command makes of the files of an application. */
 @Tag("faults")
 final class ApplicationFilesTest {
   @TempDir private static Path home;

@@ -107,7 +107,7 @@ final class BackupExportTest {
     Path empty = backUp("empty", Stream.empty());
 
     assertFails(Output.of("backup", "export", backup.toString(), "cards", kek), "card, card-scan");
-    assertFails(Output.of("backup", "export", empty.toString(), kek), "no rows of an application");
+    assertFails(Output.of("backup", "export", empty.toString(), kek), "has no rows");
   }
 
   @Test

@@ -76,25 +76,17 @@ public record Shell(Path home, Map<String, String> environment) {
     }
   }
 
-  /** The script sets HOME, so that no test sees the developer's saved tokens. */
   private void installPawl() throws IOException {
-    if (Files.notExists(home.resolve(".distribution"))) {
-      PawlJvm.installDistribution(home.resolve(".distribution"));
-    }
     Path pawl = home.resolve("pawl");
     Files.writeString(
         pawl,
         """
         #!/bin/sh
-        export HOME='%s'
-        [ "$1" != exec ] || exec "$HOME/.distribution/bin/pawl" "$@"
         [ "$1" != certs ] || exec '%s' "$@"
         exec '%s' "$@"
         """
             .formatted(
-                home,
-                String.join("' '", PawlJvm.pawlForCerts()),
-                String.join("' '", PawlJvm.pawl())));
+                String.join("' '", PawlJvm.pawlForCerts()), String.join("' '", PawlJvm.pawl())));
     Files.setPosixFilePermissions(pawl, PosixFilePermissions.fromString("rwx------"));
   }
 }

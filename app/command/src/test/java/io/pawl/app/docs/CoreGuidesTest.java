@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands in the core's guides, with a {@code pawl} that has no plug-in. */
+/** Runs the commands in the guides. */
 @Tag("long")
 final class CoreGuidesTest {
   @TempDir private Path home;

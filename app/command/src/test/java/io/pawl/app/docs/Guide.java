@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
-import com.google.common.collect.Lists;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.cli.Shell;
 import io.pawl.domain.markdown.Page;
@@ -15,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The shell commands of a page, with the output that it documents. {@code docs/CONTRIBUTING.md}
@@ -59,36 +57,12 @@ public record Guide(List<Step> steps) {
     return of(Page.read(Path.of(page)));
   }
 
-  /** Reads the parts of a page below some of its second-level headings. */
-  public static Guide of(String page, String heading, String... more) {
-    Page whole = Page.read(Path.of(page));
-    return new Guide(
-        Lists.asList(heading, more).stream()
-            .flatMap(each -> of(whole.section(each)).steps().stream())
-            .toList());
-  }
-
-  /** Returns the second-level headings that have commands below them. */
-  public static Stream<String> sections(String page) {
-    return Page.read(Path.of(page))
-        .text()
-        .lines()
-        .filter(line -> line.startsWith("## "))
-        .map(line -> line.substring("## ".length()))
-        .filter(heading -> !of(page, heading).steps().isEmpty());
-  }
-
   static Guide of(Page page) {
     return new Guide(
         page.blocks().stream()
             .filter(Page.Block::isRunnable)
             .map(block -> new Step(block.code(), block.output()))
             .toList());
-  }
-
-  /** Returns this guide followed by another one, which continues in the same shell. */
-  public Guide andThen(Guide next) {
-    return new Guide(Stream.concat(steps.stream(), next.steps.stream()).toList());
   }
 
   /**

@@ -2,22 +2,12 @@
 package io.pawl.app.harness;
 
 import io.pawl.app.cli.Pawl;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ServiceLoader;
 
-/**
- * Loads the classes of {@code pawl} for the startup cache, by running the demo. A plug-in's tests
- * can provide an implementation, which loads the plug-in's classes too.
- */
-public interface WarmUp {
-  void run(Path directory) throws IOException;
+/** Loads the classes of {@code pawl} for the startup cache, by running the demo. */
+final class WarmUp {
+  private WarmUp() {}
 
-  static void main(String[] args) throws IOException {
-    for (WarmUp plugin : ServiceLoader.load(WarmUp.class)) {
-      plugin.run(Files.createDirectories(Path.of(args[0])));
-    }
+  public static void main(String[] args) {
     Pawl.main(new String[] {"demo"});
   }
 }

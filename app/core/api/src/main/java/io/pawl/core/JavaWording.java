@@ -53,7 +53,6 @@ enum JavaWording implements Wording {
           "If it is the secret store's, stay on Pawl 5.1.0, the last release that includes the secret store.";
       case RESTORE_WITHOUT_NEW_KEYS ->
           "Pass `NodeBuilder.restore` a backup from before the key ring was full.";
-      case RESTORE_AROUND_DAMAGE -> "`NodeBuilder.restore` restores the rest.";
       case INITIALIZE_WITHOUT_PEERS -> "This node has neither peers nor a database ID.";
       case INITIALIZE_PEERS -> "No peer has a cluster yet, and this node has no database ID.";
       case LIST_PEERS ->

@@ -19,15 +19,15 @@ public enum CliError implements Sentinel {
       Kind.CORRUPT,
       "Different ciphertexts have the same key and nonce. Their salts kept the keystreams"
           + " apart, so they reveal no plaintext.",
-      "Find out whether disks were rolled back, which also undoes writes and revocations,"
+      "Find out whether disks were rolled back, which also undoes writes,"
           + " or a process was cloned with its memory. If neither happened, report a bug."
-          + " Restart every member, run `pawl rekey`, and in the secret store, rotate every transit key. Older backups keep the repeated nonces."),
+          + " Restart every member, and run `pawl rekey`. Older backups keep the repeated nonces."),
   KEYSTREAM_REPEATED(
       Kind.CORRUPT,
       "Different ciphertexts have the same key, nonce and salt, so each reveals the"
           + " other's plaintext, and they allow forgery.",
-      "Report a bug, and treat the secrets under that key as exposed. Restart every"
-          + " member, run `pawl rekey`, and replace those secrets. In the secret store, also rotate every transit key.");
+      "Report a bug, and treat the data under that key as exposed. Restart every"
+          + " member, run `pawl rekey`, and replace any secrets in that data.");
 
   private final Definition definition;
 

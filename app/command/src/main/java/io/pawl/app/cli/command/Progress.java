@@ -18,7 +18,7 @@ public final class Progress implements AutoCloseable {
 
   /** Shows progress only if standard error is a terminal. */
   public Progress(Console console) {
-    this(console, console.terminals().err());
+    this(console, console.isErrTerminal());
   }
 
   public Progress(Console console, boolean isVisible) {

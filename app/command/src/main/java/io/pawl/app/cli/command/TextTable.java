@@ -39,7 +39,8 @@ public final class TextTable {
     if (cell == null || cell.equals("")) {
       return "-";
     }
-    // Clients choose some cells, such as display names, and must not control the terminal.
+    // Other nodes choose some cells, such as the names of members, and must not control the
+    // terminal.
     return CharMatcher.javaIsoControl().replaceFrom(cell.toString(), ' ');
   }
 

@@ -11,7 +11,7 @@ import io.pawl.ports.kek.Kek;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Decrypts the rows of an application's backup, one at a time. */
+/** Decrypts the rows of a backup, one at a time. */
 public final class BackupExport {
   private BackupExport() {}
 

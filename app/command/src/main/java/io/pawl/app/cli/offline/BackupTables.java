@@ -4,14 +4,15 @@ package io.pawl.app.cli.offline;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.dispatch.StateTable;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Adds up the tables of an application's backup, as it visits the rows. */
+/** Adds up the tables of a backup, as it visits the rows. */
 public final class BackupTables {
   private final SortedMap<String, Size> tables = new TreeMap<>();
 
@@ -26,11 +27,15 @@ public final class BackupTables {
     }
   }
 
-  /** Returns the tables of a backup, or empty if it has no rows of an application. */
-  public static Optional<List<Size>> of(SnapshotFile backup) {
+  /**
+   * Returns the tables of a backup that have rows.
+   *
+   * @throws Fault {@code TABLE_UNKNOWN}, because skipping a row could hide data
+   */
+  public static List<Size> of(SnapshotFile backup) {
     BackupTables visitor = new BackupTables();
     backup.forEachRow(visitor::add);
-    return visitor.ofApplication();
+    return visitor.sizes();
   }
 
   public static String format(List<Size> tables) {
@@ -41,7 +46,7 @@ public final class BackupTables {
   }
 
   void add(Bytes key, Bytes row) {
-    if (SealedRows.includes(key)) {
+    if (StateTable.of(key) == StateTable.SEALED_ROWS) {
       String table = SealedRows.tableOf(key);
       int keyBytes = key.length() - SealedRows.prefixOf(table).length();
       int valueBytes = row.length() - Envelope.OVERHEAD;
@@ -49,8 +54,7 @@ public final class BackupTables {
     }
   }
 
-  /** A backup without any data is the same for an application and for the secret store. */
-  Optional<List<Size>> ofApplication() {
-    return tables.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(tables.values()));
+  List<Size> sizes() {
+    return List.copyOf(tables.values());
   }
 }

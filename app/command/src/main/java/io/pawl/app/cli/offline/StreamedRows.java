@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
  * Lets the state machine's own tables read a snapshot as if it were a store. A scan relies on the
  * order of the rows, so it must not be used for an application's tables.
  */
-public record StreamedRows(SnapshotFile file) implements OrderedBytes {
+record StreamedRows(SnapshotFile file) implements OrderedBytes {
   @Override
   public Optional<Bytes> get(Bytes wanted) {
     AtomicReference<Bytes> found = new AtomicReference<>();

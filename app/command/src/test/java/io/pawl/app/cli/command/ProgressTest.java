@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ProgressTest {
@@ -26,14 +24,7 @@ final class ProgressTest {
   private static String stderrOfSomeSteps(boolean isTerminal) {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     OutputStream out = OutputStream.nullOutputStream();
-    Console console =
-        new Console(
-            InputStream.nullInputStream(),
-            out,
-            err,
-            new Console.Terminals(/* in= */ false, /* out= */ false, /* err= */ isTerminal),
-            Optional.empty(),
-            Optional.empty());
+    Console console = new Console(out, err, isTerminal);
     try (Progress progress = new Progress(console)) {
       progress.show("Waiting");
       progress.show("Copying", 1 << 20, 4 << 20);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app;
+package io.pawl.app.demo;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
@@ -8,10 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The directory in which a command keeps the KEK and the data of its temporary nodes. */
-public record TemporaryHome(Path path) implements AutoCloseable {
+/** The directory in which the demo keeps the KEK and the data of its temporary nodes. */
+record TemporaryHome(Path path) implements AutoCloseable {
 
-  public static TemporaryHome create() {
+  static TemporaryHome create() {
     try {
       return new TemporaryHome(Files.createTempDirectory("pawl-"));
     } catch (IOException e) {
@@ -24,16 +24,16 @@ public record TemporaryHome(Path path) implements AutoCloseable {
     }
   }
 
-  public Path kek() {
+  Path kek() {
     return path.resolve("kek");
   }
 
   /** The data directory of a node. */
-  public Path data(String node) {
+  Path data(String node) {
     return path.resolve(node);
   }
 
-  public boolean exists() {
+  boolean exists() {
     return Files.exists(path);
   }
 

@@ -2,13 +2,13 @@
 package io.pawl.app.cli;
 
 import io.pawl.app.cli.certs.CertsCommand;
-import io.pawl.app.cli.command.Subcommand;
+import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.offline.CheckNoncesCommand;
 import io.pawl.app.cli.offline.InspectCommand;
 import java.util.List;
 
 /** The commands of {@code pawl}. */
-final class CoreCommands {
+final class Subcommands {
   private static final String CLUSTER = "Cluster";
   private static final String KEYS = "The cluster's keys";
   private static final String TOOLS = "Tools";
@@ -36,5 +36,12 @@ final class CoreCommands {
           new Subcommand(TOOLS, "generate-completion", Pawl.Completion.class),
           new Subcommand(TOOLS, "help", Pawl.HelpCommand.class));
 
-  private CoreCommands() {}
+  /**
+   * A top-level command, such as {@code rotate} in {@code pawl rotate}.
+   *
+   * @param heading the section of {@code pawl --help} that lists it
+   */
+  record Subcommand(String heading, String name, Class<? extends PawlCommand> type) {}
+
+  private Subcommands() {}
 }
