@@ -25,12 +25,9 @@ final class Campaign {
     this.out = out;
   }
 
-  /** The argument is the class of the {@link Application}. */
-  public static void main(String[] args) throws IOException, ReflectiveOperationException {
+  public static void main(String[] args) throws IOException {
     Sandbox.exitWithParent();
-    Application application =
-        Class.forName(args[0]).asSubclass(Application.class).getConstructor().newInstance();
-    Options options = Options.from(application, System.getProperties());
+    Options options = Options.from(System.getProperties());
     System.exit(new Campaign(options, System.out).run() ? 0 : 1);
   }
 

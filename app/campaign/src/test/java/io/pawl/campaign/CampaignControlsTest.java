@@ -4,7 +4,6 @@ package io.pawl.campaign;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-import io.pawl.campaign.bank.BankApplication;
 import io.pawl.core.internal.replica.CoreBugs;
 import io.pawl.core.internal.replica.Patch;
 import java.io.IOException;
@@ -20,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plants bugs for the checks of recovery, files and nonces, which all applications share. */
+/** Plants bugs for the checks of recovery, files and nonces. */
 @EnabledOnOs(value = LINUX, disabledReason = "Needs namespaces and loop devices")
 final class CampaignControlsTest {
   private static final String ONE_CRASH = "1,steady-state,kill";
@@ -35,7 +34,7 @@ final class CampaignControlsTest {
   private final Controls controls;
 
   CampaignControlsTest(@TempDir Path directory) {
-    controls = new Controls(new BankApplication(), directory);
+    controls = new Controls(directory);
   }
 
   /** A follower encrypts no log entries, so only the rows that it writes give it away. */

@@ -16,14 +16,14 @@ import java.util.List;
  *
  * @param directory receives the patched classes
  */
-public record Controls(Application application, Path directory) {
+record Controls(Path directory) {
   /** Asserts that one round of a scenario fails with a message. */
-  public void assertFails(Patch bug, String scenario, String message) throws IOException {
+  void assertFails(Patch bug, String scenario, String message) throws IOException {
     assertFails(bug, 1, scenario, message);
   }
 
   /** Like the other overload, with the schedule of a given seed. */
-  public void assertFails(Patch bug, int seed, String scenario, String message) throws IOException {
+  void assertFails(Patch bug, int seed, String scenario, String message) throws IOException {
     // The startup cache is shared, and must not be rebuilt with a bug.
     List<String> options =
         List.of(
@@ -31,7 +31,7 @@ public record Controls(Application application, Path directory) {
     List<Path> overlay = List.of(bug.compile(directory));
     ByteArrayOutputStream output = new ByteArrayOutputStream();
 
-    int exitCode = Sandbox.run(application, overlay, options, new PrintStream(output, true, UTF_8));
+    int exitCode = Sandbox.run(overlay, options, new PrintStream(output, true, UTF_8));
 
     // The members' logs follow the failure, and could contain the message by chance.
     assertThat(output.toString(UTF_8).split("== State of", 2)[0])

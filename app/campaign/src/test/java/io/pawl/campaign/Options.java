@@ -14,12 +14,12 @@ record Options(long seed, Scenario scenario, int firstCluster, Duration duration
   /** The prefix of the system properties that hold the options. */
   static final String PREFIX = "pawl.";
 
-  static Options from(Application application, Properties properties) {
+  static Options from(Properties properties) {
     BinaryOperator<String> option = (name, absent) -> properties.getProperty(PREFIX + name, absent);
     boolean hasRounds = properties.containsKey(PREFIX + "rounds");
     return new Options(
         Long.parseLong(option.apply("seed", "1")),
-        Scenario.parse(application, option.apply("scenario", "")),
+        Scenario.parse(option.apply("scenario", "")),
         Integer.parseInt(option.apply("cluster", "1")),
         Duration.ofMinutes(Long.parseLong(option.apply("minutes", hasRounds ? "1440" : "5"))),
         Integer.parseInt(option.apply("rounds", Integer.toString(Integer.MAX_VALUE))));
@@ -28,6 +28,6 @@ record Options(long seed, Scenario scenario, int firstCluster, Duration duration
   /** Returns the command that repeats the first rounds of one cluster. */
   String replayCommand(Plan plan, int rounds) {
     return "mvn verify -Pcampaign -Dpawl.seed=%s -Dpawl.scenario=%s -Dpawl.cluster=%s -Dpawl.rounds=%s"
-        .formatted(seed, scenario.named(), plan.number(), rounds);
+        .formatted(seed, scenario, plan.number(), rounds);
   }
 }

@@ -9,12 +9,10 @@ import java.util.List;
  * @param number its position in the schedule, from 1
  * @param engines the storage engine of each member
  */
-public record Plan(
-    int number, Application application, List<String> engines, boolean tls, List<Round> rounds) {
+public record Plan(int number, List<String> engines, boolean tls, List<Round> rounds) {
 
   @Override
   public String toString() {
-    return "Cluster %s: %s on %s, %s TLS"
-        .formatted(number, application.name(), engines, tls ? "with" : "without");
+    return "Cluster %s: %s, %s TLS".formatted(number, engines, tls ? "with" : "without");
   }
 }

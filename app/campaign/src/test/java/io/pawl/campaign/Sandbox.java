@@ -47,9 +47,7 @@ final class Sandbox {
    *     starts
    * @param overrides options such as {@code seed=1}, which take precedence over those properties
    */
-  static int run(
-      Application application, List<Path> overlay, List<String> overrides, PrintStream out)
-      throws IOException {
+  static int run(List<Path> overlay, List<String> overrides, PrintStream out) throws IOException {
     List<String> command = new ArrayList<>();
     // In a session of its own, the first process survives a signal to the build's process group.
     command.addAll(List.of("setsid", "--wait"));
@@ -61,7 +59,6 @@ final class Sandbox {
         .forEach(name -> options.add("-D%s=%s".formatted(name, System.getProperty(name))));
     overrides.forEach(option -> options.add("-D" + Options.PREFIX + option));
     command.addAll(Jvm.withOverlay(Campaign.class, options, overlay));
-    command.add(application.getClass().getName());
 
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (BufferedReader output = process.inputReader(UTF_8)) {

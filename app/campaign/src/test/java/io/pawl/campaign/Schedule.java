@@ -55,7 +55,7 @@ final class Schedule {
       rounds.add(round(transitions.draw(isRepeatable), size));
     }
     List<String> members = Stream.generate(engines::draw).limit(size).toList();
-    return new Plan(++clusters, scenario.application(), members, tls.draw(), rounds);
+    return new Plan(++clusters, members, tls.draw(), rounds);
   }
 
   private Round round(TransitionKind transition, int size) {

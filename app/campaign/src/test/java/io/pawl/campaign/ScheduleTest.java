@@ -4,17 +4,29 @@ package io.pawl.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.campaign.bank.BankApplication;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ScheduleTest {
-  private static final Application BANK = new BankApplication();
 
   @Test
   void the_seed_determines_the_schedule() {
     assertThat(plans(7, "")).isEqualTo(plans(7, "")).isNotEqualTo(plans(8, ""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void six_clusters_cover_every_size_transition_and_fault(long seed) {
+    List<Plan> plans = plans(seed, "");
+    List<Round> rounds = plans.stream().flatMap(plan -> plan.rounds().stream()).toList();
+
+    assertThat(plans).map(plan -> plan.engines().size()).contains(1, 3, 5);
+    assertThat(plans).flatMap(Plan::engines).contains("rocksdb", "mvstore");
+    assertThat(rounds).map(Round::transition).contains(TransitionKind.values());
+    assertThat(rounds).flatMap(Round::faults).map(Round.Fault::kind).contains(FaultKind.values());
   }
 
   @Test
@@ -36,23 +48,12 @@ final class ScheduleTest {
   }
 
   @Test
-  void a_scenario_applies_unless_it_names_only_another_application_or_its_transitions() {
-    assertThat(Stream.of("", "3", "bank", "bank,secret-store", "backup,restore"))
-        .allMatch(text -> Scenario.parse(BANK, text).applies());
-    assertThat(Stream.of("secret-store", "restore"))
-        .noneMatch(text -> Scenario.parse(BANK, text).applies());
-  }
-
-  @Test
   void an_unknown_or_impossible_scenario_is_refused() {
     assertThatThrownBy(() -> plans(1, "flood")).hasMessageContainingAll("flood", "power-cut");
     assertThatThrownBy(() -> plans(1, "1,election")).hasMessageContaining("more than one member");
-    assertThatThrownBy(() -> plans(1, "bank,restore")).hasMessageContaining("no transition");
   }
 
   private static List<Plan> plans(long seed, String scenario) {
-    return Stream.generate(new Schedule(seed, Scenario.parse(BANK, scenario))::next)
-        .limit(6)
-        .toList();
+    return Stream.generate(new Schedule(seed, Scenario.parse(scenario))::next).limit(6).toList();
   }
 }

@@ -1,27 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.campaign;
 
+import io.pawl.campaign.bank.BankKeyRetirement;
+import io.pawl.campaign.cluster.Machine;
+import io.pawl.campaign.cluster.Testbed;
 import io.pawl.campaign.transition.Backup;
 import io.pawl.campaign.transition.Election;
 import io.pawl.campaign.transition.FirstJoin;
 import io.pawl.campaign.transition.KekReplacement;
+import io.pawl.campaign.transition.Rekey;
 import io.pawl.campaign.transition.SnapshotTransfer;
 import io.pawl.campaign.transition.SteadyState;
 import io.pawl.campaign.transition.Transition;
-import java.util.Optional;
+import java.util.List;
 
 /** What the cluster is doing when the faults strike. */
-public enum TransitionKind {
+enum TransitionKind {
   STEADY_STATE,
   FIRST_JOIN,
   ELECTION,
   SNAPSHOT_TRANSFER,
-  ROTATION,
   RETIREMENT,
   REKEY,
   KEK_REPLACEMENT,
-  BACKUP,
-  RESTORE;
+  BACKUP;
 
   boolean needsPeers() {
     return this == FIRST_JOIN || this == ELECTION || this == SNAPSHOT_TRANSFER;
@@ -32,20 +34,21 @@ public enum TransitionKind {
     return this == FIRST_JOIN;
   }
 
-  /** Returns how an application goes through this transition, unless it has no such transition. */
-  Optional<Transition.Factory> factoryOf(Application application) {
-    Transition.Factory factory =
-        switch (this) {
-          case STEADY_STATE -> (cluster, members) -> new SteadyState();
-          case FIRST_JOIN ->
-              (cluster, members) -> new FirstJoin(cluster, members.get(0), members.get(1));
-          case ELECTION -> (cluster, members) -> new Election(cluster, members.get(0));
-          case SNAPSHOT_TRANSFER ->
-              (cluster, members) -> new SnapshotTransfer(cluster, members.get(1));
-          case KEK_REPLACEMENT -> (cluster, members) -> new KekReplacement(cluster);
-          case BACKUP -> (cluster, members) -> new Backup(application, cluster, members.get(0));
-          case ROTATION, RETIREMENT, REKEY, RESTORE -> application.transitions().get(this);
-        };
-    return Optional.ofNullable(factory);
+  /**
+   * Returns a new transition of this kind, which has not begun.
+   *
+   * @param members all of them, starting with the leader
+   */
+  Transition create(Testbed cluster, List<Machine> members) {
+    return switch (this) {
+      case STEADY_STATE -> new SteadyState();
+      case FIRST_JOIN -> new FirstJoin(cluster, members.get(0), members.get(1));
+      case ELECTION -> new Election(cluster, members.get(0));
+      case SNAPSHOT_TRANSFER -> new SnapshotTransfer(cluster, members.get(1));
+      case RETIREMENT -> new BankKeyRetirement(cluster);
+      case REKEY -> new Rekey(cluster);
+      case KEK_REPLACEMENT -> new KekReplacement(cluster);
+      case BACKUP -> new Backup(cluster, members.get(0));
+    };
   }
 }

@@ -3,6 +3,7 @@ package io.pawl.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.campaign.bank.BankApplication;
 import io.pawl.campaign.check.DataFiles;
 import io.pawl.campaign.check.Load;
 import io.pawl.campaign.check.Recovery;
@@ -37,7 +38,6 @@ final class Trial {
 
   private final Testbed cluster;
   private final Figures figures;
-  private final Application application;
   private final List<Workload> workloads;
   private final Map<Machine, String> ids = new HashMap<>();
   private final Set<Machine> corrupted = new HashSet<>();
@@ -46,15 +46,13 @@ final class Trial {
   Trial(Plan plan, Testbed cluster, Figures figures) throws IOException {
     this.cluster = cluster;
     this.figures = figures;
-    this.application = plan.application();
-    this.workloads = application.start(cluster);
+    this.workloads = BankApplication.start(cluster);
   }
 
   /** Runs a round under load, and returns how the cluster recovered. */
   Recovery run(Round round) {
     List<Machine> members = cast(round);
-    Transition transition =
-        round.transition().factoryOf(application).orElseThrow().create(cluster, members);
+    Transition transition = round.transition().create(cluster, members);
     Outage outage = new Outage(round, members);
     long operationsBefore = operations();
     int restartsBefore = restarts();
@@ -108,7 +106,7 @@ final class Trial {
       workload.verify(cluster.clients());
     }
     // A later rotation would re-encrypt the values, and so erase a repeated nonce.
-    Path backup = new Backup(application, cluster, cluster.leader()).download();
+    Path backup = new Backup(cluster, cluster.leader()).download();
     DataFiles.assertUniqueNonces(List.of(backup), cluster.kek());
     verifyIdentities();
     cluster.members().forEach(member -> DataFiles.awaitNoLeftovers(member.data()));

@@ -30,8 +30,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bank's HTTP API. It also has the routes through which the campaign probes and operates every
- * application.
+ * The bank's HTTP API. It also has the routes through which the campaign probes and operates a
+ * member.
  */
 public final class BankRoutes {
   private static final String VALUES_PATH = "/v1/values/";

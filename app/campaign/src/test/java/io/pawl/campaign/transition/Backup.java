@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.cli.offline.BackupCheck;
-import io.pawl.campaign.Application;
 import io.pawl.campaign.check.DataFiles;
 import io.pawl.campaign.cluster.Machine;
 import io.pawl.campaign.cluster.Operator;
@@ -24,8 +23,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * An operator downloads backups, while the members write theirs on a schedule. Every file that
  * appears is complete.
  */
-public record Backup(Application application, Testbed cluster, Machine source)
-    implements Transition {
+public record Backup(Testbed cluster, Machine source) implements Transition {
   /** Earlier backups may need a KEK that has been replaced. */
   @Override
   public void prepare() {
@@ -82,9 +80,14 @@ public record Backup(Application application, Testbed cluster, Machine source)
     AtomicReference<Path> latest = new AtomicReference<>();
     Operator.retry(
         () -> "a backup of %s succeeds".formatted(source),
-        () -> application.tryBackUp(source, latest.updateAndGet(failed -> cluster.newFile())));
+        () -> tryBackUp(latest.updateAndGet(failed -> cluster.newFile())));
     Path file = requireNonNull(latest.get());
     verify(file);
     return file;
+  }
+
+  /** Asks the source for a backup in a new file. Returns false if a fault has interrupted that. */
+  private boolean tryBackUp(Path file) {
+    return source.http().attempt("POST", "/backup", file.toString()).isSuccess();
   }
 }

@@ -4,21 +4,17 @@ package io.pawl.campaign.transition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.campaign.cluster.Machine;
-import io.pawl.campaign.cluster.Operator;
 import io.pawl.campaign.cluster.Testbed;
 import io.pawl.core.Thief;
 import io.pawl.domain.key.Purpose;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.function.Consumer;
 
 /**
  * Every key is replaced. Afterwards, a thief with the KEK must find only the new keys on each disk.
- *
- * @param call repeats the application's call until it reports success
  */
-public record Rekey(Testbed cluster, Consumer<Operator> call) implements Transition {
+public record Rekey(Testbed cluster) implements Transition {
 
   /** Leaves more than two keys, so that their number shows whether any old one remains. */
   @Override
@@ -29,7 +25,7 @@ public record Rekey(Testbed cluster, Consumer<Operator> call) implements Transit
   @Override
   public void perform(Trigger trigger) {
     trigger.fireWithin(Duration.ofSeconds(3));
-    call.accept(cluster.operator());
+    cluster.operator().run("POST", "/keys/rekey", "");
   }
 
   @Override

@@ -2,21 +2,10 @@
 package io.pawl.campaign.transition;
 
 import io.pawl.campaign.check.Workload;
-import io.pawl.campaign.cluster.Machine;
-import io.pawl.campaign.cluster.Testbed;
 import java.util.List;
 
 /** Something that a cluster goes through, and that faults interrupt. An instance is used once. */
 public interface Transition {
-  /** Creates the transition of one round. */
-  interface Factory {
-    /**
-     * Returns a new transition, which has not begun.
-     *
-     * @param members all of them, starting with the leader
-     */
-    Transition create(Testbed cluster, List<Machine> members);
-  }
 
   /** Runs before the faults. */
   default void prepare() {}
