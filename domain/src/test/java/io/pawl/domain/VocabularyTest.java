@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class VocabularyTest {
   /** Covers comments and messages, which the architecture rules cannot see. */
   @Test
-  void the_sources_mention_neither_the_application_nor_its_protocol() throws IOException {
+  void the_sources_mention_no_key_service_and_no_protocol() throws IOException {
     try (Stream<Path> files = Files.walk(Path.of("src", "main"))) {
       assertThat(files.filter(Files::isRegularFile))
           .isNotEmpty()

@@ -67,6 +67,6 @@ public record Claim(long id, long node, long turnMillis, Footprint reads, Footpr
   /** The transaction may be removing rows to end a shortage. */
   @Override
   public Priority priority() {
-    return Priority.SWEEP;
+    return Priority.REMOVAL;
   }
 }

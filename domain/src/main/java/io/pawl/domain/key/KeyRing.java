@@ -49,7 +49,7 @@ public record KeyRing(
   }
 
   /** Reads the ring from the replicated state. Empty before the bootstrap. */
-  public static Optional<KeyRing> of(State state) {
+  public static Optional<KeyRing> storedIn(State state) {
     return state.get(KeyRingCodec.KEY).map(row -> KeyRingCodec.decode(row).orElseThrow());
   }
 

@@ -7,6 +7,6 @@ import io.pawl.domain.wire.Bytes;
  * An envelope and its <em>context</em>: the associated data, such as a row's key, that must be
  * supplied to decrypt it.
  *
- * @param owner tells an operator what the envelope encrypts
+ * @param description tells an operator what the envelope encrypts
  */
-public record BoundEnvelope(String owner, Bytes envelope, Bytes context) {}
+public record BoundEnvelope(String description, Bytes envelope, Bytes context) {}

@@ -65,7 +65,7 @@ public record ExpireResults(long refuseBefore, long removeBefore) implements Com
 
   @Override
   public Priority priority() {
-    return Priority.SWEEP;
+    return Priority.REMOVAL;
   }
 
   @Override

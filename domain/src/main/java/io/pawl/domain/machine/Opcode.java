@@ -5,7 +5,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.ByteReader;
 import java.util.List;
 
-/** The first byte of a {@link Command}. Never reuse a code. */
+/** The first byte of a {@link Command}. The gaps are retired codes, which must never be reused. */
 public enum Opcode {
   REGISTER(0x03),
   BOOTSTRAP(0x04),

@@ -12,10 +12,10 @@ public enum Priority {
    * Removes data, or prepares for such a removal. A transaction that puts no rows has this
    * priority, and so does a transaction's claim.
    */
-  SWEEP,
+  REMOVAL,
   /**
-   * Admitted during any shortage, and into a full queue. Only a member or an operator can propose
-   * such a command.
+   * Admitted during any shortage, and into a full queue. Only the bootstrap and the no-op have this
+   * priority.
    */
   ESSENTIAL
 }

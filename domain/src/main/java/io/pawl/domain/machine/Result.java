@@ -15,9 +15,9 @@ public sealed interface Result {
    * The request took effect.
    *
    * @param revision the revision at which it took effect
-   * @param attachment what else the command has to report
+   * @param writer present if the command was a registration
    */
-  record Done(long revision, Optional<Attachment> attachment) implements Result, StoredResult {
+  record Done(long revision, Optional<RegisteredWriter> writer) implements Result, StoredResult {
     public Done(long revision) {
       this(revision, Optional.empty());
     }
@@ -30,19 +30,20 @@ public sealed interface Result {
     @Override
     public Bytes encode() {
       ByteWriter out = new ByteWriter();
-      return attachment
-          .map(it -> out.u8(it.kind()).u64(revision).bytes(it.content()))
+      return writer
+          .map(it -> out.u8(it.kind()).u64(revision).bytes(it.row()))
           .orElseGet(() -> out.u8(1).u64(revision).u64(0))
           .toBytes();
     }
   }
 
   /**
-   * A command's own part of its result, such as the row that a registration has written.
+   * What the writer registry has accepted.
    *
-   * @param kind the first byte of the {@link StoredResult}
+   * @param kind the outcome, as the first byte of the {@link StoredResult}
+   * @param row the writer's row in the registry
    */
-  record Attachment(int kind, Bytes content) {}
+  record RegisteredWriter(int kind, Bytes row) {}
 
   /** The request changed nothing. The detail is a human-readable message, and is never stored. */
   record Refused(Sentinel sentinel, String detail) implements Result {}

@@ -36,12 +36,12 @@ public final class WriteLimits {
    * Returns the refusal for a change that exceeds a limit. A removal passes this check, whatever
    * the length of its key.
    */
-  public static Optional<Refusal> check(Bytes key, Optional<Bytes> row) {
+  static Optional<Refusal> check(Bytes key, Optional<Bytes> row) {
     if (row.isPresent() && (key.isEmpty() || key.length() > MAX_KEY_BYTES)) {
-      return Optional.of(Refusal.of(CoreRefusal.ROW_KEY_LENGTH, key.length(), MAX_KEY_BYTES));
+      return Optional.of(Refusal.of(RefusalCode.ROW_KEY_LENGTH, key.length(), MAX_KEY_BYTES));
     }
     if (row.isPresent() && row.get().length() > MAX_ROW_BYTES) {
-      return Optional.of(Refusal.of(CoreRefusal.ROW_TOO_LARGE, row.get().length(), MAX_ROW_BYTES));
+      return Optional.of(Refusal.of(RefusalCode.ROW_TOO_LARGE, row.get().length(), MAX_ROW_BYTES));
     }
     return Optional.empty();
   }
@@ -49,7 +49,7 @@ public final class WriteLimits {
   /** Returns the refusal for changes that are too many, or too large together. */
   static Optional<Refusal> checkTotal(int changes, long bytes) {
     return changes > MAX_CHANGES || bytes > MAX_TOTAL_BYTES
-        ? Optional.of(Refusal.of(CoreRefusal.CHANGES_TOO_LARGE, MAX_CHANGES, MAX_TOTAL_BYTES))
+        ? Optional.of(Refusal.of(RefusalCode.CHANGES_TOO_LARGE, MAX_CHANGES, MAX_TOTAL_BYTES))
         : Optional.empty();
   }
 }

@@ -5,9 +5,9 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.CoreRefusal;
 import io.pawl.domain.machine.Opcode;
 import io.pawl.domain.machine.Refusal;
+import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.registry.RegistrationOutcome.Acceptance;
 import io.pawl.domain.registry.RegistrationOutcome.Accepted;
@@ -27,7 +27,7 @@ import java.util.Optional;
 public record Register(Registration registration) implements Command {
   @Override
   public StoredResult decide(CommandTransaction tx) {
-    Optional<KeyRing> ring = KeyRing.of(tx);
+    Optional<KeyRing> ring = KeyRing.storedIn(tx);
     if (ring.isEmpty() || !ring.get().acceptsWriters(registration.dek())) {
       return unknownKey();
     }
@@ -47,7 +47,7 @@ public record Register(Registration registration) implements Command {
 
   private Refusal unknownKey() {
     return Refusal.of(
-        CoreRefusal.WRITER_KEY_UNKNOWN, registration.node().bits(), registration.dek().value());
+        RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), registration.dek().value());
   }
 
   /** A refusal stores a code and numbers, from which each member formats the error message. */

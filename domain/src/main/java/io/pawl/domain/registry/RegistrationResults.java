@@ -23,14 +23,14 @@ public final class RegistrationResults {
           case REPLAYED -> REPLAYED;
         };
     Bytes row = StoredRowCodec.encodeValue(outcome.row());
-    return new Result.Done(revision, Optional.of(new Result.Attachment(kind, row)));
+    return new Result.Done(revision, Optional.of(new Result.RegisteredWriter(kind, row)));
   }
 
   /** The inverse of {@link #of}, for the result of a {@link Register}. */
   public static Accepted outcomeOf(Result.Done result) {
-    Result.Attachment attachment = result.attachment().orElseThrow();
-    WriterRow row = Rows.parse(attachment.content(), StoredRowCodec::readValue);
-    return switch (attachment.kind()) {
+    Result.RegisteredWriter writer = result.writer().orElseThrow();
+    WriterRow row = Rows.parse(writer.row(), StoredRowCodec::readValue);
+    return switch (writer.kind()) {
       case INSERTED -> new RegistrationOutcome.Inserted(row);
       case ADVANCED -> new RegistrationOutcome.Advanced(row);
       case REPLAYED -> new RegistrationOutcome.Replayed(row);

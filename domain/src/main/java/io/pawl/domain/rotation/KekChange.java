@@ -17,9 +17,9 @@ import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.CoreRefusal;
 import io.pawl.domain.machine.Opcode;
 import io.pawl.domain.machine.Refusal;
+import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -40,9 +40,9 @@ public sealed interface KekChange extends Command {
     @Override
     public StoredResult decide(CommandTransaction tx) {
       KekHistory history =
-          KeyRing.of(tx).flatMap(KeyRing::kek).orElseGet(() -> KekHistory.startingWith(from));
+          KeyRing.storedIn(tx).flatMap(KeyRing::kek).orElseGet(() -> KekHistory.startingWith(from));
       if (history.former().contains(to)) {
-        return Refusal.of(CoreRefusal.KEK_CHANGED);
+        return Refusal.of(RefusalCode.KEK_CHANGED);
       }
       KekHistory next =
           history.current().equals(to) ? history : history.replacedBy(from).replacedBy(to);
@@ -80,9 +80,9 @@ public sealed interface KekChange extends Command {
     @Override
     public StoredResult decide(CommandTransaction tx) {
       Optional<KeyRing> ring =
-          KeyRing.of(tx).filter(it -> it.currentKek().equals(Optional.of(current)));
+          KeyRing.storedIn(tx).filter(it -> it.currentKek().equals(Optional.of(current)));
       if (ring.isEmpty()) {
-        return Refusal.of(CoreRefusal.KEK_CHANGED);
+        return Refusal.of(RefusalCode.KEK_CHANGED);
       }
       KeyTable.put(tx, ring.get().withKek(ring.get().kek().map(KekHistory::withAllReleased)));
       return tx.done();
@@ -122,29 +122,29 @@ public sealed interface KekChange extends Command {
 
     @Override
     public StoredResult decide(CommandTransaction tx) {
-      return KeyRing.of(tx).flatMap(KeyRing::kek).isPresent()
-          ? Refusal.of(CoreRefusal.KEK_CHANGED)
+      return KeyRing.storedIn(tx).flatMap(KeyRing::kek).isPresent()
+          ? Refusal.of(RefusalCode.KEK_CHANGED)
           : applyWith(tx, Optional.empty());
     }
 
     private StoredResult applyWith(CommandTransaction tx, Optional<KekHistory> kek) {
       List<WrappedDek> wrapped = Lists.transform(keys, WrappedKey::wrapped);
-      Optional<KeyRing> ring = KeyRing.of(tx);
+      Optional<KeyRing> ring = KeyRing.storedIn(tx);
       if (ring.isEmpty()) {
-        return Refusal.of(CoreRefusal.NOT_BOOTSTRAPPED);
+        return Refusal.of(RefusalCode.NOT_BOOTSTRAPPED);
       }
       KeyRing existing = ring.get();
       if (!Lists.transform(existing.keys(), RingKey::id)
           .equals(Lists.transform(keys, WrappedKey::id))) {
-        return Refusal.of(CoreRefusal.KEY_RING_CHANGED, wrapped.size(), existing.keys().size());
+        return Refusal.of(RefusalCode.KEY_RING_CHANGED, wrapped.size(), existing.keys().size());
       }
       for (WrappedKey key : keys) {
         if (key.wrapped().isEmpty()) {
-          return Refusal.of(CoreRefusal.KEY_EMPTY, key.id().value());
+          return Refusal.of(RefusalCode.KEY_EMPTY, key.id().value());
         }
       }
       if (ImmutableSet.copyOf(wrapped).size() < wrapped.size()) {
-        return Refusal.of(CoreRefusal.REWRAP_DUPLICATE);
+        return Refusal.of(RefusalCode.REWRAP_DUPLICATE);
       }
       KeyTable.put(tx, existing.rewrapped(wrapped).withKek(kek));
       return tx.done();

@@ -17,10 +17,10 @@ import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.CoreRefusal;
 import io.pawl.domain.machine.Opcode;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Refusal;
+import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.registry.Registration;
@@ -69,16 +69,16 @@ public sealed interface KeyChange extends Command {
 
     @Override
     public StoredResult decide(CommandTransaction tx) {
-      Optional<KeyRing> existing = KeyRing.of(tx);
+      Optional<KeyRing> existing = KeyRing.storedIn(tx);
       if (existing.isPresent()) {
         return Refusal.of(
-            CoreRefusal.ALREADY_BOOTSTRAPPED,
+            RefusalCode.ALREADY_BOOTSTRAPPED,
             existing.get().activeStorage().value(),
             existing.get().activeRaft().value());
       }
       for (WrappedKey key : List.of(storage, raft)) {
         if (key.wrapped().isEmpty()) {
-          return Refusal.of(CoreRefusal.KEY_EMPTY, key.id().value());
+          return Refusal.of(RefusalCode.KEY_EMPTY, key.id().value());
         }
       }
       RingKey storageKey = new RingKey(storage, Purpose.STORAGE, createdAt, tx.newRevision());
@@ -171,13 +171,13 @@ public sealed interface KeyChange extends Command {
     @Override
     public StoredResult decide(CommandTransaction tx) {
       DekId id = key.id();
-      Optional<KeyRing> ring = KeyRing.of(tx);
+      Optional<KeyRing> ring = KeyRing.storedIn(tx);
       if (ring.isEmpty()) {
-        return Refusal.of(CoreRefusal.NOT_BOOTSTRAPPED);
+        return Refusal.of(RefusalCode.NOT_BOOTSTRAPPED);
       }
       KeyRing existing = ring.get();
       if (!kek.equals(existing.currentKek())) {
-        return Refusal.of(CoreRefusal.KEK_CHANGED);
+        return Refusal.of(RefusalCode.KEK_CHANGED);
       }
       RingKey added = new RingKey(key, purpose, createdAt, tx.newRevision());
       Optional<RingKey> conflict = existing.conflictWith(added);
@@ -185,10 +185,10 @@ public sealed interface KeyChange extends Command {
         return conflict(conflict.get(), added);
       }
       if (KeyTable.isTaken(tx, id)) {
-        return Refusal.of(CoreRefusal.KEY_ID_IN_USE, id.value());
+        return Refusal.of(RefusalCode.KEY_ID_IN_USE, id.value());
       }
       if (existing.isFull()) {
-        return Refusal.of(CoreRefusal.KEY_RING_FULL, existing.keys().size());
+        return Refusal.of(RefusalCode.KEY_RING_FULL, existing.keys().size());
       }
       KeyTable.put(tx, existing.rotatedTo(added));
       return register(tx, List.of(id), List.of(proposer));
@@ -200,19 +200,6 @@ public sealed interface KeyChange extends Command {
       KeyChangeCodec.writeHeader(out.u8(Opcode.ROTATE_OR_REWRAP.code()), createdAt);
       out.u8(SUBTAG).u32(key.id().value()).u8(purpose.code()).blob(key.wrapped().bytes());
       proposer.writeTo(out);
-    }
-
-    private static Command readOrRewrap(ByteReader in, Optional<KekId> kek) {
-      CreatedAt createdAt = KeyChangeCodec.readHeader(in);
-      int subtag = in.u8("kind");
-      if (subtag == KekChange.Rewrap.SUBTAG) {
-        return new KekChange.Rewrap(createdAt, in.list(in.u32("count"), KeyChangeCodec::readKey));
-      }
-      in.require(subtag == SUBTAG, CoreError.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", subtag);
-      DekId id = DekId.read(in);
-      Purpose purpose = Purpose.ofCode(in.u8("purpose"));
-      WrappedKey key = new WrappedKey(id, new WrappedDek(in.blob("wrapped")));
-      return new Rotate(createdAt, purpose, key, Registration.read(in), kek);
     }
 
     @Override
@@ -227,10 +214,11 @@ public sealed interface KeyChange extends Command {
   record AutoRotate(DekId replacing, Rotate rotation) implements KeyChange {
     @Override
     public StoredResult decide(CommandTransaction tx) {
-      Optional<DekId> active = KeyRing.of(tx).map(ring -> ring.active(rotation.purpose()).id());
+      Optional<DekId> active =
+          KeyRing.storedIn(tx).map(ring -> ring.active(rotation.purpose()).id());
       return active.equals(Optional.of(replacing))
           ? rotation.decide(tx)
-          : Refusal.of(CoreRefusal.KEY_ALREADY_ROTATED, replacing.value());
+          : Refusal.of(RefusalCode.KEY_ALREADY_ROTATED, replacing.value());
     }
 
     @Override
@@ -301,21 +289,21 @@ public sealed interface KeyChange extends Command {
      */
     @Override
     public StoredResult decide(CommandTransaction tx) {
-      Optional<KeyRing> ring = KeyRing.of(tx).filter(it -> it.find(key).isPresent());
+      Optional<KeyRing> ring = KeyRing.storedIn(tx).filter(it -> it.find(key).isPresent());
       if (ring.isEmpty()) {
         return KeyTable.isRetired(tx, key)
             ? tx.done()
-            : Refusal.of(CoreRefusal.KEY_NOT_IN_RING, key.value());
+            : Refusal.of(RefusalCode.KEY_NOT_IN_RING, key.value());
       }
       if (key.equals(ring.get().activeStorage())) {
-        return Refusal.of(CoreRefusal.STORAGE_KEY_ACTIVE, key.value());
+        return Refusal.of(RefusalCode.STORAGE_KEY_ACTIVE, key.value());
       }
       if (key.equals(ring.get().activeRaft())) {
-        return Refusal.of(CoreRefusal.RAFT_KEY_ACTIVE, key.value());
+        return Refusal.of(RefusalCode.RAFT_KEY_ACTIVE, key.value());
       }
       long ciphertexts = KeyTable.ciphertextsUnder(tx, key);
       if (ciphertexts > 0) {
-        return Refusal.of(CoreRefusal.KEY_HAS_CIPHERTEXTS, key.value(), ciphertexts);
+        return Refusal.of(RefusalCode.KEY_HAS_CIPHERTEXTS, key.value(), ciphertexts);
       }
       KeyTable.put(tx, ring.get().without(key));
       KeyTable.markRetired(tx, key);
@@ -334,7 +322,21 @@ public sealed interface KeyChange extends Command {
 
   /** Reads a rotation that does not name its KEK, or a rewrap. The two share an opcode. */
   static Command readRotateOrRewrap(ByteReader in) {
-    return Rotate.readOrRewrap(in, Optional.empty());
+    return readRotateOrRewrap(in, Optional.empty());
+  }
+
+  private static Command readRotateOrRewrap(ByteReader in, Optional<KekId> kek) {
+    CreatedAt createdAt = KeyChangeCodec.readHeader(in);
+    int subtag = in.u8("kind");
+    if (subtag == KekChange.Rewrap.SUBTAG) {
+      return new KekChange.Rewrap(createdAt, in.list(in.u32("count"), KeyChangeCodec::readKey));
+    }
+    in.require(
+        subtag == Rotate.SUBTAG, CoreError.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", subtag);
+    DekId id = DekId.read(in);
+    Purpose purpose = Purpose.ofCode(in.u8("purpose"));
+    WrappedKey key = new WrappedKey(id, new WrappedDek(in.blob("wrapped")));
+    return new Rotate(createdAt, purpose, key, Registration.read(in), kek);
   }
 
   /** Reads a bootstrap or a rotation that names its KEK. */
@@ -345,7 +347,7 @@ public sealed interface KeyChange extends Command {
       return Bootstrap.readAtVersion(in, kek);
     }
     if (opcode == Opcode.ROTATE_OR_REWRAP.code()
-        && Rotate.readOrRewrap(in, kek) instanceof Rotate rotation) {
+        && readRotateOrRewrap(in, kek) instanceof Rotate rotation) {
       return rotation;
     }
     throw CoreError.ENTRY_MALFORMED.fault("Expected a bootstrap or a rotation.");
@@ -359,7 +361,7 @@ public sealed interface KeyChange extends Command {
           added.contains(writer.dek())
               ? new Register(writer).decide(tx)
               : Refusal.of(
-                  CoreRefusal.WRITER_KEY_NOT_ADDED, writer.node().bits(), writer.dek().value());
+                  RefusalCode.WRITER_KEY_NOT_ADDED, writer.node().bits(), writer.dek().value());
       if (result instanceof Refusal) {
         return result;
       }
@@ -369,7 +371,7 @@ public sealed interface KeyChange extends Command {
 
   private static Refusal conflict(RingKey existing, RingKey proposed) {
     return existing.id().equals(proposed.id())
-        ? Refusal.of(CoreRefusal.KEY_ID_IN_USE, proposed.id().value())
-        : Refusal.of(CoreRefusal.KEY_BYTES_IN_USE, proposed.id().value(), existing.id().value());
+        ? Refusal.of(RefusalCode.KEY_ID_IN_USE, proposed.id().value())
+        : Refusal.of(RefusalCode.KEY_BYTES_IN_USE, proposed.id().value(), existing.id().value());
   }
 }

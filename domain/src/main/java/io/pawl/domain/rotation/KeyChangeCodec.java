@@ -28,8 +28,9 @@ import java.util.Optional;
  * 13 retire     version u8 = 2 | dek_id u32
  * 14 schedule   version u8 = 2 | period_ms u64
  * 15 automatic  version u8 = 2 | dek_id u32 of the key to replace | rotate, with its opcode
- * 17 initialize cluster_version u16, at least 2 | bootstrap, without its opcode
- * 22 under KEK  version u8 = 2 | kek_id u32 | initialize or rotate, with its opcode
+ * 17 bootstrap at version
+ *               cluster_version u16, at least 2 | bootstrap, without its opcode
+ * 22 under KEK  version u8 = 2 | kek_id u32 | bootstrap at version or rotate, with its opcode
  * 23 replace    version u8 = 2 | kek_id u32 of the old KEK | kek_id u32 | rewrap, with its opcode
  * 24 release    version u8 = 2 | kek_id u32
  * </pre>

@@ -7,11 +7,10 @@ import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.CoreRefusal;
 import io.pawl.domain.machine.Refusal;
+import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
-import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.Map;
@@ -35,10 +34,12 @@ public final class KeyTable {
 
   /** Looks up a key, whether or not it is active. */
   public static Optional<RingKey> get(State state, DekId id) {
-    return KeyRing.of(state).flatMap(ring -> ring.find(id));
+    return KeyRing.storedIn(state).flatMap(ring -> ring.find(id));
   }
 
-  /** The key that encrypts new data. Cheaper than {@link KeyRing#of}, which decodes every key. */
+  /**
+   * The key that encrypts new data. Cheaper than {@link KeyRing#storedIn}, which decodes every key.
+   */
   public static Optional<DekId> activeStorageKey(State state) {
     return state.get(KeyRingCodec.KEY).map(KeyRingCodec::activeStorage);
   }
@@ -47,14 +48,14 @@ public final class KeyTable {
    * Returns a refusal unless this is the active storage key. Commands check this before they store
    * an envelope, so that no new data is stored under an old key.
    */
-  public static Optional<StoredResult> refusalUnlessActive(State state, DekId key) {
+  public static Optional<Refusal> refusalUnlessActive(State state, DekId key) {
     Optional<DekId> active = activeStorageKey(state);
     if (active.isEmpty()) {
-      return Optional.of(Refusal.of(CoreRefusal.NO_ACTIVE_KEY, key.value()));
+      return Optional.of(Refusal.of(RefusalCode.NO_ACTIVE_KEY, key.value()));
     }
     return active.get().equals(key)
         ? Optional.empty()
-        : Optional.of(Refusal.of(CoreRefusal.KEY_REPLACED, key.value(), active.get().value()));
+        : Optional.of(Refusal.of(RefusalCode.KEY_REPLACED, key.value(), active.get().value()));
   }
 
   /** Whether an id is unavailable for new keys. */
@@ -83,7 +84,7 @@ public final class KeyTable {
 
   /** How many stored envelopes have yet to be re-encrypted under the active storage key. */
   public static long ciphertextsUnderOldKeys(State state) {
-    return KeyRing.of(state).stream()
+    return KeyRing.storedIn(state).stream()
         .flatMap(ring -> ring.keys().stream().filter(key -> !key.id().equals(ring.activeStorage())))
         .filter(key -> key.purpose() == Purpose.STORAGE)
         .mapToLong(key -> ciphertextsUnder(state, key.id()))

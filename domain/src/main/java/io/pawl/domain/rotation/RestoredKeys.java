@@ -32,7 +32,7 @@ public final class RestoredKeys {
    */
   public static void activate(
       CommandTransaction tx, KeyChange.Bootstrap newKeys, ClusterId origin) {
-    KeyRing backup = KeyRing.of(tx).orElseThrow().restoredFrom(origin);
+    KeyRing backup = KeyRing.storedIn(tx).orElseThrow().restoredFrom(origin);
     List<RingKey> inherited = backup.keys();
     List<RingKey> keys = new ArrayList<>(inherited);
     keys.add(

@@ -7,8 +7,7 @@ import io.pawl.domain.dispatch.Commands;
 import io.pawl.domain.dispatch.StateTable;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.CoreRefusal;
-import io.pawl.domain.machine.Rows;
+import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.util.SortedSet;
@@ -44,13 +43,13 @@ public final class Formats {
   /** The prefix of every table. */
   public static SortedSet<String> tables() {
     return Stream.of(StateTable.values())
-        .map(table -> Rows.string(table.prefix()))
+        .map(table -> table.prefix().decodeUtf8().orElseThrow())
         .collect(toCollection(TreeSet::new));
   }
 
   /** Returns the prefix of the table that a row belongs to. */
   public static String tableOf(Bytes key) {
-    return Rows.string(StateTable.of(key).prefix());
+    return StateTable.of(key).prefix().decodeUtf8().orElseThrow();
   }
 
   /** Decodes a row as the offline tools do. */
@@ -59,7 +58,7 @@ public final class Formats {
   }
 
   /** The number under which a refusal is stored. */
-  public static int codeOf(CoreRefusal refusal) {
+  public static int codeOf(RefusalCode refusal) {
     return refusal.code();
   }
 }

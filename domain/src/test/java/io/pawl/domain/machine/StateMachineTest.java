@@ -41,7 +41,7 @@ class StateMachineTest {
         tx -> {
           tx.add(TOTAL, amount);
           if (tx.counter(TOTAL) > 100) {
-            tx.refuse(Refusal.of(CoreRefusal.READS_CHANGED));
+            tx.refuse(Refusal.of(RefusalCode.READS_CHANGED));
           }
         });
   }

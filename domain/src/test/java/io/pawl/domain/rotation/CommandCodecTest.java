@@ -14,9 +14,12 @@ import io.pawl.domain.dispatch.Commands;
 import io.pawl.domain.dispatch.StateTable;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Opcode;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.util.List;
+import java.util.stream.Stream;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -27,6 +30,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Domain(DomainArbitraries.class)
 class CommandCodecTest {
+
+  @Example
+  void every_opcode_has_its_own_code() {
+    assertThat(Stream.of(Opcode.values()).map(Opcode::code)).doesNotHaveDuplicates();
+  }
 
   @Property
   void a_command_round_trips(@ForAll @Size(5) List<Command> commands) {

@@ -41,7 +41,7 @@ class FullRingRestoreTest {
     restore(FIRST_NEW_ID);
 
     assertThat(retiredKeys()).hasSize(retired);
-    assertThat(KeyRing.of(machine.view()).orElseThrow().isFull()).isTrue();
+    assertThat(KeyRing.storedIn(machine.view()).orElseThrow().isFull()).isTrue();
   }
 
   @Test

@@ -13,8 +13,8 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.CoreRefusal;
 import io.pawl.domain.machine.Refusal;
+import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Upgrade;
 import java.util.List;
@@ -84,10 +84,10 @@ class KekChangeTest {
   }
 
   private static Result kekChanged() {
-    return Refusal.of(CoreRefusal.KEK_CHANGED).toResult();
+    return Refusal.of(RefusalCode.KEK_CHANGED).toResult();
   }
 
   private KekHistory history() {
-    return KeyRing.of(machine.view()).flatMap(KeyRing::kek).orElseThrow();
+    return KeyRing.storedIn(machine.view()).flatMap(KeyRing::kek).orElseThrow();
   }
 }

@@ -24,9 +24,9 @@ import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.CoreRefusal;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Refusal;
+import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.machine.Result.Refused;
 import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.registry.Registration;
@@ -66,16 +66,16 @@ class KeyChangeTest {
 
     assertThat(machine.view().clusterVersion()).isEqualTo(ClusterVersion.MINIMUM);
     assertThat(WriterTable.get(machine.view(), writer.rowKey())).isPresent();
-    assertRefused(bootstrap(NEXT, RAFT), CoreRefusal.ALREADY_BOOTSTRAPPED, 7, 8);
+    assertRefused(bootstrap(NEXT, RAFT), RefusalCode.ALREADY_BOOTSTRAPPED, 7, 8);
   }
 
   @Test
   void an_invalid_bootstrap_leaves_no_key_ring() {
-    assertRefused(bootstrap(RAFT, RAFT), CoreRefusal.KEY_ID_IN_USE, 8);
+    assertRefused(bootstrap(RAFT, RAFT), RefusalCode.KEY_ID_IN_USE, 8);
     assertRefused(
         new Bootstrap(
             TIME, key(STORAGE), EMPTY_RAFT, List.of(), ClusterVersion.INITIAL, Optional.empty()),
-        CoreRefusal.KEY_EMPTY,
+        RefusalCode.KEY_EMPTY,
         8);
     assertRefused(
         new Bootstrap(
@@ -85,7 +85,7 @@ class KeyChangeTest {
             List.of(),
             ClusterVersion.INITIAL,
             Optional.empty()),
-        CoreRefusal.KEY_BYTES_IN_USE,
+        RefusalCode.KEY_BYTES_IN_USE,
         8,
         7);
     assertRefused(
@@ -96,21 +96,21 @@ class KeyChangeTest {
             List.of(registration(NEXT, 1)),
             ClusterVersion.INITIAL,
             Optional.empty()),
-        CoreRefusal.WRITER_KEY_NOT_ADDED,
+        RefusalCode.WRITER_KEY_NOT_ADDED,
         0xabcd,
         9);
 
-    assertRefused(rotation(Purpose.RAFT, NEXT), CoreRefusal.NOT_BOOTSTRAPPED);
-    assertRefused(rewrap(key(RAFT)), CoreRefusal.NOT_BOOTSTRAPPED);
+    assertRefused(rotation(Purpose.RAFT, NEXT), RefusalCode.NOT_BOOTSTRAPPED);
+    assertRefused(rewrap(key(RAFT)), RefusalCode.NOT_BOOTSTRAPPED);
   }
 
   @Test
   void a_rewrap_needs_distinct_bytes_for_exactly_the_keys_in_the_ring() {
     machine.execute(bootstrap(STORAGE, RAFT));
 
-    assertRefused(rewrap(key(NEXT)), CoreRefusal.KEY_RING_CHANGED, 2, 2);
-    assertRefused(rewrap(EMPTY_RAFT), CoreRefusal.KEY_EMPTY, 8);
-    assertRefused(rewrap(RAFT_AS_STORAGE), CoreRefusal.REWRAP_DUPLICATE);
+    assertRefused(rewrap(key(NEXT)), RefusalCode.KEY_RING_CHANGED, 2, 2);
+    assertRefused(rewrap(EMPTY_RAFT), RefusalCode.KEY_EMPTY, 8);
+    assertRefused(rewrap(RAFT_AS_STORAGE), RefusalCode.REWRAP_DUPLICATE);
     machine.execute(rewrap(new WrappedKey(RAFT, key(NEXT).wrapped()))).orThrow();
 
     assertThat(KeyTable.get(machine.view(), RAFT).map(RingKey::wrapped))
@@ -125,7 +125,7 @@ class KeyChangeTest {
 
     assertRefused(
         new AutoRotate(RAFT, rotation(Purpose.RAFT, new DekId(10))),
-        CoreRefusal.KEY_ALREADY_ROTATED,
+        RefusalCode.KEY_ALREADY_ROTATED,
         8);
   }
 
@@ -160,7 +160,7 @@ class KeyChangeTest {
     machine.restore(bootstrap(NEXT, new DekId(10)), first);
     machine.restore(bootstrap(new DekId(11), new DekId(12)), second);
 
-    assertThat(KeyRing.of(machine.view()).orElseThrow().keys())
+    assertThat(KeyRing.storedIn(machine.view()).orElseThrow().keys())
         .extracting(key -> key.origin().orElse(null))
         .containsExactly(first, first, second, second, null, null);
   }
@@ -229,7 +229,7 @@ class KeyChangeTest {
     return new Rewrap(TIME, List.of(key(STORAGE), second));
   }
 
-  private void assertRefused(Command command, CoreRefusal code, long... arguments) {
+  private void assertRefused(Command command, RefusalCode code, long... arguments) {
     assertThat(machine.execute(command)).isEqualTo(Refusal.of(code, arguments).toResult());
   }
 }

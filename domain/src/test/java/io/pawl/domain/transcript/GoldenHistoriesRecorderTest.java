@@ -410,7 +410,7 @@ class GoldenHistoriesRecorderTest {
     rewraps++;
     return new Rewrap(
         TIME,
-        KeyRing.of(history.state()).orElseThrow().keys().stream()
+        KeyRing.storedIn(history.state()).orElseThrow().keys().stream()
             .map(key -> wrapped(key.id(), Bytes.utf8(rewraps + "/" + key.id().value())))
             .toList());
   }

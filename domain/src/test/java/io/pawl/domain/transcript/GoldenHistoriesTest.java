@@ -11,7 +11,7 @@ import com.google.common.io.MoreFiles;
 import io.pawl.domain.arbitrary.Formats;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.CoreRefusal;
+import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.transcript.GoldenHistory.Step;
 import io.pawl.domain.wire.ByteWriter;
@@ -35,17 +35,17 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class GoldenHistoriesTest {
   /** The histories have these, but no row holds their codes, because a retry can succeed. */
-  private static final ImmutableSet<CoreRefusal> NEVER_STORED =
+  private static final ImmutableSet<RefusalCode> NEVER_STORED =
       ImmutableSet.of(
-          CoreRefusal.KEY_REPLACED,
-          CoreRefusal.NO_ACTIVE_KEY,
-          CoreRefusal.KEK_CHANGED,
-          CoreRefusal.KEY_ALREADY_ROTATED);
+          RefusalCode.KEY_REPLACED,
+          RefusalCode.NO_ACTIVE_KEY,
+          RefusalCode.KEK_CHANGED,
+          RefusalCode.KEY_ALREADY_ROTATED);
 
   /** These need thousands of keys or megabytes of rows. */
-  private static final ImmutableSet<CoreRefusal> TOO_LARGE_TO_RECORD =
+  private static final ImmutableSet<RefusalCode> TOO_LARGE_TO_RECORD =
       ImmutableSet.of(
-          CoreRefusal.KEY_RING_FULL, CoreRefusal.ROW_TOO_LARGE, CoreRefusal.CHANGES_TOO_LARGE);
+          RefusalCode.KEY_RING_FULL, RefusalCode.ROW_TOO_LARGE, RefusalCode.CHANGES_TOO_LARGE);
 
   @ParameterizedTest
   @MethodSource("io.pawl.domain.transcript.GoldenHistory#transcripts")
@@ -79,7 +79,7 @@ class GoldenHistoriesTest {
             .map(row -> row.getValue().prefix(3))
             .collect(toSet());
 
-    assertThat(CoreRefusal.values())
+    assertThat(RefusalCode.values())
         .filteredOn(refusal -> !kindsAndCodes.contains(kindAndCodeOf(refusal)))
         .containsExactlyInAnyOrderElementsOf(Sets.union(NEVER_STORED, TOO_LARGE_TO_RECORD));
   }
@@ -95,7 +95,7 @@ class GoldenHistoriesTest {
     assertThat(TOO_LARGE_TO_RECORD).map(Formats::codeOf).containsExactly(46, 137, 138);
   }
 
-  private static Bytes kindAndCodeOf(CoreRefusal refusal) {
+  private static Bytes kindAndCodeOf(RefusalCode refusal) {
     return new ByteWriter().u8(2).u16(Formats.codeOf(refusal)).toBytes();
   }
 

@@ -11,16 +11,15 @@ import io.pawl.domain.registry.NodeName;
  * @param id the node name plus a random suffix that is unique to the data directory, such as {@code
  *     n1-5f2a9c41}
  * @param address the Raft address, as {@code HOST:PORT}
- * @param clientAddress the address for HTTP requests from members and operators, as {@code
- *     HOST:PORT}
+ * @param httpAddress the address for HTTP requests from members and operators, as {@code HOST:PORT}
  */
-public record Member(String id, String address, String clientAddress) {
+public record Member(String id, String address, String httpAddress) {
   private static final char SEPARATOR = '-';
 
   public Member {
     checkArgument(id.lastIndexOf(SEPARATOR) > 0, "Invalid member id '%s'.", id);
     checkArgument(
-        !address.isEmpty() && !clientAddress.isEmpty(),
+        !address.isEmpty() && !httpAddress.isEmpty(),
         "Member %s must have a Raft address and an HTTP address.",
         id);
   }

@@ -25,10 +25,6 @@ public record RowCount(long count, long limit, long overhead) {
 
   /** How many rows can be added before writes stop. Negative if there are already too many. */
   public long roomForWrites() {
-    return Math.min(limit - count, limitPlus(OVERHEAD_PERCENT) - total());
-  }
-
-  public long limitPlus(int percent) {
-    return limit + limit * percent / 100;
+    return Math.min(limit - count, limit + limit * OVERHEAD_PERCENT / 100 - total());
   }
 }

@@ -23,7 +23,7 @@ import java.util.function.IntConsumer;
  *       use different engines cannot decide differently.
  *   <li>One log entry can change the registry, the keys and any other table, and all of those
  *       changes must be committed atomically with the entry's position. Because all of them are
- *       rows in the same map, a single {@link #commit} does that, and a new feature needs no change
+ *       rows in the same map, a single {@link #commit} does that, and a new table needs no change
  *       to any engine.
  * </ul>
  *

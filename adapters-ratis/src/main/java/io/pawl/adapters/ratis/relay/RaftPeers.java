@@ -13,7 +13,7 @@ public final class RaftPeers {
     return RaftPeer.newBuilder()
         .setId(member.id())
         .setAddress(member.address())
-        .setClientAddress(member.clientAddress())
+        .setClientAddress(member.httpAddress())
         .build();
   }
 

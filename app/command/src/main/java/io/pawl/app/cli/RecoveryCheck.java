@@ -75,13 +75,13 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
     return cluster.reachable().stream()
         .map(MemberStatus::member)
         .filter(other -> !other.equals(member.member()))
-        .map(Member::clientAddress)
+        .map(Member::httpAddress)
         .toList();
   }
 
   /** Lists a member's URL, and then the others that were asked, in the syntax of {@code --addr}. */
   String urlsStartingWith(MemberStatus member) {
-    String first = cluster.urls().get(0).getScheme() + "://" + member.member().clientAddress();
+    String first = cluster.urls().get(0).getScheme() + "://" + member.member().httpAddress();
     return Stream.concat(Stream.of(first), survey.urls().stream().map(URI::toString))
         .distinct()
         .collect(joining(","));

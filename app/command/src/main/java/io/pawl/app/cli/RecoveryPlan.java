@@ -49,7 +49,7 @@ record RecoveryPlan(
     check.requireNoSuccessor(best);
     return new RecoveryPlan(
         best.member().node(),
-        best.member().clientAddress(),
+        best.member().httpAddress(),
         check.urlsStartingWith(best),
         best.log().last(),
         check.missing(),

@@ -46,7 +46,7 @@ public record Member(
     return new Member(
         report.member().id(),
         report.member().node(),
-        report.member().clientAddress(),
+        report.member().httpAddress(),
         report.status().map(Member::statusOf),
         isConfirmed);
   }

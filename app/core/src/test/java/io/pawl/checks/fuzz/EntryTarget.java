@@ -164,7 +164,7 @@ final class EntryTarget implements FuzzTarget {
       stored.add(Envelope.decode(envelope).orElseThrow().dek());
     }
     Multiset<DekId> counted = HashMultiset.create();
-    for (RingKey key : KeyRing.of(state).map(KeyRing::keys).orElse(List.of())) {
+    for (RingKey key : KeyRing.storedIn(state).map(KeyRing::keys).orElse(List.of())) {
       counted.add(key.id(), Math.toIntExact(KeyTable.ciphertextsUnder(state, key.id())));
     }
     assertThat(counted).as("The number of envelopes under each key").isEqualTo(stored);

@@ -62,7 +62,7 @@ record SimulatedPeers(
 
   @Override
   public String url(Member member) {
-    return member.clientAddress();
+    return member.httpAddress();
   }
 
   private <T> CompletableFuture<T> callOnceCurrent(Member member, Function<Replica, T> handler) {

@@ -60,7 +60,7 @@ record JoinClient(NodeResources node) {
   /** Whether a peer's cluster has a quorum. */
   boolean isServing(MemberStatus peer) {
     return node.peers()
-        .keyRing(peer.member().clientAddress())
+        .keyRing(peer.member().httpAddress())
         .handle((ring, failure) -> failure == null)
         .join();
   }
@@ -71,7 +71,7 @@ record JoinClient(NodeResources node) {
    */
   Optional<String> nameConflict(MemberStatus peer) {
     try {
-      return node.peers().members(peer.member().clientAddress()).join().members().stream()
+      return node.peers().members(peer.member().httpAddress()).join().members().stream()
           .filter(member -> member.name().equals(node.settings().name().value()))
           .findFirst()
           .flatMap(this::conflictWith);
@@ -100,10 +100,10 @@ record JoinClient(NodeResources node) {
    *     be unwrapped
    */
   boolean verify(MemberStatus peer) {
-    String subject = "The cluster at " + peer.member().clientAddress();
+    String subject = "The cluster at " + peer.member().httpAddress();
     peer.versions().cluster().requireSupported(subject);
     try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(peer.cluster()))) {
-      MemberApi.Ring response = node.peers().keyRing(peer.member().clientAddress()).join();
+      MemberApi.Ring response = node.peers().keyRing(peer.member().httpAddress()).join();
       response.kind().ifPresent(kind -> DatabaseKind.requireSupported(kind, subject));
       Optional<KeyRing> ring = response.ring().map(it -> KeyRingCodec.decode(it).orElseThrow());
       if (ring.isEmpty()) {
@@ -133,7 +133,7 @@ record JoinClient(NodeResources node) {
         new MemberApi.JoinRequest(
             identity.cluster(),
             self.id(),
-            self.clientAddress(),
+            self.httpAddress(),
             self.address(),
             identity.accepted(),
             ClusterVersion.SUPPORTED.value());
@@ -226,7 +226,7 @@ record JoinClient(NodeResources node) {
             status ->
                 status.member().id().equals(peer.id())
                     ? node.peers()
-                        .join(peer.clientAddress(), request, List.of())
+                        .join(peer.httpAddress(), request, List.of())
                         .thenApply(accepted -> false)
                     : CompletableFuture.completedFuture(false))
         .exceptionally(

@@ -71,7 +71,7 @@ final class KekOrderCheck {
    */
   private void onceRingExists() {
     if (!hasPassed) {
-      Optional<KeyRing> ring = KeyRing.of(stored);
+      Optional<KeyRing> ring = KeyRing.storedIn(stored);
       ring.ifPresent(new KekChoice(node.kek(), member.clusterId())::requireOrder);
       hasPassed = ring.isPresent();
     }

@@ -79,7 +79,7 @@ final class RecoverySurvey implements RollCall.Network {
     requireNoOwnQuorum();
     Set<String> addresses = node.addressesOf(surveyOf(List.of()).members());
     addresses.addAll(morePeers);
-    addresses.remove(self.member().clientAddress());
+    addresses.remove(self.member().httpAddress());
     Map<String, CompletableFuture<MemberStatus>> requests =
         Maps.toMap(addresses, address -> node.peers().status(address, timeout));
     Map<String, Response> responses = new HashMap<>();

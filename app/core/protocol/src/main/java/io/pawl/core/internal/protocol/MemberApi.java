@@ -114,7 +114,7 @@ public final class MemberApi {
       return new MemberReport(
           status.member().node(),
           status.member().id(),
-          status.member().clientAddress(),
+          status.member().httpAddress(),
           status.member().address(),
           "up",
           Optional.empty(),
@@ -148,7 +148,7 @@ public final class MemberApi {
       return new MemberReport(
           member.node(),
           member.id(),
-          member.clientAddress(),
+          member.httpAddress(),
           member.address(),
           "down",
           Optional.of("Unreachable."),

@@ -109,7 +109,7 @@ public final class ScriptedPeers implements Peers {
 
   @Override
   public String url(Member member) {
-    return member.clientAddress();
+    return member.httpAddress();
   }
 
   private CompletableFuture<Peer> reach(Member member) {

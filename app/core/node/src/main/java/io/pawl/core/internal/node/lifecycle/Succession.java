@@ -55,7 +55,7 @@ public final class Succession {
   }
 
   private static boolean isSameNode(Member one, Member other) {
-    return one.node().equals(other.node()) && one.clientAddress().equals(other.clientAddress());
+    return one.node().equals(other.node()) && one.httpAddress().equals(other.httpAddress());
   }
 
   /** Fences the member, so that it does not resume after a restart while the successor is down. */

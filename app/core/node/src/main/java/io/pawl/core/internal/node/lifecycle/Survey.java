@@ -166,7 +166,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         .filter(member -> member.id().equals(id))
         .findFirst()
         .orElseThrow()
-        .clientAddress();
+        .httpAddress();
   }
 
   /** The promises that a recovery would get, if nothing changed meanwhile. */

@@ -94,7 +94,7 @@ public record ClusterObservation(
                         "Member %s %s. It listens on %s for HTTP and on %s for Raft.",
                         member.id(),
                         hasId(before, member) ? "has moved" : "was added",
-                        member.clientAddress(),
+                        member.httpAddress(),
                         member.address())));
   }
 
@@ -114,7 +114,7 @@ public record ClusterObservation(
       case REACHABLE -> info("Member %s is reachable again.", member.id());
       case SUSPENDED -> warn("Member %s is suspended. See its log.", member.id());
       case UNREACHABLE ->
-          warn("Member %s is unreachable at %s.", member.id(), member.clientAddress());
+          warn("Member %s is unreachable at %s.", member.id(), member.httpAddress());
     };
   }
 

@@ -76,7 +76,7 @@ public final class MemberMonitor {
             status,
             replica.consensus().log().members(),
             survey.get(),
-            KeyRing.of(replica.storage().storedState()),
+            KeyRing.storedIn(replica.storage().storedState()),
             pausedWork.get());
     // Until a member has first caught up, it may have only a fraction of the rows.
     boolean hasRows = problems.isEmpty() || latest().usage().isPresent();
@@ -107,8 +107,8 @@ public final class MemberMonitor {
     if (report.status().isPresent()) {
       return "%s is suspended.".formatted(member.node());
     }
-    String reason = whyUnreachable.apply(member.clientAddress()).map(": "::concat).orElse("");
-    return "%s is unreachable at %s%s.".formatted(member.node(), member.clientAddress(), reason);
+    String reason = whyUnreachable.apply(member.httpAddress()).map(": "::concat).orElse("");
+    return "%s is unreachable at %s%s.".formatted(member.node(), member.httpAddress(), reason);
   }
 
   /** Returns empty if the rows cannot be read, as while a snapshot is being installed. */

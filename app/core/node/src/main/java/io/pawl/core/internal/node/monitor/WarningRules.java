@@ -155,7 +155,7 @@ record WarningRules(Instant startedAt, Wording wording) {
         "%s is %s at %s. Check its log, and restart it before another member fails. Remove it only if its data is lost.",
         report.member().node(),
         report.status().isEmpty() ? "unreachable" : "suspended",
-        report.member().clientAddress());
+        report.member().httpAddress());
   }
 
   private static Optional<Warning> ofSize(int members, int configured) {

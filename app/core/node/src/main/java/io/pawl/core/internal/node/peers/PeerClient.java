@@ -50,7 +50,7 @@ public final class PeerClient implements Peers {
 
   @Override
   public CompletableFuture<MemberStatus> status(Member member) {
-    return status(member.clientAddress(), STATUS_TIMEOUT);
+    return status(member.httpAddress(), STATUS_TIMEOUT);
   }
 
   /**
@@ -111,7 +111,7 @@ public final class PeerClient implements Peers {
   public CompletableFuture<Optional<Long>> digest(Member member, long index) {
     PeerRequest request = PeerRequest.to(PeerRoute.DIGEST).with("index", index);
     return transport
-        .send(member.clientAddress(), request, STATUS_TIMEOUT, MemberApi.Digest.class)
+        .send(member.httpAddress(), request, STATUS_TIMEOUT, MemberApi.Digest.class)
         .thenApply(MemberApi.Digest::digest);
   }
 
@@ -119,14 +119,14 @@ public final class PeerClient implements Peers {
   public CompletableFuture<?> compact(Member member) {
     PeerRequest request = PeerRequest.to(PeerRoute.COMPACTION).with("member", member.id());
     return transport.send(
-        member.clientAddress(), request, COMPACTION_TIMEOUT, MemberApi.Compacted.class);
+        member.httpAddress(), request, COMPACTION_TIMEOUT, MemberApi.Compacted.class);
   }
 
   @Override
   public CompletableFuture<?> erase(Member member) {
     PeerRequest request = PeerRequest.to(PeerRoute.ERASURE).with("member", member.id());
     return transport.send(
-        member.clientAddress(), request, COMPACTION_TIMEOUT, MemberApi.Compacted.class);
+        member.httpAddress(), request, COMPACTION_TIMEOUT, MemberApi.Compacted.class);
   }
 
   @Override
@@ -134,7 +134,7 @@ public final class PeerClient implements Peers {
     PeerRequest request =
         PeerRequest.to(PeerRoute.ERASURE).with("member", member.id()).with("check", true);
     return transport.send(
-        member.clientAddress(), request, LOG_SCAN_TIMEOUT, MemberApi.Compacted.class);
+        member.httpAddress(), request, LOG_SCAN_TIMEOUT, MemberApi.Compacted.class);
   }
 
   @Override
@@ -142,7 +142,7 @@ public final class PeerClient implements Peers {
     PeerRequest request =
         PeerRequest.to(PeerRoute.KEY_NEEDED).with("key", key).with("member", member.id());
     return transport
-        .send(member.clientAddress(), request, LOG_SCAN_TIMEOUT, MemberApi.Needed.class)
+        .send(member.httpAddress(), request, LOG_SCAN_TIMEOUT, MemberApi.Needed.class)
         .thenApply(MemberApi.Needed::needed);
   }
 
@@ -170,11 +170,11 @@ public final class PeerClient implements Peers {
   public CompletableFuture<Promise> requestPromise(
       Member member, MemberApi.PromiseRequest recovery) {
     PeerRequest request = PeerRequest.to(PeerRoute.PROMISE, recovery);
-    return transport.send(member.clientAddress(), request, LOG_SCAN_TIMEOUT, Promise.class);
+    return transport.send(member.httpAddress(), request, LOG_SCAN_TIMEOUT, Promise.class);
   }
 
   @Override
   public String url(Member member) {
-    return transport.url(member.clientAddress());
+    return transport.url(member.httpAddress());
   }
 }

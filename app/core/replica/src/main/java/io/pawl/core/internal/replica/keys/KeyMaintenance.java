@@ -64,7 +64,7 @@ public final class KeyMaintenance {
   }
 
   private CompletableFuture<?> nextStep() {
-    return KeyRing.of(stored).isEmpty() && consensus.isLeader()
+    return KeyRing.storedIn(stored).isEmpty() && consensus.isLeader()
         ? raftCipher.bootstrap().map(consensus::proposeOwn).orElse(completedFuture(null))
         : adoptLatestKeys();
   }
@@ -86,7 +86,7 @@ public final class KeyMaintenance {
    * can append as soon as it is elected. May block on the KEK, but not on the log.
    */
   public CompletableFuture<?> adoptLatestKeys() {
-    Optional<KeyRing> ring = KeyRing.of(stored);
+    Optional<KeyRing> ring = KeyRing.storedIn(stored);
     if (ring.isEmpty()) {
       return completedFuture(null);
     }

@@ -13,13 +13,13 @@ import java.util.Optional;
  * The four rows that an {@link EncryptedStore} keeps for itself, and that its scans skip. Like the
  * rows with {@link SecretKeys}, they sort before every table.
  *
- * <p>The <em>layout</em> lists the tables with secret keys. The digest authenticates it, because
+ * <p>The <em>layout</em> names the rows whose keys are secret. The digest authenticates it, because
  * with a forged layout, a lookup would use the wrong stored key and miss an existing row.
  *
  * <pre>
  * "!!digest"   u64, the sum of the fingerprints of the state's rows; encrypted for "!!digest" | layout
  * "!!key"      the store's key, wrapped by the KEK
- * "!!layout"   version u8 = 2 | the secret tables, each: prefix_len u32 | prefix
+ * "!!layout"   version u8 = 2 | prefix_len u32 | the prefix of those rows
  * "!!ring"     the SHA-256 of the first key ring that the store has held; encrypted for "!!ring"
  * </pre>
  */

@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 
 /**
  * The reasons for which a command can be refused. The state stores a code and some numbers, so
- * never reuse a code, and never add, remove or reorder its numbers. A message can be reworded at
- * any time.
+ * never add, remove or reorder the numbers of a code. The gaps are retired codes, which must never
+ * be reused. A message can be reworded at any time.
  */
-public enum CoreRefusal {
+public enum RefusalCode {
   KEY_REPLACED(
       6,
       CoreError.KEY_REPLACED,
@@ -124,14 +124,14 @@ public enum CoreRefusal {
   /**
    * @param template refers to a number as {@code {label}} or {@code {label:hex}}
    */
-  CoreRefusal(int code, Sentinel sentinel, String template, String... labels) {
+  RefusalCode(int code, Sentinel sentinel, String template, String... labels) {
     this.code = code;
     this.sentinel = sentinel;
     this.template = template;
     this.labels = ImmutableList.copyOf(labels);
   }
 
-  static CoreRefusal ofCode(int code) {
+  static RefusalCode ofCode(int code) {
     return Stream.of(values())
         .filter(it -> it.code == code)
         .findFirst()
