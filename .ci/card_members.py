@@ -75,7 +75,7 @@ class Member:
     def __str__(self):
         return self.name
 
-    def start(self, jar, clustered=True):
+    def start(self, jar, clustered=True, overrides=None):
         settings = {
             "server.port": self.port,
             "pawl.kek": self.kek,
@@ -93,6 +93,7 @@ class Member:
                 "pawl.cluster.key": self.root / f"{self.name}.key",
                 "pawl.cluster.ca": self.root / "ca.pem",
             }
+        settings |= overrides or {}
         # The optimizing compiler costs more CPU time than it saves in so short a run.
         options = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xms128m", "-Xmx256m"]
         arguments = [f"--{name}={value}" for name, value in settings.items()]
@@ -108,10 +109,10 @@ class Member:
         self.logger.start()
         return self
 
-    def run(self, jar, clustered, status):
+    def run(self, jar, clustered, status, overrides=None):
         """Runs a process that must exit by itself, and returns its output."""
         start = self.log.stat().st_size if self.log.exists() else 0
-        actual = self.start(jar, clustered).process.wait(TIMEOUT_SECONDS)
+        actual = self.start(jar, clustered, overrides).process.wait(TIMEOUT_SECONDS)
         self.logger.join()
         check(actual == status, f"{self} has exited with {actual}, not {status}")
         return self.log.read_bytes()[start:].decode()

@@ -21,8 +21,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The HTTP API, which has <b>no authentication</b>. Each request waits for its transaction, so
- * Tomcat's thread pool limits how many run at once.
+ * The HTTP API. Every caller that {@link AccessControl} admits can read every card. Each request
+ * waits for its transaction, so Tomcat's thread pool limits how many run at once.
  */
 @RestController
 record CardController(Cards cards, PageSize pageSize) {
