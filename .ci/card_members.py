@@ -162,8 +162,9 @@ class Member:
         await_true(has_problem, f"{self} to report '{problem}'")
 
     def is_leader(self):
-        gauge = self.request("GET", "/actuator/metrics/pawl.leader").expect(200)
-        return gauge["measurements"][0]["value"] == 1
+        metrics = self.request("GET", "/actuator/prometheus")
+        check(metrics.status == 200, f"{self} has no metrics: {metrics}")
+        return "pawl_leader 1.0" in metrics.text.splitlines()
 
     def stop(self):
         self.process.terminate()

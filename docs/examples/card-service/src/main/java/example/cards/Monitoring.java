@@ -16,7 +16,7 @@ import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Reports the node's health to Actuator, and its metrics to Micrometer. */
+/** Reports the node's health to Actuator, and its metrics to Prometheus through Micrometer. */
 @Configuration
 class Monitoring {
   @Bean
@@ -59,6 +59,9 @@ class Monitoring {
       Gauge.builder("pawl.last.backup", () -> orNaN(node.metrics().lastBackup()))
           .register(registry);
       Gauge.builder("pawl.certificate.expiry", () -> orNaN(node.metrics().certificateExpiry()))
+          .register(registry);
+      Gauge.builder("pawl.ready", () -> node.health().isReady() ? 1 : 0).register(registry);
+      Gauge.builder("pawl.writes.refused", () -> node.health().writesRefused().isPresent() ? 1 : 0)
           .register(registry);
       for (Warning.Kind kind : Warning.Kind.values()) {
         Gauge.builder(
