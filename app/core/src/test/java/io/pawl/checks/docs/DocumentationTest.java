@@ -138,7 +138,6 @@ final class DocumentationTest {
   void every_code_block_in_a_guide_is_run_or_says_why_not() {
     String tests = sourcesMatching(".*Test\\.java");
     String ci = sourcesMatching("\\.ci/run");
-    List<String> deployed = blocksOfDeploymentTests();
     List<String> untested = new ArrayList<>();
     for (Page page : guides()) {
       for (Page.Block block : page.blocks()) {
@@ -146,7 +145,6 @@ final class DocumentationTest {
             switch (block.language()) {
               case "sh" -> !block.isRunnable() || tests.contains(page.path() + "\"");
               case "sh ci" -> ci.contains(page.path().toString());
-              case "sh deployment" -> deployed.contains(block.code());
               default -> LISTINGS.contains(block.language());
             };
         if (!covered) {
@@ -156,18 +154,6 @@ final class DocumentationTest {
     }
 
     assertThat(untested).as("See 'Write a guide' in docs/CONTRIBUTING.md").isEmpty();
-  }
-
-  /** Finds calls such as {@code kubernetesGuide("helm install")}, and returns their blocks. */
-  private static List<String> blocksOfDeploymentTests() {
-    return Pattern.compile("(\\w+)Guide\\(\\s*\"([^\"]+)\"\\)")
-        .matcher(sourcesMatching(".*/deployment/.*\\.java"))
-        .results()
-        .map(
-            call ->
-                Page.read(Path.of("docs/secrets", call.group(1) + ".md"))
-                    .commandsWith(call.group(2)))
-        .toList();
   }
 
   private static List<Page> guides() {
