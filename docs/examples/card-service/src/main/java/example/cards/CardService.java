@@ -39,8 +39,22 @@ public class CardService {
       Duration backupInterval,
       Cluster cluster) {}
 
+  /**
+   * A member's properties.
+   *
+   * @param advertised null if the other members reach this one at the addresses that it listens on
+   */
   record Cluster(
-      String name, String raft, String http, List<String> peers, Path cert, Path key, Path ca) {}
+      String name,
+      String raft,
+      String http,
+      Addresses advertised,
+      List<String> peers,
+      Path cert,
+      Path key,
+      Path ca) {}
+
+  record Addresses(String raft, String http) {}
 
   public static void main(String[] args) {
     SpringApplication.run(CardService.class, args);
@@ -65,6 +79,9 @@ public class CardService {
           .listen(cluster.raft(), cluster.http())
           .peers(cluster.peers().toArray(String[]::new))
           .tls(cluster.cert(), cluster.key(), cluster.ca());
+      if (cluster.advertised() != null) {
+        builder.advertise(cluster.advertised().raft(), cluster.advertised().http());
+      }
     }
     return builder.start();
   }
