@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a node and the {@code pawl} command with a KEK in Vault, or in an emulator of AWS KMS. */
-@Tag("clients")
+@Tag("external")
 final class KeyServicesTest {
   @TempDir private Path home;
 

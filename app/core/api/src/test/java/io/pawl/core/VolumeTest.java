@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tells a data directory from its copies on newly formatted volumes, which hand out the same inode
  * numbers in the same order. Mounting them requires root.
  */
-@Tag("clients")
+@Tag("external")
 @EnabledOnOs(value = LINUX, disabledReason = "Needs loop devices")
 final class VolumeTest {
   @TempDir Path home;

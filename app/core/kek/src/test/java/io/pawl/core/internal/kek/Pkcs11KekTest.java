@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the KEK contract against a token of SoftHSM2, which is Debian's package softhsm2. */
-@Tag("clients")
+@Tag("external")
 final class Pkcs11KekTest implements KekContract {
   private static final SoftToken TOKEN = createTokenWithKeys();
   private static final KeyBinding BINDING =

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The other tests make Vault refuse requests in each of its ways. Every refusal must count as an
  * outage, because a member that takes one for a wrong KEK exits or rebuilds its store.
  */
-@Tag("clients")
+@Tag("external")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class VaultKekTest implements KekContract {
   private static final KeyBinding BINDING = KeyBinding.ofStoreKey(new ClusterId(1, 2));

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * credentials. They therefore reach moto through a proxy, which tells them apart by the path of
  * their endpoint, and denies access as KMS would.
  */
-@Tag("clients")
+@Tag("external")
 final class AwsKmsKekTest extends KekOutageScenarios implements KekContract {
   private final HttpServer proxy =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
