@@ -34,14 +34,14 @@ jobs:
       - run: mvn -B -ntp verify
 
   all:
-    # The image includes Maven, Chromium and ChromeDriver.
+    # The image includes Maven.
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
         # The default steps, and those that a release also requires.
-        arguments: ["", core_alone, long_tests, getting_started cards runbook javadoc calls example property engine campaign kills release jdk_25]
+        arguments: ["", long_tests, getting_started cards runbook javadoc property engine kills release jdk_25]
     steps:
       - uses: actions/checkout@v5
         with:
