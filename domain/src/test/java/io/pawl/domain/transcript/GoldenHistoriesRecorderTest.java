@@ -325,6 +325,19 @@ class GoldenHistoriesRecorderTest {
     save("07-results");
   }
 
+  @Test
+  void former_keks() throws IOException {
+    explain("Former KEKs accumulate until a release, which releases all of them.");
+    accept(bootstrap(STORAGE, RAFT, FIRST_KEK));
+    accept(new Replace(FIRST_KEK, SECOND_KEK, rewrap()));
+    accept(new Replace(SECOND_KEK, THIRD_KEK, rewrap()));
+    accept(new Release(THIRD_KEK));
+
+    explain("If the members know the old KEK under another ID, both IDs become former ones.");
+    accept(new Replace(new KekId(0xd), new KekId(0xe), rewrap()));
+    save("08-former-keks");
+  }
+
   // Recording.
 
   private void explain(String comment) {
