@@ -15,7 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The file that identifies the member in a data directory. */
+/**
+ * The manifest, which identifies the member in a data directory.
+ *
+ * <p>The input is read both as the whole file and as its first line with a valid checksum, which a
+ * fuzzer could not guess. Without one, the directory is refused before the line is decoded.
+ */
 final class IdentityTarget implements FuzzTarget {
   private final Path data;
   private final Path file;
@@ -30,16 +35,25 @@ final class IdentityTarget implements FuzzTarget {
     original = Bytes.wrap(Files.readAllBytes(file));
   }
 
-  /** A file may lack the checksum on its second line, which a fuzzer could not guess. */
   @Override
   public List<Bytes> seeds() {
     String json = new String(original.toArray(), UTF_8).lines().findFirst().orElseThrow();
+    assertThat(withChecksum(Bytes.utf8(json))).isEqualTo(original);
     return List.of(original, Bytes.utf8(json));
   }
 
   @Override
   public void test(Bytes input) throws IOException {
-    Files.write(file, input.toArray());
+    open(input);
+    open(withChecksum(input));
+  }
+
+  private static Bytes withChecksum(Bytes line) {
+    return line.concat(Bytes.utf8("\n%08x\n".formatted(line.crc32c())));
+  }
+
+  private void open(Bytes manifest) throws IOException {
+    Files.write(file, manifest.toArray());
     Optional<DataDirectory> opened = Errors.unlessRejected(() -> DataDirectories.open(data));
     if (opened.isEmpty()) {
       return;
