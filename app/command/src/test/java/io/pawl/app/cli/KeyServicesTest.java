@@ -12,6 +12,8 @@ import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
 import io.pawl.core.internal.kek.Vault;
 import io.pawl.core.internal.kek.aws.Moto;
+import io.pawl.core.internal.protocol.tls.TestCa;
+import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.PortRange;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs a node and the {@code pawl} command with a KEK in Vault, or in an emulator of AWS KMS. */
 @Tag("external")
 final class KeyServicesTest {
+  private final String http = "127.0.0.1:" + PortRange.OF_THIS_JVM.next();
+
   @TempDir private Path home;
 
   @Test
@@ -33,7 +37,8 @@ final class KeyServicesTest {
     try (Vault vault = new Vault(home.resolve("vault"))) {
       vault.followGuide();
       String locator = vault.locator("pawl", Vault.GUIDE_TOKEN);
-      NodeBuilder builder = createClusterOfOne(KekSource.parse(locator));
+      TestCa members = new TestCa(home, "members");
+      NodeBuilder builder = createClusterOfOne(KekSource.parse(locator), members);
       Path backup = home.resolve("backup");
 
       try (Node node = builder.start()) {
@@ -41,12 +46,15 @@ final class KeyServicesTest {
 
         vault.pause();
         assertServes(node, "paused");
-        node.backUp(backup);
+        downloadBackup(backup, members);
         assertThatThrownBy(() -> join(node.database().keys().rotate(Purpose.STORAGE)))
             .hasMessageContainingAll("KEK_UNAVAILABLE", "did not respond within 3 seconds");
 
         vault.kill();
         assertServes(node, "killed");
+        Path unverified = home.resolve("unverified");
+        assertThatThrownBy(() -> node.backUp(unverified)).hasMessageContaining("KEK_UNAVAILABLE");
+        assertThat(unverified).doesNotExist();
       }
 
       for (String command : List.of("backup check", "inspect", "check-nonces")) {
@@ -134,15 +142,30 @@ final class KeyServicesTest {
   }
 
   /** Unlike a standalone node, a node with peers returns from its start before it is ready. */
-  private NodeBuilder createClusterOfOne(KekSource kek) {
-    String http = "127.0.0.1:" + PortRange.OF_THIS_JVM.next();
+  private NodeBuilder createClusterOfOne(KekSource kek, TestCa members) {
+    TlsFiles tls = members.issueForServer("n1");
     NodeBuilder builder =
         builder(kek)
             .name("n1")
             .listen("127.0.0.1:" + PortRange.OF_THIS_JVM.next(), http)
             .peers(http)
-            .allowAnyLocalUserToReadKeysAndDeleteRows();
+            .tls(tls.certificate(), tls.key(), members.file());
     return builder.database(builder.create());
+  }
+
+  private void downloadBackup(Path file, TestCa members) {
+    TlsFiles operator = members.issueForOperator("alice");
+    Output output =
+        Output.of(
+            "backup",
+            "create",
+            file.toString(),
+            Output.UNTIL_DEADLINE,
+            "--addr=https://" + http,
+            "--tls-ca=" + members.file(),
+            "--tls-cert=" + operator.certificate(),
+            "--tls-key=" + operator.key());
+    assertThat(output.code()).as("%s", output).isZero();
   }
 
   private Node startReady(KekSource kek) {
