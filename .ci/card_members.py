@@ -7,6 +7,7 @@ import os
 import re
 import shutil
 import socket
+import ssl
 import subprocess
 import threading
 import time
@@ -177,10 +178,18 @@ class Member:
             self.process.wait()
             self.logger.join()
 
-    def request(self, method, path, body=None, headers=None):
+    def request_as(self, caller, host, method, path):
+        """Sends a request over TLS, with the certificate and the key that have the caller's name."""
+        tls = ssl.create_default_context(cafile=self.root / "ca.pem")
+        tls.check_hostname = False
+        tls.load_cert_chain(self.root / f"{caller}.pem", self.root / f"{caller}.key")
+        connection = http.client.HTTPSConnection(host, self.port, timeout=60, context=tls)
+        return self.request(method, path, connection=connection)
+
+    def request(self, method, path, body=None, headers=None, connection=None):
         content = json.dumps(body) if isinstance(body, dict) else body
         headers = {"Content-Type": "application/json", **(headers or {})}
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
+        connection = connection or http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
         try:
             connection.request(method, path, content, headers)
             response = connection.getresponse()
@@ -206,22 +215,29 @@ def free_ports(count):
     raise AssertionError("Too few ports from 7400 to 7999 are free")
 
 
-def issue_certificates(directory, names):
-    def issue(name, options):
-        command = (
-            "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -days 1"
-            f" -subj /CN={name} -keyout {name}.key -out {name}.pem {options}"
+def issue(directory, name, issuer=None, is_ca=False):
+    """Writes NAME.key, and NAME.pem with a certificate that is self-signed unless it has an issuer."""
+    command = (
+        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -days 1"
+        f" -subj /CN={name} -keyout {name}.key -out {name}.pem"
+    )
+    if issuer:
+        command += f" -CA {issuer}.pem -CAkey {issuer}.key"
+    if is_ca:
+        command += " -addext keyUsage=critical,keyCertSign"
+    else:
+        command += (
+            " -addext basicConstraints=critical,CA:FALSE"
+            " -addext extendedKeyUsage=serverAuth,clientAuth -addext subjectAltName=IP:127.0.0.1"
         )
-        result = subprocess.run(command.split(), cwd=directory, capture_output=True, text=True)
-        check(result.returncode == 0, result.stderr)
+    result = subprocess.run(command.split(), cwd=directory, capture_output=True, text=True)
+    check(result.returncode == 0, result.stderr)
 
-    issue("ca", "-addext keyUsage=critical,keyCertSign")
+
+def issue_certificates(directory, names):
+    issue(directory, "ca", is_ca=True)
     for name in names:
-        issue(
-            name,
-            "-CA ca.pem -CAkey ca.key -addext basicConstraints=critical,CA:FALSE"
-            " -addext extendedKeyUsage=serverAuth,clientAuth -addext subjectAltName=IP:127.0.0.1",
-        )
+        issue(directory, name, issuer="ca")
 
 
 def find_card_numbers(directory):

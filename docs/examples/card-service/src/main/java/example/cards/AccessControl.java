@@ -8,10 +8,13 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.cert.X509Certificate;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -26,8 +29,10 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * Denies access by default. The service starts in one of two configurations, and in no other:
  *
  * <ul>
- *   <li><b>With mutual TLS,</b> on any address. The web server authenticates each caller during the
- *       handshake, so a request without a certificate from the callers' CA never arrives here.
+ *   <li><b>With mutual TLS,</b> on any address. The web server verifies each caller's certificate
+ *       during the handshake. It also accepts one from a subordinate CA, which the members' CA may
+ *       be, or from the trust store of another host name. This filter admits only a certificate
+ *       that a callers' CA has itself issued.
  *   <li><b>On loopback,</b> where every local process is a caller. This filter then refuses other
  *       host names, because a web page could point its own name at the loopback address.
  * </ul>
@@ -36,6 +41,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 @EnableConfigurationProperties(AccessControl.Server.class)
 class AccessControl extends OncePerRequestFilter {
   private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "127.0.0.1");
+  private static final String CERTIFICATE_CHAIN = "jakarta.servlet.request.X509Certificate";
 
   /** The properties of Spring Boot's web server that decide who can call it. */
   @ConfigurationProperties("server")
@@ -49,23 +55,33 @@ class AccessControl extends OncePerRequestFilter {
      * Empty unless every caller must present a certificate. A bundle without a trust store does not
      * count, because the server would accept certificates from every CA that the JDK trusts.
      */
-    Optional<KeyStore> callersCas(SslBundles bundles) {
+    List<X509Certificate> callersCas(SslBundles bundles) throws KeyStoreException {
       if (!Ssl.isEnabled(ssl)
           || ssl.getClientAuth() != Ssl.ClientAuth.NEED
           || ssl.getBundle() == null) {
-        return Optional.empty();
+        return List.of();
       }
-      return Optional.ofNullable(bundles.getBundle(ssl.getBundle()).getStores().getTrustStore());
+      KeyStore trusted = bundles.getBundle(ssl.getBundle()).getStores().getTrustStore();
+      if (trusted == null) {
+        return List.of();
+      }
+      List<X509Certificate> cas = new ArrayList<>();
+      for (String alias : Collections.list(trusted.aliases())) {
+        if (trusted.getCertificate(alias) instanceof X509Certificate ca) {
+          cas.add(ca);
+        }
+      }
+      return cas;
     }
   }
 
-  private final boolean hasMutualTls;
+  /** Empty without mutual TLS. */
+  private final List<X509Certificate> callersCas;
 
   AccessControl(Server server, SslBundles bundles, CardService.Settings pawl)
       throws IOException, KeyStoreException {
-    Optional<KeyStore> callersCas = server.callersCas(bundles);
-    hasMutualTls = callersCas.isPresent();
-    if (!hasMutualTls && !server.isOnLoopback()) {
+    callersCas = server.callersCas(bundles);
+    if (callersCas.isEmpty() && !server.isOnLoopback()) {
       throw new InvalidConfigurationPropertyValueException(
           "server.address",
           server.address(),
@@ -73,16 +89,15 @@ class AccessControl extends OncePerRequestFilter {
               + " server.ssl.client-auth=need, and server.ssl.bundle to a bundle whose trust store"
               + " holds the callers' CA. Or listen on 127.0.0.1.");
     }
-    if (hasMutualTls && pawl.cluster() != null) {
-      requireSeparateCas(callersCas.get(), pawl.cluster().ca());
+    if (pawl.cluster() != null) {
+      requireSeparateCas(pawl.cluster().ca());
     }
   }
 
   /** Pawl takes any certificate from the members' CA for a member's or an operator's. */
-  private static void requireSeparateCas(KeyStore callersCas, Path membersCaFile)
-      throws IOException, KeyStoreException {
+  private void requireSeparateCas(Path membersCaFile) throws IOException {
     for (X509Certificate membersCa : PemContent.load(membersCaFile).getCertificates()) {
-      if (callersCas.getCertificateAlias(membersCa) != null) {
+      if (callersCas.stream().anyMatch(ca -> ca.getPublicKey().equals(membersCa.getPublicKey()))) {
         throw new InvalidConfigurationPropertyValueException(
             "pawl.cluster.ca",
             membersCaFile,
@@ -96,10 +111,27 @@ class AccessControl extends OncePerRequestFilter {
   protected void doFilterInternal(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws ServletException, IOException {
-    if (hasMutualTls || LOOPBACK_HOSTS.contains(request.getServerName())) {
+    if (admits(request)) {
       chain.doFilter(request, response);
     } else {
       response.setStatus(HttpServletResponse.SC_FORBIDDEN);
+    }
+  }
+
+  private boolean admits(HttpServletRequest request) {
+    if (callersCas.isEmpty()) {
+      return LOOPBACK_HOSTS.contains(request.getServerName());
+    }
+    return request.getAttribute(CERTIFICATE_CHAIN) instanceof X509Certificate[] chain
+        && callersCas.stream().anyMatch(ca -> hasIssued(ca, chain[0]));
+  }
+
+  private static boolean hasIssued(X509Certificate ca, X509Certificate certificate) {
+    try {
+      certificate.verify(ca.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
     }
   }
 }
