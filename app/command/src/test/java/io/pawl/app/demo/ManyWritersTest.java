@@ -49,4 +49,14 @@ final class ManyWritersTest {
           .containsExactlyElementsOf(writers.stream().map(NodeId::toString).toList());
     }
   }
+
+  /** An empty list would make a mistyped ID pass for a key that nobody has used. */
+  @Test
+  void a_key_that_never_existed_is_refused(@TempDir Path home) {
+    try (ApplicationCluster cluster = new ApplicationCluster(home, 1)) {
+      cluster.startAll(cluster::builder);
+
+      assertThat(cluster.run("writers", "list", "--dek=12345").err()).contains("KEY_UNKNOWN");
+    }
+  }
 }

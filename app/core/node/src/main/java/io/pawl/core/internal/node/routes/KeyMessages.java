@@ -8,6 +8,7 @@ import com.google.common.collect.Lists;
 import io.pawl.core.internal.protocol.HttpInput;
 import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.RingKey;
@@ -16,6 +17,7 @@ import io.pawl.domain.registry.NodeSlot;
 import io.pawl.domain.registry.StoredRow;
 import io.pawl.domain.registry.WriterRow;
 import io.pawl.domain.registry.WriterTable;
+import io.pawl.domain.rotation.KeyTable;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -46,6 +48,9 @@ public final class KeyMessages {
 
   /** Returns one page of a key's writers. A full page may be followed by an empty one. */
   public static KeyApi.WriterList writers(State state, DekId key, Optional<NodeSlot> after) {
+    if (!KeyTable.isTaken(state, key)) {
+      throw CoreError.KEY_UNKNOWN.fault("The cluster has never had key %s.", key);
+    }
     List<KeyApi.Writer> page =
         WriterTable.list(state, key, after, WRITERS_PER_PAGE).stream()
             .map(KeyMessages::describeWriter)
