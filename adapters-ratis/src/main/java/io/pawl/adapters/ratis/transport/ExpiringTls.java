@@ -44,7 +44,7 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
   private final InternalProtocolNegotiator.ProtocolNegotiator tls;
   private final InstantSource clock;
 
-  /** Limits the warnings, because anyone could flood the server log with failed handshakes. */
+  /** Limits the warnings, because anyone could flood the log with failed handshakes. */
   private final WarningLimit warnings = new WarningLimit();
 
   /**

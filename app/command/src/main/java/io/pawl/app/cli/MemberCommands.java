@@ -220,7 +220,7 @@ final class MemberCommands {
       name = "remove",
       description = {
         "Remove a member from the cluster, even if it is down.",
-        "The removed node exits and does not rejoin automatically. To replace a lost disk, remove its"
+        "The removed node halts and does not rejoin automatically. To replace a lost disk, remove its"
             + " member by ID. An empty node with the same name then joins by itself."
       },
       footer = "pawl members remove n3")

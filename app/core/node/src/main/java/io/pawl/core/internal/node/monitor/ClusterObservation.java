@@ -44,7 +44,7 @@ public record ClusterObservation(
     }
   }
 
-  /** A line for the server log. */
+  /** A line for the log. */
   record Change(Level level, String message) {}
 
   private enum Presence {
