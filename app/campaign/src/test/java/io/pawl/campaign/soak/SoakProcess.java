@@ -44,6 +44,12 @@ final class SoakProcess {
           "-Dlogback.configurationFile=bank-logback.xml",
           "-Dsun.net.httpserver.nodelay=true");
 
+  /**
+   * With its default number of arenas, glibc retains more and more of the memory that RocksDB has
+   * freed, which looks like a leak.
+   */
+  private static final String FEW_ARENAS = "MALLOC_ARENA_MAX=2";
+
   /** One for a round, and one for a rotation at the same time. */
   private static final int HTTP_THREADS = 2;
 
@@ -76,6 +82,7 @@ final class SoakProcess {
           List<String> all =
               ImmutableList.<String>builder().addAll(options).addAll(JVM_OPTIONS).build();
           return ImmutableList.<String>builder()
+              .add("env", FEW_ARENAS)
               .addAll(Jvm.withOverlay(SoakProcess.class, all, overlay))
               .add(settings, Integer.toString(snapshotEvery))
               .build();
