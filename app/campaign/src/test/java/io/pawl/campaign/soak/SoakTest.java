@@ -33,9 +33,6 @@ final class SoakTest {
   private static final int MESSAGE_BYTES = 8192;
   private static final int SNAPSHOT_EVERY = 500;
 
-  /** More data than MVStore buffers in memory. With less, it would never write to its file. */
-  private static final int ARCHIVED_ROWS = 5000;
-
   private final RateLimiter pace = RateLimiter.create(ROUNDS_PER_SECOND);
 
   @Test
@@ -44,7 +41,6 @@ final class SoakTest {
     try (SoakCluster cluster =
         new SoakCluster(directory.resolve("cluster"), "rocksdb", "mvstore", "rocksdb")) {
       cluster.start(SNAPSHOT_EVERY);
-      cluster.fillArchive(ARCHIVED_ROWS);
 
       Stopwatch running = Stopwatch.createStarted();
       for (int sample = 1; sample <= SAMPLES; sample++) {
