@@ -35,7 +35,7 @@ public final class InspectCommand extends PawlCommand {
       return new Inspected(part.location(), part.content().toString());
     }
 
-    /** Sanitizes the content, so that whoever chose parts of it cannot forge a line. */
+    /** Replaces control characters, so that untrusted content cannot forge a line of output. */
     @Override
     public String toString() {
       return location + ": " + CharMatcher.javaIsoControl().replaceFrom(content, ' ');
