@@ -89,14 +89,18 @@ final class EntryTarget implements FuzzTarget {
       return Optional.empty();
     }
     int step = Byte.toUnsignedInt(input.toArray()[0]);
-    Bytes encoded = input.suffix(1);
+    return step < steps.size() ? run(steps.get(step).before(), input.suffix(1)) : Optional.empty();
+  }
+
+  /** Checks an encoded entry in a state, and returns its outcome if the member applied it. */
+  static Optional<Outcome> run(Map<Bytes, Bytes> before, Bytes encoded) {
     Optional<List<Proposal>> entry = Errors.unlessRejected(Commands.decodeEntry(encoded));
-    if (entry.isEmpty() || step >= steps.size()) {
+    if (entry.isEmpty()) {
       return Optional.empty();
     }
     assertThat(Proposal.encode(entry.get())).isEqualTo(encoded);
 
-    Optional<Outcome> outcome = applyOnMember(steps.get(step).before(), entry.get());
+    Optional<Outcome> outcome = applyOnMember(before, entry.get());
     outcome.map(Outcome::step).ifPresent(EntryTarget::check);
     return outcome;
   }

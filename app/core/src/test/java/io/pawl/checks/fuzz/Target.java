@@ -10,6 +10,7 @@ import java.nio.file.Path;
 /** Every {@link FuzzTarget}. */
 enum Target {
   ENTRY(scratch -> new EntryTarget()),
+  CLAIM(scratch -> new ClaimTarget()),
   ROW(scratch -> new RowTarget()),
   ENVELOPE(scratch -> new EnvelopeTarget()),
   RELAY(scratch -> new RelayTarget()),
