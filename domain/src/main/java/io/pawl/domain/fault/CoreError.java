@@ -68,7 +68,7 @@ public enum CoreError implements Sentinel {
   TABLE_UNKNOWN(
       Kind.CONFLICT,
       "The data contains a table or a command that this release does not support.",
-      "Check that the data belongs to this application."),
+      "Check the path, and which release of Pawl wrote the data."),
   TRANSACTION_CONFLICT(
       Kind.CONFLICT,
       "Rows that the transaction read changed before it could commit. It had no effect.",
