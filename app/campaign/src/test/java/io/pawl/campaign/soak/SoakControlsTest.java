@@ -4,6 +4,7 @@ package io.pawl.campaign.soak;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
+import io.pawl.core.internal.replica.CoreBugs;
 import io.pawl.core.internal.replica.Patch;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,19 +59,12 @@ final class SoakControlsTest {
   private static final Patch UNPURGED_LOG =
       Patch.of("RatisProperties", "setPurgeGap(properties, 1)", "setPurgeGap(properties, 1 << 30)");
 
-  /** The state grows, and with it the store, the snapshots and the backups. */
-  private static final Patch DROPPED_REMOVALS =
-      Patch.of("transaction/Run", "writable().addWrite(key, Optional.empty());", "");
-
   /** A read loses the first byte of any value that is longer than a number. */
   private static final Patch TRUNCATED_READS =
       Patch.of(
           "TypedView",
           "flatMap(run::get)",
           "flatMap(run::get).map(it -> it.length() > Long.BYTES ? it.suffix(1) : it)");
-
-  /** A commit does not check its reads, so members overwrite each other's increments. */
-  private static final Patch LOST_UPDATES = Patch.of("Commit", "read.holdsIn(tx)", "true");
 
   /** Every scheduled backup is a copy of the first one, which is authentic but outdated. */
   private static final Patch STALE_BACKUPS =
@@ -90,7 +84,7 @@ final class SoakControlsTest {
     try (SoakCluster cluster = newCluster("rocksdb")) {
       cluster.start(
           SNAPSHOT_EVERY,
-          LEAKY_SNAPSHOTS.and(UNPURGED_LOG).and(DROPPED_REMOVALS).compile(directory));
+          LEAKY_SNAPSHOTS.and(UNPURGED_LOG).and(CoreBugs.DROPPED_REMOVALS).compile(directory));
 
       for (int i = 0; i < SAMPLES; i++) {
         cluster.runRound(LARGE_MESSAGE);
@@ -120,7 +114,7 @@ final class SoakControlsTest {
   @Test
   void a_lost_update_is_reported() throws IOException {
     try (SoakCluster cluster = newCluster("mvstore", "mvstore")) {
-      cluster.start(SNAPSHOT_EVERY, LOST_UPDATES.compile(directory));
+      cluster.start(SNAPSHOT_EVERY, CoreBugs.LOST_UPDATES.compile(directory));
 
       for (int i = 0; i < CONTENDED_ROUNDS; i++) {
         cluster.runRound(SMALL_MESSAGE);

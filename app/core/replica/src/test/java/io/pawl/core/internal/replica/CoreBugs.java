@@ -30,6 +30,13 @@ public final class CoreBugs {
       Patch.of(
           "RowHistory", "versions.find(key, state).map(Version::row).orElse(current)", "current");
 
+  /** A commit does not check its reads, so transactions overwrite each other's updates. */
+  public static final Patch LOST_UPDATES = Patch.of("Commit", "read.holdsIn(tx)", "true");
+
+  /** A transaction commits without its removals. */
+  public static final Patch DROPPED_REMOVALS =
+      Patch.of("transaction/Run", "writable().addWrite(key, Optional.empty());", "");
+
   /** No watch learns of a change. */
   public static final Patch MISSED_CHANGES =
       Patch.of("LocalTransactions", "triggers.fire(changed);", "");

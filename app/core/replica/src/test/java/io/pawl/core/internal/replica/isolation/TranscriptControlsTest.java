@@ -58,10 +58,7 @@ final class TranscriptControlsTest {
             "a run keeps its first write of a row",
             Patch.of("ReadWriteSet", "writes.put(key,", "writes.putIfAbsent(key,"),
             "intermediate-read.txt"),
-        argumentSet(
-            "the commit rule checks no reads",
-            Patch.of("Commit", "read.holdsIn(tx)", "true"),
-            "lost-update.txt"),
+        argumentSet("the commit rule checks no reads", CoreBugs.LOST_UPDATES, "lost-update.txt"),
         argumentSet(
             "the commit rule needs only one read to hold",
             Patch.of("Commit", "allMatch(read ->", "anyMatch(read ->")
