@@ -18,6 +18,7 @@ import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
@@ -26,6 +27,9 @@ import java.util.List;
  * at the first attempt.
  */
 final class SoakCluster implements AutoCloseable {
+  /** Outlasts a member's own deadline, so that the member can report what it was waiting for. */
+  private static final Duration REQUEST_TIMEOUT = Deadline.TIMEOUT.plusSeconds(30);
+
   private final Testbed testbed;
   private final List<Footprint> footprints;
   private int rounds;
@@ -125,7 +129,7 @@ final class SoakCluster implements AutoCloseable {
   }
 
   private static void post(Machine member, String path, String body) {
-    Attempt response = member.http().withTimeout(Deadline.TIMEOUT).attempt("POST", path, body);
+    Attempt response = member.http().withTimeout(REQUEST_TIMEOUT).attempt("POST", path, body);
     assertThat(response.isSuccess()).as("%s on %s: %s", path, member, response).isTrue();
   }
 

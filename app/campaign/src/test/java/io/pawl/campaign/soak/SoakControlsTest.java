@@ -112,6 +112,16 @@ final class SoakControlsTest {
   }
 
   @Test
+  void a_watch_that_misses_a_write_is_reported() throws IOException {
+    try (SoakCluster cluster = newCluster("mvstore")) {
+      cluster.start(SNAPSHOT_EVERY, CoreBugs.MISSED_CHANGES.compile(directory));
+
+      assertThatThrownBy(() -> cluster.runRound(SMALL_MESSAGE))
+          .hasMessageContainingAll("the watch of n1/", "has seen the write");
+    }
+  }
+
+  @Test
   void a_lost_update_is_reported() throws IOException {
     try (SoakCluster cluster = newCluster("mvstore", "mvstore")) {
       cluster.start(SNAPSHOT_EVERY, CoreBugs.LOST_UPDATES.compile(directory));
