@@ -58,7 +58,8 @@ public record Footprint(List<Range<Bytes>> ranges) {
       return this;
     }
     Map<String, Range<Bytes>> byTable = new LinkedHashMap<>();
-    ranges.forEach(it -> byTable.merge(SealedRows.tableOf(it.lowerEndpoint()), it, Range::span));
+    ranges.forEach(
+        it -> byTable.merge(ApplicationRows.tableOf(it.lowerEndpoint()), it, Range::span));
     Footprint tables = of(byTable.values().stream());
     return tables.fits() ? tables : of(ranges.stream().reduce(Range::span).stream());
   }

@@ -26,11 +26,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.Range;
 import io.pawl.domain.arbitrary.KeyFixtures;
+import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.commit.Read;
-import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.commit.Write;
 import io.pawl.domain.dispatch.Commands;
 import io.pawl.domain.fault.Sentinel;
@@ -505,6 +505,6 @@ class GoldenHistoriesRecorderTest {
   }
 
   private static Bytes keyOf(String name) {
-    return SealedRows.prefixOf("t").concat(Bytes.utf8(name));
+    return ApplicationRows.prefixOf("t").concat(Bytes.utf8(name));
   }
 }

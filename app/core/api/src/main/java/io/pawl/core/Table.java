@@ -8,7 +8,7 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.Range;
 import io.pawl.core.internal.protocol.json.RecordFormat;
 import io.pawl.core.internal.replica.store.Direction;
-import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
@@ -37,7 +37,7 @@ public final class Table<K, V> {
 
   private Table(String name, Codec<K> keys, Codec<V> values) {
     this.name = name;
-    this.prefix = SealedRows.prefixOf(name);
+    this.prefix = ApplicationRows.prefixOf(name);
     this.keys = requireNonNull(keys);
     this.values = requireNonNull(values);
   }

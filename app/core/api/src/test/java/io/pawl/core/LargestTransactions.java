@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.replica.store.LocalStore;
-import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.ThreadRole;
@@ -32,7 +32,7 @@ final class LargestTransactions {
   private static final Table<Integer, byte[]> LARGE = Table.of("l", Codec.INTEGER, Codec.BYTES);
   private static final Table<byte[], byte[]> EMPTY = Table.of("e", Codec.BYTES, Codec.BYTES);
   private static final Table<Integer, byte[]> CACHED = Table.of("c", Codec.INTEGER, Codec.BYTES);
-  private static final int PREFIX_BYTES = SealedRows.prefixOf(EMPTY.name()).length();
+  private static final int PREFIX_BYTES = ApplicationRows.prefixOf(EMPTY.name()).length();
 
   private static final int WRITTEN_PER_CALL = Transaction.MAX_COMMIT_BYTES / Table.MAX_VALUE_BYTES;
   private static final int READ_PER_CALL = Transaction.MAX_READ_BYTES / Table.MAX_VALUE_BYTES;

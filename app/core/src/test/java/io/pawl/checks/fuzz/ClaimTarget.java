@@ -4,9 +4,9 @@ package io.pawl.checks.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.checks.fuzz.EntryTarget.Outcome;
+import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Footprint;
-import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.transcript.GoldenHistory;
@@ -75,7 +75,8 @@ final class ClaimTarget implements FuzzTarget {
     return Footprint.of(
         IntStream.range(0, Byte.SIZE)
             .filter(bit -> (bits & (1 << bit)) != 0)
-            .mapToObj(bit -> SealedRows.prefixOf("t").concat(Bytes.utf8(Integer.toString(bit))))
+            .mapToObj(
+                bit -> ApplicationRows.prefixOf("t").concat(Bytes.utf8(Integer.toString(bit))))
             .map(Footprint::rangeOf));
   }
 }

@@ -13,8 +13,8 @@ import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.core.internal.replica.transaction.ClaimQueue;
 import io.pawl.core.internal.replica.transaction.LocalTransactions;
 import io.pawl.domain.arbitrary.InMemoryMachine;
+import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.commit.Claim;
-import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.dispatch.Commands;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -164,7 +164,7 @@ final class EntryTarget implements FuzzTarget {
   /** A row is lost if its key leaves the ring, which the key's count is there to prevent. */
   private static void assertEveryEnvelopeIsCounted(State state, Map<Bytes, Bytes> rows) {
     Multiset<DekId> stored = HashMultiset.create();
-    for (Bytes envelope : Maps.filterKeys(rows, SealedRows::includes).values()) {
+    for (Bytes envelope : Maps.filterKeys(rows, ApplicationRows::includes).values()) {
       stored.add(Envelope.decode(envelope).orElseThrow().dek());
     }
     Multiset<DekId> counted = HashMultiset.create();

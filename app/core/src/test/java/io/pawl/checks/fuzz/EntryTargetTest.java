@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import io.pawl.checks.fuzz.EntryTarget.Outcome;
 import io.pawl.domain.arbitrary.Formats;
-import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.transcript.GoldenHistory.Step;
 import io.pawl.domain.wire.Bytes;
 import java.util.Map;
@@ -58,6 +58,6 @@ final class EntryTargetTest {
   }
 
   private static Map<Bytes, Bytes> sealedRows(Map<Bytes, Bytes> rows) {
-    return Maps.filterKeys(rows, SealedRows::includes);
+    return Maps.filterKeys(rows, ApplicationRows::includes);
   }
 }

@@ -9,7 +9,7 @@ import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.core.internal.replica.store.LocalStore;
-import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.transcript.GoldenHistory;
 import io.pawl.domain.wire.Bytes;
@@ -34,7 +34,7 @@ final class SnapshotTarget implements FuzzTarget {
   private final Map<Bytes, Bytes> original =
       GoldenHistory.allSteps().stream()
           .map(GoldenHistory.Step::after)
-          .filter(rows -> rows.keySet().stream().anyMatch(SealedRows::includes))
+          .filter(rows -> rows.keySet().stream().anyMatch(ApplicationRows::includes))
           .findFirst()
           .orElseThrow();
 

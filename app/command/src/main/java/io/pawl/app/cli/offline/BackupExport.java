@@ -3,7 +3,7 @@ package io.pawl.app.cli.offline;
 
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
-import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.Opener;
 import io.pawl.domain.wire.Bytes;
@@ -23,7 +23,7 @@ public final class BackupExport {
       Opener opener = new Opener(keys.keystore());
       backup.forEachRow(
           (key, envelope) -> {
-            if (SealedRows.includes(key) && isSelected.test(SealedRows.tableOf(key))) {
+            if (ApplicationRows.includes(key) && isSelected.test(ApplicationRows.tableOf(key))) {
               visitor.accept(decrypt(opener, key, envelope));
             }
           });
@@ -31,9 +31,9 @@ public final class BackupExport {
   }
 
   private static ExportedRow decrypt(Opener opener, Bytes storedKey, Bytes envelope) {
-    String table = SealedRows.tableOf(storedKey);
-    Bytes key = storedKey.suffix(SealedRows.prefixOf(table).length());
+    String table = ApplicationRows.tableOf(storedKey);
+    Bytes key = storedKey.suffix(ApplicationRows.prefixOf(table).length());
     return ExportedRow.of(
-        table, key, Bytes.wrap(opener.open(SealedRows.bind(storedKey, envelope))));
+        table, key, Bytes.wrap(opener.open(ApplicationRows.bind(storedKey, envelope))));
   }
 }

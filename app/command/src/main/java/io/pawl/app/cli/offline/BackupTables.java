@@ -3,7 +3,7 @@ package io.pawl.app.cli.offline;
 
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.core.internal.replica.snapshot.SnapshotFile;
-import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.dispatch.StateTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.seal.Envelope;
@@ -46,9 +46,9 @@ public final class BackupTables {
   }
 
   void add(Bytes key, Bytes row) {
-    if (StateTable.of(key) == StateTable.SEALED_ROWS) {
-      String table = SealedRows.tableOf(key);
-      int keyBytes = key.length() - SealedRows.prefixOf(table).length();
+    if (StateTable.of(key) == StateTable.APPLICATION_ROWS) {
+      String table = ApplicationRows.tableOf(key);
+      int keyBytes = key.length() - ApplicationRows.prefixOf(table).length();
       int valueBytes = row.length() - Envelope.OVERHEAD;
       tables.merge(table, new Size(table, 1, (long) keyBytes + valueBytes), Size::plus);
     }

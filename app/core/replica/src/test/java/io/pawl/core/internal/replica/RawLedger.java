@@ -2,7 +2,7 @@
 package io.pawl.core.internal.replica;
 
 import io.pawl.core.internal.replica.call.Calls;
-import io.pawl.domain.commit.SealedRows;
+import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +26,6 @@ public final class RawLedger {
 
   /** The key under which the state machine stores an entry. */
   public static Bytes storedKey(String key) {
-    return SealedRows.prefixOf("entry").concat(Bytes.utf8(key));
+    return ApplicationRows.prefixOf("entry").concat(Bytes.utf8(key));
   }
 }

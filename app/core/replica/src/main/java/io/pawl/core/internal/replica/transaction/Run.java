@@ -10,8 +10,8 @@ import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.core.internal.replica.store.Direction;
+import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.commit.Footprint;
-import io.pawl.domain.commit.SealedRows;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -245,12 +245,12 @@ public final class Run {
   public synchronized SortedMap<String, Long> countByTable() {
     requireActive();
     ImmutableSortedMap.Builder<String, Long> counts = ImmutableSortedMap.naturalOrder();
-    Range<Bytes> rest = SealedRows.ALL;
+    Range<Bytes> rest = ApplicationRows.ALL;
     for (Optional<Bytes> key = firstKey(rest, Direction.ASCENDING);
         key.isPresent();
         key = firstKey(rest, Direction.ASCENDING)) {
-      String table = SealedRows.tableOf(key.get());
-      Range<Bytes> rows = SealedRows.rangeOf(table);
+      String table = ApplicationRows.tableOf(key.get());
+      Range<Bytes> rows = ApplicationRows.rangeOf(table);
       counts.put(table, count(rows));
       rest = Range.closedOpen(rows.upperEndpoint(), rest.upperEndpoint());
     }
@@ -331,7 +331,7 @@ public final class Run {
   }
 
   private Bytes decrypt(Bytes key, Bytes envelope) {
-    return read(() -> decrypt(SealedRows.bind(key, envelope)));
+    return read(() -> decrypt(ApplicationRows.bind(key, envelope)));
   }
 
   /**

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * "!sealed:" table "|" key       an envelope, whose context is this whole key
  * </pre>
  */
-public final class SealedRows {
+public final class ApplicationRows {
   public static final Bytes PREFIX = Bytes.utf8("!sealed:");
 
   /** The keys of all tables. In ASCII, the semicolon follows the colon. */
@@ -38,7 +38,7 @@ public final class SealedRows {
 
   private static final int BATCH_BYTES = 128 << 10;
 
-  private SealedRows() {}
+  private ApplicationRows() {}
 
   /**
    * Returns the prefix of a table's keys.
