@@ -40,7 +40,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The default steps, and those that a release also requires, except upgrade and deployment.
+        # The default steps, and those that a release also requires, except deployment.
         arguments: ["", long_tests, getting_started cards runbook javadoc property engine kills release jdk_25]
     steps:
       - uses: actions/checkout@v5

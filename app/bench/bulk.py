@@ -86,9 +86,8 @@ def measure_rekey(node, rows):
     while not rekey.done():
         time.sleep(DISK_POLL_SECONDS)
         sizes.append(disk_mb(node.path(NODE)))
-    total, reencryption, erasure, p99 = map(int, rekey.result())
+    total, erasure, p99 = map(int, rekey.result())
     yield REKEY, total / 1000
-    yield "Its re-encryption, s", reencryption / 1000
     yield "Its erasure, s", erasure / 1000
     yield "p99 of transactions during it, ms", p99
     yield "Data directory before it, MB", sizes[0]

@@ -20,12 +20,6 @@
 
   <dependencies>
     <dependency>
-      <!-- A module that uses StreamingCipher declares it too. -->
-      <groupId>com.google.crypto.tink</groupId>
-      <artifactId>tink</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>

@@ -7,6 +7,7 @@ import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.Read;
+import io.pawl.domain.commit.SealedCommand;
 import io.pawl.domain.commit.Write;
 import io.pawl.domain.dispatch.Commands;
 import io.pawl.domain.key.ClusterId;
@@ -25,15 +26,14 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Prints the lookups and writes of each commit in a Raft log, with the nonces of their rows. The
- * arguments are the KEK's file and the log's directory. The log must not have been compacted,
- * because its first entry holds the key that decrypts the others.
+ * Prints the lookups and writes of each commit in a Raft log, with its nonce and the versions that
+ * it read. The arguments are the KEK's file and the log's directory. The log must not have been
+ * compacted, because its first entry holds the key that decrypts the others.
  *
  * <p>This is a study aid, and not part of the notebook. It uses Pawl's internal classes, which an
  * application must not do.
  */
 record PrintCommits(UUID group, RaftCipher cipher, Set<RequestId> printed) implements LogVisitor {
-  private static final int NONCE_LENGTH = 12;
 
   public static void main(String[] args) throws IOException {
     StoredLog log = new StoredLog(Path.of(args[1]));
@@ -49,7 +49,7 @@ record PrintCommits(UUID group, RaftCipher cipher, Set<RequestId> printed) imple
 
   @Override
   public void entry(StoredEntry entry) {
-    entry.open(group, cipher).ifPresent(this::printCommitsIn);
+    entry.verify(group, cipher).ifPresent(this::printCommitsIn);
   }
 
   @Override
@@ -60,32 +60,24 @@ record PrintCommits(UUID group, RaftCipher cipher, Set<RequestId> printed) imple
   /** Skips the copies of a resent commit, which the state machine does not apply again. */
   private void printCommitsIn(Bytes entry) {
     for (Proposal proposal : Commands.decodeEntry(entry).orElseThrow()) {
-      if (proposal.command() instanceof Commit commit && printed.add(proposal.id())) {
-        print(commit);
+      if (proposal.command() instanceof SealedCommand sealed
+          && cipher.open(proposal).command() instanceof Commit commit
+          && printed.add(proposal.id())) {
+        print(commit, Envelope.decode(sealed.envelope()).orElseThrow().nonce());
       }
     }
   }
 
-  private static void print(Commit commit) {
-    System.out.println("commit");
+  private static void print(Commit commit, Nonce nonce) {
+    System.out.println("commit  " + nonce);
     for (Read read : commit.reads()) {
       if (read instanceof Read.Row row) {
-        printRow("read", row.key(), row.version());
+        String version = row.version().map(revision -> "revision " + revision).orElse("no row");
+        System.out.printf("  read   %s  %s%n", row.key().decodeUtf8().orElseThrow(), version);
       }
     }
     for (Write write : commit.writes()) {
-      printRow("write", write.key(), write.envelope());
+      System.out.printf("  write  %s%n", write.key().decodeUtf8().orElseThrow());
     }
-  }
-
-  private static void printRow(String access, Bytes key, Optional<Bytes> envelope) {
-    String nonce = envelope.map(it -> nonceIn(it).toString()).orElse("no row");
-    System.out.printf("  %-5s  %s  %s%n", access, key.decodeUtf8().orElseThrow(), nonce);
-  }
-
-  /** Takes an envelope, or only its header, which ends with the nonce. */
-  private static Nonce nonceIn(Bytes envelope) {
-    Bytes header = envelope.prefix(Envelope.HEADER_LENGTH);
-    return Nonce.decode(header.suffix(header.length() - NONCE_LENGTH)).orElseThrow();
   }
 }

@@ -3,19 +3,28 @@ package io.pawl.adapters.ratis;
 
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.testkit.FakeLogCipher;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A fake cipher that can lack its key, and that reports what the log does with it. */
 final class FakeCipher extends FakeLogCipher {
-  /** While this is false, {@link #open} fails as it would with the wrong KEK. */
+  /** While this is false, {@link #verify} fails as it would with the wrong KEK. */
   volatile boolean hasKey = true;
 
-  final AtomicInteger opens = new AtomicInteger();
-  final AtomicInteger failedOpens = new AtomicInteger();
+  /** While this is true, {@link #admit} checks nothing, like a leader with a bug. */
+  volatile boolean admitsAnything;
+
+  final AtomicInteger verifications = new AtomicInteger();
+  final AtomicInteger failedVerifications = new AtomicInteger();
 
   /** Runs on the leader, just before it appends a configuration or sends one with a snapshot. */
   volatile Runnable beforeConfiguration = () -> {};
+
+  @Override
+  public Proposal admit(Proposal proposal) {
+    return admitsAnything ? proposal : super.admit(proposal);
+  }
 
   @Override
   public byte[] macConfiguration(byte[] context) {
@@ -24,12 +33,12 @@ final class FakeCipher extends FakeLogCipher {
   }
 
   @Override
-  public byte[] open(byte[] envelope, byte[] context) {
-    opens.incrementAndGet();
+  public byte[] verify(byte[] envelope, byte[] context) {
+    verifications.incrementAndGet();
     if (!hasKey) {
-      failedOpens.incrementAndGet();
+      failedVerifications.incrementAndGet();
       throw new Fault(KekError.KEK_MISMATCH, "");
     }
-    return super.open(envelope, context);
+    return super.verify(envelope, context);
   }
 }

@@ -2,9 +2,9 @@
 package io.pawl.adapters.ratis;
 
 import com.google.common.collect.ImmutableList;
+import io.pawl.adapters.ratis.authentication.AuthenticatedLog;
+import io.pawl.adapters.ratis.authentication.Link;
 import io.pawl.adapters.ratis.disk.ConfigurationMac;
-import io.pawl.adapters.ratis.sealed.Link;
-import io.pawl.adapters.ratis.sealed.SealedLog;
 import io.pawl.domain.machine.Proposal;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -46,7 +46,8 @@ record LinkedHistory(List<LogEntryProto> entries, long term, Link next) {
 
   /** Appends a proposal. Its number becomes the digest of a {@link MemoryApplier}. */
   LinkedHistory write(long number) {
-    byte[] data = Proposal.encode(List.of(TestCluster.proposal(number))).toArray();
+    List<Proposal> proposals = List.of(TestCluster.proposal(number));
+    byte[] data = Proposal.encode(proposals).toArray();
     TransactionContext transaction =
         TransactionContext.newBuilder()
             .setStateMachine(new BaseStateMachine())
@@ -60,8 +61,8 @@ record LinkedHistory(List<LogEntryProto> entries, long term, Link next) {
             .setLogData(ByteString.copyFrom(data))
             .build();
     LogEntryProto entry =
-        new SealedLog(GROUP, CIPHER, () -> false)
-            .seal(transaction.initLogEntry(term, entries.size()), next, CIPHER::seal);
+        new AuthenticatedLog(GROUP, CIPHER, () -> false)
+            .withMac(transaction.initLogEntry(term, entries.size()), next, CIPHER.mac(proposals));
     long lineage = next.lineage();
     long digest = lineage == 0 ? number : 0;
     return with(entry, new Link(lineage, new Link.Parent(lineage, digest, term, entries.size())));

@@ -6,10 +6,10 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.adapters.ratis.authentication.Authenticator;
+import io.pawl.adapters.ratis.authentication.Link;
+import io.pawl.adapters.ratis.authentication.LogChain;
 import io.pawl.adapters.ratis.disk.StoredLog;
-import io.pawl.adapters.ratis.sealed.Authenticator;
-import io.pawl.adapters.ratis.sealed.Link;
-import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.ClusterVersion;
@@ -81,7 +81,7 @@ final class LogChainTest {
           throws IOException {
     cluster.start("n1");
     cluster.append(1);
-    Command upgrade = new Upgrade(ClusterVersion.MINIMUM, List.of(cluster.member("n1").id()));
+    Command upgrade = new Upgrade(ClusterVersion.SUPPORTED, List.of(cluster.member("n1").id()));
     var unused = cluster.log("n1").propose(new Proposal(new RequestId(0, 0, 2), upgrade)).join();
     assertThat(lastLink("n1")).isEqualTo(Link.NONE);
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a restart has to read, decrypt and deliver. */
+/** What a restart has to read, verify and deliver. */
 final class LogLimitTest {
   @TempDir Path directory;
 
@@ -96,20 +96,20 @@ final class LogLimitTest {
   }
 
   @Test
-  void a_restart_decrypts_an_applied_entry_only_once() {
+  void a_restart_verifies_an_applied_entry_only_once() {
     int entries = 30;
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       for (int number = 0; number < entries; number++) {
         cluster.append(number);
       }
       cluster.stop("n1");
-      cluster.cipher("n1").opens.set(0);
+      cluster.cipher("n1").verifications.set(0);
 
       cluster.start("n1");
       cluster.append(entries);
 
       Deadline.await(() -> cluster.applier("n1").proposals().contains((long) entries));
-      assertThat(cluster.cipher("n1").opens).hasValueBetween(entries, 2 * entries - 1);
+      assertThat(cluster.cipher("n1").verifications).hasValueBetween(entries, 2 * entries - 1);
     }
   }
 }

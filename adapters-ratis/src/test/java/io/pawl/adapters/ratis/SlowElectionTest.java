@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.patches.election.RaftState;
 import io.pawl.adapters.ratis.patches.reflection.RatisMethod;
-import io.pawl.domain.machine.Result;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -149,24 +148,6 @@ final class SlowElectionTest {
     request.getServerRequestBuilder().setReplyId(ByteString.copyFromUtf8(voter.id()));
     try (LeaderConnection connection = new LeaderConnection(voter.address())) {
       return connection.isGranted(request.setPreVote(true).build());
-    }
-  }
-
-  @Test
-  void a_leader_without_a_session_stays_while_registrations_are_slow() {
-    try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 2);
-        SlowSyncs syncs = new SlowSyncs(SYNC.multipliedBy(2))) {
-      String name = cluster.awaitLeader();
-      RatisLog leader = cluster.log(name);
-      cluster.cipher(name).setCanSeal(false);
-      syncs.add(cluster.member(cluster.awaitFollowers().get(0)));
-      for (int number = 1; number <= 5; number++) {
-        assertThat(leader.propose(TestCluster.proposal(0)).join())
-            .isInstanceOf(Result.Refused.class);
-        Deadline.join(leader.propose(RatisLogTest.registration(number)));
-      }
-
-      assertThat(leader.readBarrier().join()).isTrue();
     }
   }
 }

@@ -37,11 +37,11 @@ final class CampaignControlsTest {
     controls = new Controls(directory);
   }
 
-  /** A follower encrypts no log entries, so only the rows that it writes give it away. */
   @Test
   @Tag("campaign")
   void the_campaign_fails_if_a_restarted_member_reuses_its_epoch() throws IOException {
-    controls.assertFails(CoreBugs.REUSED_EPOCH, "3,steady-state,kill,follower", "NONCE_REPEATED");
+    controls.assertFails(
+        CoreBugs.REUSED_EPOCH, "3,steady-state,kill,follower", "A nonce was used twice");
   }
 
   static Stream<Arguments> bugs() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.campaign.bank.BankApplication;
 import io.pawl.campaign.check.DataFiles;
 import io.pawl.campaign.check.Load;
+import io.pawl.campaign.check.LoggedNonces;
 import io.pawl.campaign.check.Recovery;
 import io.pawl.campaign.check.Workload;
 import io.pawl.campaign.cluster.Machine;
@@ -19,7 +20,6 @@ import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +41,7 @@ final class Trial {
   private final List<Workload> workloads;
   private final Map<Machine, String> ids = new HashMap<>();
   private final Set<Machine> corrupted = new HashSet<>();
+  private final LoggedNonces nonces = new LoggedNonces();
 
   /** Starts the cluster. */
   Trial(Plan plan, Testbed cluster, Figures figures) throws IOException {
@@ -62,6 +63,7 @@ final class Trial {
     try (Load load =
         new Load(transition.load(workloads), members.stream().map(Machine::http).toList())) {
       load.awaitWarmUp();
+      nonces.check(members);
       Trigger trigger = new Trigger(round.aim());
       CompletableFuture<Void> performed =
           Background.run("transition", () -> transition.perform(trigger));
@@ -71,6 +73,7 @@ final class Trial {
       outage.end();
       members.forEach(member -> member.service().note("the faults have ended"));
       recovery = Recovery.await(members);
+      nonces.check(members);
       performed.join();
     }
     transition.conclude();
@@ -105,9 +108,8 @@ final class Trial {
       cluster.members().forEach(member -> awaitService(workload, member));
       workload.verify(cluster.clients());
     }
-    // A later rotation would re-encrypt the values, and so erase a repeated nonce.
-    Path backup = new Backup(cluster, cluster.leader()).download();
-    DataFiles.assertUniqueNonces(List.of(backup), cluster.kek());
+    nonces.check(cluster.members());
+    var unused = new Backup(cluster, cluster.leader()).download(); // Also verifies it.
     verifyIdentities();
     cluster.members().forEach(member -> DataFiles.awaitNoLeftovers(member.data()));
   }
@@ -138,7 +140,8 @@ final class Trial {
   /** Stops the members, and checks what they have left on their disks. */
   void finish() throws IOException {
     Background.forEach(cluster.members(), member -> member.service().stop());
-    DataFiles.assertUniqueNonces(
+    nonces.assertAnyFound();
+    DataFiles.assertAuthenticLogs(
         cluster.members().stream().map(Machine::data).toList(), cluster.kek());
     for (Machine member : cluster.members()) {
       DataFiles.assertNoPlaintext(member.disk().root());

@@ -27,19 +27,15 @@ record KeyChanges(HttpTransport transport) {
   /** How long a rekey is retried at least, which allows for a member's restart. */
   private static final Duration MIN_REKEY_TIMEOUT = Duration.ofSeconds(30);
 
-  /** The member logs each request, so do not ask more often. */
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
   /** An error may say that its request had no effect, but that request is only one step. */
   private static final String UNFINISHED_REKEY =
       "Earlier steps of the rekey may have taken effect. Run it again to finish it.";
 
-  /** The refusals that a restarting member or a paused re-encryption causes. */
+  /** The refusals that a restarting member or a full disk causes. */
   private static final Set<Sentinel> REKEY_OBSTACLES =
       Set.of(
-          CoreError.KEY_IN_USE,
           CoreError.KEY_RING_FULL,
           StoreError.DISK_SPACE_LOW,
           ClusterError.KEY_IN_LOG,
@@ -72,27 +68,14 @@ record KeyChanges(HttpTransport transport) {
         retry(timeout, Set.of(), () -> post(KeyApi.RekeyProgress.class, "rekey"));
     listener.accept(progress);
     while (!progress.isDone()) {
-      KeyApi.RekeyProgress before = progress;
+      String step = "rekey?since=" + progress.since();
       try {
-        progress = retry(timeout, REKEY_OBSTACLES, () -> stepAfter(before));
+        progress = retry(timeout, REKEY_OBSTACLES, () -> post(KeyApi.RekeyProgress.class, step));
       } catch (Fault fault) {
         throw Wording.withRemedy(fault, fault.remedy() + " " + UNFINISHED_REKEY);
       }
       listener.accept(progress);
     }
-  }
-
-  private KeyApi.RekeyProgress stepAfter(KeyApi.RekeyProgress before) {
-    if (before.isReencrypting()) {
-      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
-    }
-    KeyApi.RekeyProgress after = post(KeyApi.RekeyProgress.class, "rekey?since=" + before.since());
-    if (after.isReencrypting() && after.equals(before)) {
-      throw OperatorWording.INSTANCE.applyTo(
-          CoreError.KEY_IN_USE.fault(
-              "Re-encryption has stopped with %s ciphertexts left.", after.remaining()));
-    }
-    return after;
   }
 
   private <T extends Record> T post(Class<T> type, String target) {

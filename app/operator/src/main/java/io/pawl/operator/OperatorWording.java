@@ -20,14 +20,12 @@ public enum OperatorWording implements Wording {
       case RETIRE_KEYS -> "Run `pawl keys retire`.";
       case REWRAP -> "Run `pawl kek replace`.";
       case UPGRADE -> "Run `pawl upgrade`.";
-      case UPGRADE_AND_COMPACT ->
-          "For a cluster, start every node on Pawl 5.0, run `pawl upgrade`, and wait until"
-              + " `pawl members list` shows cluster version 6 for every member. Then return to this"
-              + " release. If the other members are at version 6, do so only on this node."
-              + " For a backup, start a new cluster from it on Pawl 5.0 with `pawl database restore`."
-              + " Run `pawl upgrade` there, and take a new backup with `pawl backup create`.";
+      case MIGRATE_BY_BACKUP ->
+          "Stop the application's writes before the backup. Use `pawl backup create`, and then"
+              + " `pawl database restore`. Give every node the new database ID. "
+              + of(Advice.USE_EARLIER_RELEASE);
       case USE_EARLIER_RELEASE ->
-          "If it is the secret store's, stay on Pawl 5.1.0, the last release that includes the secret store.";
+          "If the data is the secret store's, stay on Pawl 5.1.0, the last release that includes the secret store.";
       case REMOVE_MEMBER -> "To remove a member, pass its ID to `pawl members remove`.";
       case LIST_MEMBERS -> "See `pawl members list`.";
       case RECOVER -> "To see the options, run `pawl recover` with every node's address.";
@@ -45,8 +43,6 @@ public enum OperatorWording implements Wording {
           "Use https addresses, with --tls-ca, --tls-cert and --tls-key or PAWL_TLS_*."
               + " `pawl certs generate` creates certificates.";
       case CHECK_PERMISSIONS -> "Pass an operator's certificate with --tls-cert.";
-      case RESTORE_WITHOUT_NEW_KEYS ->
-          "Pass `pawl database restore` a backup from before the key ring was full.";
       // Only a running node gives this advice.
       case INITIALIZE_WITHOUT_PEERS,
           INITIALIZE_PEERS,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.ClusterVersion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,22 +24,26 @@ final class KeyChangesTest {
         };
     try (ScriptedMember member = ScriptedMember.start(failsAtTheFirstStep);
         OperatorClient operator = new OperatorClient(Connection.onLoopback(member.address()))) {
+      member.status = "{\"cluster_version\": %s}".formatted(ClusterVersion.SUPPORTED);
+
       assertThatThrownBy(() -> operator.rekey(progress -> {}))
           .hasMessageStartingWith("ROW_LIMIT_REACHED")
           .hasMessageEndingWith("Run it again to finish it.");
     }
   }
 
-  /** An old member would report success, but leave the keys in its files. */
+  /** An earlier release takes other steps, so this one cannot say what has been erased. */
   @Test
-  void no_erasure_is_requested_below_cluster_version_6() {
+  void no_erasure_is_requested_from_a_cluster_of_an_earlier_release() {
     try (ScriptedMember member =
             ScriptedMember.start(request -> ScriptedMember.json(request, 200, "{}"));
         OperatorClient operator = new OperatorClient(Connection.onLoopback(member.address()))) {
-      member.status = "{\"cluster_version\": 5}";
+      member.status = "{\"cluster_version\": 6}";
 
       assertThatThrownBy(operator::rewrapKeys).hasMessageStartingWith("CLUSTER_TOO_OLD");
       assertThatThrownBy(() -> operator.retireKeys(List.of(new DekId(7))))
+          .hasMessageStartingWith("CLUSTER_TOO_OLD");
+      assertThatThrownBy(() -> operator.rekey(progress -> {}))
           .hasMessageStartingWith("CLUSTER_TOO_OLD");
       assertThat(member.requests()).isEmpty();
     }

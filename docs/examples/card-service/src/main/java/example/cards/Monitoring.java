@@ -53,8 +53,6 @@ class Monitoring {
           .register(registry);
       Gauge.builder("pawl.rows", () -> orNaN(node.metrics().rows())).register(registry);
       Gauge.builder("pawl.row.limit", () -> orNaN(node.metrics().rowLimit())).register(registry);
-      Gauge.builder("pawl.reencryption.remaining", () -> orNaN(node.metrics().rowsToReencrypt()))
-          .register(registry);
       Gauge.builder("pawl.leader", () -> node.metrics().isLeader() ? 1 : 0).register(registry);
       Gauge.builder("pawl.last.backup", () -> orNaN(node.metrics().lastBackup()))
           .register(registry);

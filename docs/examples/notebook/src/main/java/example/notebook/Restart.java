@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * Restarts the cluster after {@link Main} has crashed and n3 has lost its disk, and retires its
- * storage key.
+ * raft key.
  */
 public final class Restart {
   private Restart() {}
@@ -35,11 +35,10 @@ public final class Restart {
       System.out.println("n2 wrote another note");
 
       Keys keys = n1.database().keys();
-      long old = keys.active(Purpose.STORAGE).join();
-      System.out.println("notes under the first key: " + notesUnder(old, keys));
-      long active = keys.rotate(Purpose.STORAGE).join();
+      long old = keys.active(Purpose.RAFT).join();
+      keys.rotate(Purpose.RAFT).join();
       keys.retire(old).join();
-      System.out.println("retired it; notes under the second key: " + notesUnder(active, keys));
+      System.out.println("n1 retired the key that encrypted those commits");
       System.out.println("n1 read the note: " + spareKey(n1));
     }
   }
@@ -55,13 +54,5 @@ public final class Restart {
 
   private static String spareKey(Node member) {
     return new Notebook(member.database()).read("spare key").join().orElseThrow();
-  }
-
-  private static long notesUnder(long id, Keys keys) {
-    return keys.list().join().stream()
-        .filter(key -> key.id() == id)
-        .findFirst()
-        .orElseThrow()
-        .rows();
   }
 }

@@ -5,38 +5,32 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.common.collect.Range;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.machine.BoundEnvelope;
-import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.Rows;
-import io.pawl.domain.seal.Envelope;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The rows of all of an application's tables. To the state machine, a table is only a prefix of
  * keys, so it treats every row alike, whether or not the running release knows its table.
  *
  * <pre>
- * "!sealed:" table "|" key       an envelope, whose context is this whole key
+ * "!rows"                       u64, the number of these rows
+ * "!table:" table "|" key       revision u64 | value
  * </pre>
+ *
+ * <p>The revision is that of the commit which wrote the row. A row is plaintext to the state
+ * machine. Whatever stores or transmits it, such as the store or a snapshot, encrypts it.
  */
 public final class ApplicationRows {
-  public static final Bytes PREFIX = Bytes.utf8("!sealed:");
+  public static final Bytes PREFIX = Bytes.utf8("!table:");
+  public static final Bytes COUNT = Bytes.utf8("!rows");
 
   /** The keys of all tables. In ASCII, the semicolon follows the colon. */
-  public static final Range<Bytes> ALL = Range.closedOpen(PREFIX, Bytes.utf8("!sealed;"));
+  public static final Range<Bytes> ALL = Range.closedOpen(PREFIX, Bytes.utf8("!table;"));
 
   private static final Pattern TABLE_NAME = Pattern.compile("[a-z0-9-]{1,32}");
-
-  /** A batch ends with the row that reaches either limit. */
-  private static final int BATCH_ROWS = 1000;
-
-  private static final int BATCH_BYTES = 128 << 10;
 
   private ApplicationRows() {}
 
@@ -62,40 +56,39 @@ public final class ApplicationRows {
     return key.startsWith(PREFIX);
   }
 
+  /** Returns the stored form of a value that a revision has written. */
+  public static Bytes encode(long revision, Bytes value) {
+    return new ByteWriter(Long.BYTES + value.length()).u64(revision).bytes(value).toBytes();
+  }
+
+  public static long revisionOf(Bytes row) {
+    return Rows.number(row.prefix(Long.BYTES));
+  }
+
+  public static Bytes valueOf(Bytes row) {
+    return Rows.parse(
+        row,
+        in -> {
+          var unused = in.u64("revision");
+          return in.bytes(in.remaining(), "value");
+        });
+  }
+
+  /** The number of rows in all tables. */
+  public static long count(State state) {
+    return state.counter(COUNT);
+  }
+
   /**
-   * Pairs a row's envelope with its key, which is the context needed to decrypt it. The result's
-   * description may be logged, so it names the table but not the key.
+   * Describes a row for tools. The result may be logged, so it has neither the key nor the value.
    */
-  public static BoundEnvelope bind(Bytes key, Bytes envelope) {
-    return new BoundEnvelope("a row of table " + tableOf(key), envelope, key);
+  public static String describe(Bytes key, Bytes row) {
+    return "%s bytes in table %s, from revision %s"
+        .formatted(valueOf(row).length(), tableOf(key), revisionOf(row));
   }
 
   public static String tableOf(Bytes key) {
     String tableAndKey = new String(key.suffix(PREFIX.length()).toArray(), ISO_8859_1);
     return tableAndKey.substring(0, Math.max(0, tableAndKey.indexOf('|')));
-  }
-
-  /** Finds the rows under old keys, lazily, in batches that are small enough for one command. */
-  public static Stream<List<BoundEnvelope>> outdated(OrderedBytes rows, Predicate<DekId> isOld) {
-    return Stream.iterate(
-            batchFrom(PREFIX, rows),
-            batch -> !batch.isEmpty(),
-            batch -> batchFrom(Rows.successor(batch.get(batch.size() - 1).context()), rows))
-        .map(batch -> batch.stream().filter(row -> isOld.test(Envelope.keyOf(row))).toList())
-        .filter(batch -> !batch.isEmpty());
-  }
-
-  private static List<BoundEnvelope> batchFrom(Bytes first, OrderedBytes rows) {
-    List<BoundEnvelope> batch = new ArrayList<>();
-    int[] bytes = {0};
-    rows.scanRange(
-        first,
-        ALL.upperEndpoint(),
-        (key, row) -> {
-          batch.add(bind(key, row));
-          bytes[0] += key.length() + row.length();
-          return batch.size() < BATCH_ROWS && bytes[0] < BATCH_BYTES;
-        });
-    return batch;
   }
 }

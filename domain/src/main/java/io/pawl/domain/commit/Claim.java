@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.commit;
 
-import io.pawl.domain.machine.ClusterVersion;
-import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Opcode;
@@ -31,7 +29,7 @@ import io.pawl.domain.wire.ByteWriter;
  * @param writes what that run has written
  */
 public record Claim(long id, long node, long turnMillis, Footprint reads, Footprint writes)
-    implements Command {
+    implements Confidential {
   /** Whether this transaction writes something that another reads, or the other way around. */
   public boolean conflictsWith(Footprint otherReads, Footprint otherWrites) {
     return writes.intersects(otherReads) || reads.intersects(otherWrites);
@@ -57,11 +55,6 @@ public record Claim(long id, long node, long turnMillis, Footprint reads, Footpr
         in.u32("turn_millis"),
         Footprint.read(in),
         Footprint.read(in));
-  }
-
-  @Override
-  public ClusterVersion since() {
-    return ClusterVersion.V6;
   }
 
   /** The transaction may be removing rows to end a shortage. */

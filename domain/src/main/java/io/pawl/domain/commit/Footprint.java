@@ -109,7 +109,12 @@ public record Footprint(List<Range<Bytes>> ranges) {
   }
 
   static Footprint read(ByteReader in) {
-    return new Footprint(in.list(in.u32("range_count"), Footprint::readRange));
+    List<Range<Bytes>> ranges = in.list(in.u32("range_count"), Footprint::readRange);
+    for (int i = 1; i < ranges.size(); i++) {
+      in.require(
+          precedes(ranges.get(i - 1), ranges.get(i)), "The ranges must be ascending and disjoint.");
+    }
+    return new Footprint(ranges);
   }
 
   private static Range<Bytes> readRange(ByteReader in) {

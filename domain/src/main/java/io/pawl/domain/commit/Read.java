@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.commit;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.machine.OrderedBytes;
-import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -15,13 +16,14 @@ import java.util.SortedMap;
 /**
  * Something that a transaction has observed, and that must still be true when it commits.
  *
- * <p>A row's <em>version</em> is the whole header of its envelope: the key id, the salt and the
- * nonce. Even if a nonce repeats, the salt gives different contents different versions.
+ * <p>A row's <em>version</em> is the revision that wrote it. Every commit has a revision of its
+ * own, so a row gets a new version even if it is given the same value, or is removed and created
+ * again. Only the {@link ApplicationRows} have versions, so a read cannot reach any other row.
  *
  * <pre>
- * read          row 1     key_len u32 | key | exists u8 | [version 30]
+ * read          row 1     key_len u32 | key | exists u8 | [version u64]
  *               range 2   from_len u32 | from | to_len u32 | to | size u32 | digest 32
- * digest        SHA-256 of the rows in order, each: key_len u32 | key | version 30
+ * digest        SHA-256 of the rows in order, each: key_len u32 | key | version u64
  * </pre>
  */
 public sealed interface Read {
@@ -35,9 +37,13 @@ public sealed interface Read {
    *
    * @param version empty if the row did not exist
    */
-  record Row(Bytes key, Optional<Bytes> version) implements Read {
-    public static Row of(Bytes key, Optional<Bytes> envelope) {
-      return new Row(key, envelope.map(Read::versionOf));
+  record Row(Bytes key, Optional<Long> version) implements Read {
+    public Row {
+      checkArgument(ApplicationRows.includes(key), "Only an application's rows can be read.");
+    }
+
+    public static Row of(Bytes key, Optional<Bytes> row) {
+      return new Row(key, row.map(ApplicationRows::revisionOf));
     }
 
     @Override
@@ -47,7 +53,7 @@ public sealed interface Read {
 
     @Override
     public void writeTo(ByteWriter out) {
-      out.u8(1).blob(key).optional(version, out::bytes);
+      out.u8(1).blob(key).optional(version, out::u64);
     }
   }
 
@@ -55,17 +61,23 @@ public sealed interface Read {
    * A scan of the keys from {@code from} up to, but excluding, {@code to}. Its digest changes if a
    * row in that range is replaced, removed or added.
    *
-   * @param size the total length of the keys and envelopes that the scan returned. The check stops
-   *     as soon as it has read more bytes than this, so its cost does not depend on how many rows
-   *     have been added since
+   * @param size the total length of the keys and rows that the scan returned. The check stops as
+   *     soon as it has read more bytes than this, so its cost does not depend on how many rows have
+   *     been added since
    */
   record Range(Bytes from, Bytes to, long size, Bytes digest) implements Read {
     private static final int DIGEST_LENGTH = 32;
 
+    public Range {
+      checkArgument(
+          ApplicationRows.includes(from) && to.compareTo(ApplicationRows.ALL.upperEndpoint()) <= 0,
+          "Only an application's rows can be scanned.");
+    }
+
     /** What the check of a range needs to know about one of its rows. */
-    public record Stamp(Bytes version, int length) {
-      public static Stamp of(Bytes envelope) {
-        return new Stamp(versionOf(envelope), envelope.length());
+    public record Stamp(long version, int length) {
+      public static Stamp of(Bytes row) {
+        return new Stamp(ApplicationRows.revisionOf(row), row.length());
       }
     }
 
@@ -82,8 +94,8 @@ public sealed interface Read {
       rows.scanRange(
           from,
           to,
-          (key, envelope) -> {
-            current.add(key, Stamp.of(envelope));
+          (key, row) -> {
+            current.add(key, Stamp.of(row));
             return current.size <= size;
           });
       return current.digest().equals(digest);
@@ -99,7 +111,7 @@ public sealed interface Read {
       private long size;
 
       void add(Bytes key, Stamp row) {
-        hasher.putBytes(new ByteWriter().blob(key).bytes(row.version()).toBytes().toArray());
+        hasher.putBytes(new ByteWriter().blob(key).u64(row.version()).toBytes().toArray());
         size += key.length() + row.length();
       }
 
@@ -109,17 +121,10 @@ public sealed interface Read {
     }
   }
 
-  private static Bytes versionOf(Bytes envelope) {
-    return envelope.prefix(Envelope.HEADER_LENGTH);
-  }
-
   static Read read(ByteReader in) {
     int kind = in.u8("kind");
     return switch (kind) {
-      case 1 ->
-          new Row(
-              in.blob("key"),
-              in.optional("exists", it -> it.bytes(Envelope.HEADER_LENGTH, "version")));
+      case 1 -> new Row(in.blob("key"), in.optional("exists", it -> it.u64("version")));
       case 2 ->
           new Range(
               in.blob("from"),

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The replicated half of an application's transactions: its encrypted rows, and the rule that
- * decides whether a transaction commits. Start at {@link io.pawl.domain.commit.Commit}.
+ * The replicated half of an application's transactions: its rows, and the rule that decides whether
+ * a transaction commits. Start at {@link io.pawl.domain.commit.Commit}. It travels through the log
+ * as a {@link io.pawl.domain.commit.SealedCommand}.
  */
 @Internal
 @NullMarked

@@ -3,7 +3,7 @@ package io.pawl.domain.dispatch;
 
 import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Commit;
-import io.pawl.domain.commit.Reseal;
+import io.pawl.domain.commit.SealedCommand;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.ExpireResults;
@@ -37,17 +37,14 @@ public final class Commands {
       // The writer registry.
       case REGISTER -> Register.read(in);
 
-      // An application's rows.
+      // An application's rows. The log stores a commit or a claim only inside a sealed command.
+      case SEALED -> SealedCommand.read(in);
       case COMMIT -> Commit.read(in);
-      case COMMIT_WITH_CLAIM -> Commit.readWithClaim(in);
       case CLAIM -> Claim.read(in);
-      case RESEAL -> Reseal.read(in);
 
       // The key ring.
       case BOOTSTRAP -> KeyChange.Bootstrap.read(in);
-      case BOOTSTRAP_AT_VERSION -> KeyChange.Bootstrap.readAtVersion(in);
-      case ROTATE_OR_REWRAP -> KeyChange.readRotateOrRewrap(in);
-      case UNDER_KEK -> KeyChange.readUnderKek(in);
+      case ROTATE -> KeyChange.Rotate.read(in);
       case AUTO_ROTATE -> KeyChange.AutoRotate.read(in);
       case SCHEDULE_ROTATION -> KeyChange.ScheduleRotation.read(in);
       case RETIRE -> KeyChange.Retire.read(in);

@@ -15,7 +15,7 @@ public enum Advice {
   RETIRE_KEYS,
   REWRAP,
   UPGRADE,
-  UPGRADE_AND_COMPACT,
+  MIGRATE_BY_BACKUP,
   LIST_MEMBERS,
   REMOVE_MEMBER,
   RECOVER,
@@ -33,7 +33,6 @@ public enum Advice {
   USE_EARLIER_RELEASE,
 
   // Actions for situations that are more specific than a sentinel.
-  RESTORE_WITHOUT_NEW_KEYS,
   INITIALIZE_WITHOUT_PEERS,
   INITIALIZE_PEERS,
   LIST_PEERS,

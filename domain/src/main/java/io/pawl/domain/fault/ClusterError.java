@@ -87,7 +87,7 @@ public enum ClusterError implements Sentinel {
       "Take a new backup, and only one at a time on each member."),
   KEY_IN_LOG(
       Kind.CONFLICT,
-      "A member's log may still need the key.",
+      "A member's log or snapshot may still need the key.",
       "Start or remove any member that is down, and retry."),
   MEMBERS_NOT_READY(
       Kind.CONFLICT,

@@ -63,8 +63,9 @@ public enum CoreError implements Sentinel {
   CLUSTER_TOO_OLD(
       Kind.CONFLICT,
       "The data is too old for this release of Pawl.",
-      "Keep the data, and raise its cluster version with Pawl 5.0. If 5.0 refuses the data too,"
-          + " first follow the advice of that release."),
+      "Keep the data, and run Pawl 5.1 on it. Take a backup there, and restore it with this release"
+          + " into an empty directory. The other nodes then join that one, each with this release and"
+          + " an empty directory. If 5.1 refuses the data too, first follow the advice of that release."),
   TABLE_UNKNOWN(
       Kind.CONFLICT,
       "The data contains a table or a command that this release does not support.",
@@ -135,11 +136,6 @@ public enum CoreError implements Sentinel {
       "A new key is invalid, or conflicts with the existing keys.",
       "Let the cluster generate its keys. Key ids are never reused."),
   KEY_ACTIVE(Kind.CONFLICT, "An active key cannot be retired.", "Rotate the key first."),
-  KEY_IN_USE(
-      Kind.CONFLICT,
-      "Stored data is still encrypted under the key.",
-      "Retry when the key has no ciphertexts left. If the count stops falling, the"
-          + " leader's log messages say why."),
   KEY_RING_FULL(
       Kind.CONFLICT, "The key ring has reached the maximum number of keys.", "Retire old keys."),
   KEY_RING_CHANGED(

@@ -33,7 +33,7 @@ public enum LogError implements Sentinel {
           + " a backup, or salvage what is readable."),
   LOG_ENTRY_TOO_LARGE(
       Kind.CONFLICT,
-      "The encrypted entry would exceed Ratis' size limit.",
+      "The entry would exceed Ratis' size limit.",
       "Split the change into smaller requests."),
   LOG_ENTRY_ALTERED(
       Kind.CORRUPT,

@@ -12,13 +12,12 @@ public final class Recommendations {
   private static final ImmutableMap<Sentinel, Advice> BY_ERROR =
       ImmutableMap.ofEntries(
           Map.entry(CoreError.KEY_UNKNOWN, Advice.LIST_KEYS),
-          Map.entry(CoreError.KEY_IN_USE, Advice.LIST_KEYS),
           Map.entry(CoreError.KEY_ACTIVE, Advice.ROTATE_KEY),
           Map.entry(CoreError.KEY_RING_FULL, Advice.RETIRE_KEYS),
           Map.entry(CoreError.KEY_RING_CHANGED, Advice.REWRAP),
           Map.entry(CoreError.UPGRADE_REQUIRED, Advice.UPGRADE),
           Map.entry(ClusterError.UPGRADE_BLOCKED, Advice.UPGRADE),
-          Map.entry(CoreError.CLUSTER_TOO_OLD, Advice.UPGRADE_AND_COMPACT),
+          Map.entry(CoreError.CLUSTER_TOO_OLD, Advice.MIGRATE_BY_BACKUP),
           Map.entry(CoreError.TABLE_UNKNOWN, Advice.USE_EARLIER_RELEASE),
           Map.entry(ClusterError.WRONG_DATABASE_KIND, Advice.USE_EARLIER_RELEASE),
           Map.entry(CoreError.NOT_BOOTSTRAPPED, Advice.LIST_MEMBERS),

@@ -22,10 +22,9 @@ import java.util.Set;
  * bytes.
  *
  * @param keys in id order
- * @param kek which KEK that is. Empty until the cluster has recorded it, at cluster version 6
+ * @param kek which KEK that is
  */
-public record KeyRing(
-    DekId activeStorage, DekId activeRaft, List<RingKey> keys, Optional<KekHistory> kek) {
+public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys, KekHistory kek) {
   public static final int MAX_KEYS = 4096;
 
   public KeyRing {
@@ -43,41 +42,31 @@ public record KeyRing(
         "An active key is missing or has the wrong purpose.");
   }
 
-  /** A ring that does not name its KEK. */
-  public KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys) {
-    this(activeStorage, activeRaft, keys, Optional.empty());
-  }
-
   /** Reads the ring from the replicated state. Empty before the bootstrap. */
   public static Optional<KeyRing> storedIn(State state) {
     return state.get(KeyRingCodec.KEY).map(row -> KeyRingCodec.decode(row).orElseThrow());
   }
 
   /** The ring that a bootstrap creates. */
-  public static KeyRing initial(RingKey storage, RingKey raft) {
-    return new KeyRing(storage.id(), raft.id(), sorted(List.of(storage, raft)));
+  public static KeyRing initial(RingKey storage, RingKey raft, KekHistory kek) {
+    return new KeyRing(storage.id(), raft.id(), sorted(List.of(storage, raft)), kek);
   }
 
   private static List<RingKey> sorted(List<RingKey> keys) {
     return keys.stream().sorted(Comparator.comparing(RingKey::id)).toList();
   }
 
-  /** This ring as restored from a backup of the given cluster. */
-  public KeyRing restoredFrom(ClusterId cluster) {
-    return withKeys(keys.stream().map(key -> key.restoredFrom(cluster)).toList());
-  }
-
   private KeyRing withKeys(List<RingKey> others) {
     return new KeyRing(activeStorage, activeRaft, others, kek);
   }
 
-  public KeyRing withKek(Optional<KekHistory> history) {
+  public KeyRing withKek(KekHistory history) {
     return new KeyRing(activeStorage, activeRaft, keys, history);
   }
 
-  /** The KEK that wraps every key, if the cluster has recorded it. */
-  public Optional<KekId> currentKek() {
-    return kek.map(KekHistory::current);
+  /** The KEK that wraps every key. */
+  public KekId currentKek() {
+    return kek.current();
   }
 
   public Optional<RingKey> find(DekId id) {
@@ -85,12 +74,11 @@ public record KeyRing(
   }
 
   /**
-   * Whether writers may register under a key. A key that was restored from a backup may only
-   * decrypt. The backup does not record the epochs that were used after it was taken, so encrypting
-   * could repeat a nonce.
+   * Whether writers may register under a key. Only raft keys use registered nonces. What a storage
+   * key encrypts has a nonce that is derived from its content.
    */
   public boolean acceptsWriters(DekId id) {
-    return find(id).filter(key -> key.origin().isEmpty()).isPresent();
+    return hasPurpose(Purpose.RAFT, id, keys);
   }
 
   /** The key that encrypts new data for this purpose. */

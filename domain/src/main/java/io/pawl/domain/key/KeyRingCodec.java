@@ -6,40 +6,34 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
-import java.util.Optional;
 
 /**
  * Encodes the key ring as a single row, which does not exist before the bootstrap.
  *
  * <pre>
  * key    "!encryption|keyring" 19
- * value  version u8 (1 or 2) | active_storage u32 | active_raft u32 | count u32 (2..4096)
+ * value  version u8 = 3 | active_storage u32 | active_raft u32 | count u32 (2..4096)
  *          | count keys in id order, each:
- *            id u32 | purpose u8 | recorded u8 = 1 | created_at_ms u64 | revision u64
- *              | has_origin u8 (0 or 1) | [cluster_id 16] | wrapped_len u32 (1..4096) | wrapped
- *          | only in version 2: kek_id u32 | unreleased u8 | count u8 | count former KEKs, each: kek_id u32
+ *            id u32 | purpose u8 | created_at_ms u64 | revision u64 | wrapped_len u32 (1..4096) | wrapped
+ *          | kek_id u32 | unreleased u8 | count u8 | count former KEKs, each: kek_id u32
  * </pre>
- *
- * A field in brackets is present only if the preceding byte is 1. Version 2 exists from cluster
- * version 6, and ends with the {@link KekHistory}.
  */
 public final class KeyRingCodec {
   public static final Bytes KEY = Bytes.utf8("!encryption|keyring");
 
-  private static final int WITHOUT_KEK = 1;
-  private static final int WITH_KEK = 2;
+  private static final int VERSION = 3;
 
   private KeyRingCodec() {}
 
   public static Bytes encode(KeyRing ring) {
     ByteWriter out =
         new ByteWriter()
-            .u8(ring.kek().isPresent() ? WITH_KEK : WITHOUT_KEK)
+            .u8(VERSION)
             .u32(ring.activeStorage().value())
             .u32(ring.activeRaft().value())
             .u32(ring.keys().size());
     ring.keys().forEach(key -> write(out, key));
-    ring.kek().ifPresent(history -> write(out, history));
+    write(out, ring.kek());
     return out.toBytes();
   }
 
@@ -50,8 +44,7 @@ public final class KeyRingCodec {
 
   private static void write(ByteWriter out, RingKey key) {
     out.u32(key.id().value()).u8(key.purpose().code());
-    out.flag(true).u64(key.createdAt().unixMillis());
-    out.u64(key.revision()).optional(key.origin(), cluster -> cluster.writeTo(out));
+    out.u64(key.createdAt().unixMillis()).u64(key.revision());
     out.blob(key.wrapped().bytes());
   }
 
@@ -59,27 +52,27 @@ public final class KeyRingCodec {
     return Decoded.parse(value, CoreError.STORED_VALUE_MALFORMED, KeyRingCodec::read);
   }
 
-  /** Reads only the id of the active storage key from an encoded ring. */
-  public static DekId activeStorage(Bytes value) {
+  /** Reads only the id of the active raft key from an encoded ring. */
+  public static DekId activeRaft(Bytes value) {
     return Decoded.parse(
-            value.prefix(5),
+            value.prefix(1 + 2 * Integer.BYTES),
             CoreError.STORED_VALUE_MALFORMED,
             in -> {
-              in.bytes(1, "version");
-              return new DekId(in.u32("active_storage"));
+              in.bytes(1 + Integer.BYTES, "version and active_storage");
+              return new DekId(in.u32("active_raft"));
             })
         .orElseThrow();
   }
 
   private static KeyRing read(ByteReader in) {
     int version = in.u8("version");
-    in.require(version == WITHOUT_KEK || version == WITH_KEK, "Unknown version %02x.", version);
+    in.require(version == VERSION, "Unknown version %02x.", version);
 
     return new KeyRing(
         new DekId(in.u32("active_storage")),
         new DekId(in.u32("active_raft")),
         in.list(in.u32("count"), KeyRingCodec::readKey),
-        version == WITH_KEK ? Optional.of(readHistory(in)) : Optional.empty());
+        readHistory(in));
   }
 
   private static KekHistory readHistory(ByteReader in) {
@@ -91,11 +84,9 @@ public final class KeyRingCodec {
   private static RingKey readKey(ByteReader in) {
     DekId id = new DekId(in.u32("id"));
     Purpose purpose = Purpose.ofCode(in.u8("purpose"));
-    in.require(in.flag("recorded"), "The key has no creation time.");
     CreatedAt createdAt = new CreatedAt(in.u64("created_at_ms"));
     long revision = in.u64("revision");
-    Optional<ClusterId> origin = in.optional("has_origin", ClusterId::read);
     WrappedDek wrapped = new WrappedDek(in.bytes(in.u32("wrapped_len"), "wrapped"));
-    return new RingKey(id, purpose, wrapped, createdAt, revision, origin);
+    return new RingKey(id, purpose, wrapped, createdAt, revision);
   }
 }

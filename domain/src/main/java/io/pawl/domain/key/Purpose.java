@@ -3,9 +3,11 @@ package io.pawl.domain.key;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-/** What a key encrypts: stored values or Raft log entries. A key has exactly one purpose. */
+/** What a key protects. A key has exactly one purpose. */
 public enum Purpose {
+  /** Snapshots and backups. */
   STORAGE(1),
+  /** The log: it encrypts commits and claims, and authenticates entries. */
   RAFT(2);
 
   private final int code;

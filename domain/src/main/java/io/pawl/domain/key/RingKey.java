@@ -3,27 +3,16 @@ package io.pawl.domain.key;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import java.util.Optional;
-
 /**
  * A key in the ring. Only its wrapped bytes ever change, when the KEK is replaced.
  *
  * @param revision the revision that added the key
- * @param origin the cluster that generated the key, if it was restored from a backup. Such a key
- *     may only decrypt. The backup does not record the epochs that were used after it was taken, so
- *     encrypting could repeat a nonce
  */
 public record RingKey(
-    DekId id,
-    Purpose purpose,
-    WrappedDek wrapped,
-    CreatedAt createdAt,
-    long revision,
-    Optional<ClusterId> origin) {
+    DekId id, Purpose purpose, WrappedDek wrapped, CreatedAt createdAt, long revision) {
 
-  /** A key that this cluster generated. */
   public RingKey(WrappedKey key, Purpose purpose, CreatedAt createdAt, long revision) {
-    this(key.id(), purpose, key.wrapped(), createdAt, revision, Optional.empty());
+    this(key.id(), purpose, key.wrapped(), createdAt, revision);
   }
 
   public RingKey {
@@ -38,13 +27,7 @@ public record RingKey(
 
   /** This key, wrapped with a new KEK. */
   RingKey rewrapped(WrappedDek other) {
-    return new RingKey(id, purpose, other, createdAt, revision, origin);
-  }
-
-  /** This key as restored from a backup of the given cluster. */
-  RingKey restoredFrom(ClusterId cluster) {
-    return new RingKey(
-        id, purpose, wrapped, createdAt, revision, origin.or(() -> Optional.of(cluster)));
+    return new RingKey(id, purpose, other, createdAt, revision);
   }
 
   @Override

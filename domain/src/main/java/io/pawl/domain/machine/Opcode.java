@@ -5,25 +5,22 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.ByteReader;
 import java.util.List;
 
-/** The first byte of a {@link Command}. The gaps are retired codes, which must never be reused. */
+/** The first byte of a {@link Command}. Codes below 8 are those of the original design. */
 public enum Opcode {
   REGISTER(0x03),
   BOOTSTRAP(0x04),
-  ROTATE_OR_REWRAP(0x05),
+  ROTATE(0x05),
   NOOP(0x09),
   RETIRE(0x13),
   SCHEDULE_ROTATION(0x14),
   AUTO_ROTATE(0x15),
   UPGRADE(0x16),
-  BOOTSTRAP_AT_VERSION(0x17),
   EXPIRE_RESULTS(0x1f),
   COMMIT(0x20),
-  RESEAL(0x21),
-  UNDER_KEK(0x22),
   REPLACE_KEK(0x23),
   RELEASE_KEK(0x24),
   CLAIM(0x25),
-  COMMIT_WITH_CLAIM(0x26);
+  SEALED(0x27);
 
   private static final List<Opcode> ALL = List.of(values());
 

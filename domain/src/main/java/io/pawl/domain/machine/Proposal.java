@@ -14,19 +14,17 @@ import java.util.function.Function;
  */
 public record Proposal(RequestId id, Command command) {
 
-  private static final int RESERVED = 0;
-
   /**
    * Encodes a log entry. Concurrent proposals are batched into one entry.
    *
    * <pre>
-   * for each proposal: seen u64 | digest 16 | reserved u8 = 0 | length u32 | command
+   * for each proposal: seen u64 | digest 16 | length u32 | command
    * </pre>
    */
   public static Bytes encode(List<Proposal> proposals) {
     ByteWriter out = new ByteWriter();
     for (Proposal proposal : proposals) {
-      proposal.id().writeTo(out).u8(RESERVED).blob(proposal.command().encode());
+      proposal.id().writeTo(out).blob(proposal.command().encode());
     }
     return out.toBytes();
   }
@@ -34,7 +32,6 @@ public record Proposal(RequestId id, Command command) {
   /** Reads one proposal of an entry. */
   public static Proposal read(ByteReader in, Function<Bytes, Command> decodeCommand) {
     RequestId id = RequestId.read(in);
-    in.require(in.u8("reserved") == RESERVED, "The reserved byte must be 0.");
     return new Proposal(id, decodeCommand.apply(in.blob("command")));
   }
 }

@@ -9,28 +9,19 @@ import java.util.stream.Stream;
 
 /**
  * The reasons for which a command can be refused. The state stores a code and some numbers, so
- * never add, remove or reorder the numbers of a code. The gaps are retired codes, which must never
- * be reused. A message can be reworded at any time.
+ * never add, remove or reorder the numbers of a code. A message can be reworded at any time.
  */
 public enum RefusalCode {
-  KEY_REPLACED(
-      6,
-      CoreError.KEY_REPLACED,
-      "Encrypted under key {key}, but key {active} is active.",
-      "key",
-      "active"),
-  NO_ACTIVE_KEY(
-      7, CoreError.KEY_REPLACED, "Encrypted under key {key}, but no key is active.", "key"),
   WRITER_KEY_UNKNOWN(
       20,
       CoreError.KEY_UNKNOWN,
-      "Node {node:hex} cannot register under key {key}, which is unknown, retired or from a backup.",
+      "Node {node:hex} cannot register under key {key}, which is not a raft key in the key ring.",
       "node",
       "key"),
   WRITER_KEY_NOT_ADDED(
       21,
       CoreError.KEY_UNKNOWN,
-      "Node {node:hex} cannot register under key {key}, which this command does not add.",
+      "Node {node:hex} cannot register under key {key}, which is not the raft key that this command adds.",
       "node",
       "key"),
   SLOT_TAKEN(
@@ -92,8 +83,6 @@ public enum RefusalCode {
   KEY_NOT_IN_RING(130, CoreError.KEY_UNKNOWN, "Key {key} is not in the key ring.", "key"),
   STORAGE_KEY_ACTIVE(131, CoreError.KEY_ACTIVE, "Key {key} is the active storage key.", "key"),
   RAFT_KEY_ACTIVE(132, CoreError.KEY_ACTIVE, "Key {key} is the active Raft key.", "key"),
-  KEY_HAS_CIPHERTEXTS(
-      133, CoreError.KEY_IN_USE, "Key {key} still encrypts {count} ciphertexts.", "key", "count"),
   KEY_ALREADY_ROTATED(134, CoreError.KEY_REPLACED, "Key {key} is no longer active.", "key"),
   ROW_KEY_LENGTH(
       136,

@@ -32,7 +32,7 @@ public sealed interface Result {
       ByteWriter out = new ByteWriter();
       return writer
           .map(it -> out.u8(it.kind()).u64(revision).bytes(it.row()))
-          .orElseGet(() -> out.u8(1).u64(revision).u64(0))
+          .orElseGet(() -> out.u8(1).u64(revision))
           .toBytes();
     }
   }

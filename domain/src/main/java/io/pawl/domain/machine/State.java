@@ -50,7 +50,7 @@ public sealed class State implements OrderedBytes permits CommandTransaction {
 
   /** Decodes the {@link #CLUSTER_VERSION} row. */
   public static ClusterVersion readClusterVersion(Bytes row) {
-    return Rows.parse(row, in -> ClusterVersion.ofStored(in.u16("cluster_version")));
+    return Rows.parse(row, ClusterVersion::read);
   }
 
   /** The position of the last applied entry, or (0, 0) if there is none. */

@@ -10,6 +10,9 @@ import java.util.Optional;
 /**
  * A running hash of every write to the state, equal on members that have applied the same entries.
  * It detects accidental divergence, and is no defense against an attacker.
+ *
+ * <p>It is a hash of plaintext, against which a guess of a value could be tested. Members therefore
+ * exchange only a MAC of it.
  */
 final class StateDigest {
   private static final HashFunction HASH = Hashing.farmHashFingerprint64();

@@ -40,10 +40,10 @@ public sealed interface KeyChange extends Command {
   /**
    * Adds the initial storage and Raft keys.
    *
-   * @param cohort the writers to register under these keys. Members leave it empty, and register
+   * @param cohort the writers to register under the raft key. Members leave it empty, and register
    *     when they first encrypt
    * @param clusterVersion the version at which a new cluster starts. A restore ignores it
-   * @param kek the KEK that has wrapped both keys. Empty before cluster version 6
+   * @param kek the KEK that has wrapped both keys
    */
   record Bootstrap(
       CreatedAt createdAt,
@@ -51,7 +51,7 @@ public sealed interface KeyChange extends Command {
       WrappedKey raft,
       List<Registration> cohort,
       ClusterVersion clusterVersion,
-      Optional<KekId> kek)
+      KekId kek)
       implements KeyChange {
     static final int MAX_COHORT_SIZE = 16_384;
 
@@ -61,10 +61,6 @@ public sealed interface KeyChange extends Command {
           cohort.size() <= MAX_COHORT_SIZE,
           "A cohort must not exceed %s writers.",
           MAX_COHORT_SIZE);
-      checkArgument(
-          kek.isEmpty() || clusterVersion.isAtLeast(ClusterVersion.V6),
-          "Cluster version %s does not record the KEK.",
-          clusterVersion);
     }
 
     @Override
@@ -86,50 +82,28 @@ public sealed interface KeyChange extends Command {
       if (storageKey.conflictsWith(raftKey)) {
         return conflict(storageKey, raftKey);
       }
-      KeyTable.put(
-          tx, KeyRing.initial(storageKey, raftKey).withKek(kek.map(KekHistory::startingWith)));
+      KeyTable.put(tx, KeyRing.initial(storageKey, raftKey, KekHistory.startingWith(kek)));
       tx.raiseClusterVersion(clusterVersion);
-      return register(tx, List.of(storage.id(), raft.id()), cohort);
+      return register(tx, raft.id(), cohort);
     }
 
     @Override
     public void writeTo(ByteWriter out) {
-      KeyChangeCodec.writeKek(out, kek);
-      if (clusterVersion.equals(ClusterVersion.INITIAL)) {
-        out.u8(Opcode.BOOTSTRAP.code());
-      } else {
-        clusterVersion.writeTo(out.u8(Opcode.BOOTSTRAP_AT_VERSION.code()));
-      }
-      KeyChangeCodec.writeHeader(out, createdAt);
+      KeyChangeCodec.writeHeader(out, Opcode.BOOTSTRAP, createdAt);
       KeyChangeCodec.write(out, storage);
       KeyChangeCodec.write(out, raft);
       out.u32(cohort.size());
       cohort.forEach(writer -> writer.writeTo(out));
+      clusterVersion.writeTo(kek.writeTo(out));
     }
 
     public static Bootstrap read(ByteReader in) {
-      return read(in, ClusterVersion.INITIAL, Optional.empty());
-    }
-
-    public static Bootstrap readAtVersion(ByteReader in) {
-      return readAtVersion(in, Optional.empty());
-    }
-
-    private static Bootstrap readAtVersion(ByteReader in, Optional<KekId> kek) {
-      ClusterVersion first = ClusterVersion.read(in);
-      in.require(first.isAfter(ClusterVersion.INITIAL), "The cluster version must be at least 2.");
-      return read(in, first, kek);
-    }
-
-    private static Bootstrap read(
-        ByteReader in, ClusterVersion clusterVersion, Optional<KekId> kek) {
-      return new Bootstrap(
-          KeyChangeCodec.readHeader(in),
-          KeyChangeCodec.readKey(in),
-          KeyChangeCodec.readKey(in),
-          in.list(in.u32("count"), Registration::read),
-          clusterVersion,
-          kek);
+      CreatedAt createdAt = KeyChangeCodec.readHeader(in);
+      WrappedKey storage = KeyChangeCodec.readKey(in);
+      WrappedKey raft = KeyChangeCodec.readKey(in);
+      List<Registration> cohort = in.list(in.u32("count"), Registration::read);
+      KekId kek = KekId.read(in);
+      return new Bootstrap(createdAt, storage, raft, cohort, ClusterVersion.read(in), kek);
     }
 
     @Override
@@ -139,33 +113,43 @@ public sealed interface KeyChange extends Command {
 
     @Override
     public Optional<RingKey> addedRaftKey() {
-      return raft.wrapped().isEmpty()
+      return added(raft, Purpose.RAFT);
+    }
+
+    /** Like {@link #addedRaftKey}, for the storage key. */
+    public Optional<RingKey> addedStorageKey() {
+      return added(storage, Purpose.STORAGE);
+    }
+
+    private Optional<RingKey> added(WrappedKey key, Purpose purpose) {
+      return key.wrapped().isEmpty()
           ? Optional.empty()
-          : Optional.of(new RingKey(raft, Purpose.RAFT, createdAt, 0));
+          : Optional.of(new RingKey(key, purpose, createdAt, 0));
     }
   }
 
   /**
-   * Adds a key, activates it for its purpose, and registers the member that generated it.
+   * Adds a key, and activates it for its purpose.
    *
-   * @param kek the ring's KEK when the key was wrapped. Empty if the ring did not name one
+   * @param proposer registers the member that generated a raft key. Empty for a storage key, which
+   *     has no writers
+   * @param kek the ring's KEK when the key was wrapped
    */
   record Rotate(
       CreatedAt createdAt,
       Purpose purpose,
       WrappedKey key,
-      Registration proposer,
-      Optional<KekId> kek)
+      Optional<Registration> proposer,
+      KekId kek)
       implements KeyChange {
-    static final int SUBTAG = 1;
+    /** The original design has other kinds, such as one that turns encryption on. */
+    private static final int KIND = 1;
 
     public Rotate {
       checkArgument(!key.wrapped().isEmpty(), "A rotation needs a wrapped key.");
-    }
-
-    @Override
-    public ClusterVersion since() {
-      return kek.isPresent() ? ClusterVersion.V6 : ClusterVersion.MINIMUM;
+      checkArgument(
+          proposer.isPresent() == (purpose == Purpose.RAFT),
+          "A rotation must register its proposer if, and only if, it adds a raft key.");
     }
 
     @Override
@@ -191,15 +175,27 @@ public sealed interface KeyChange extends Command {
         return Refusal.of(RefusalCode.KEY_RING_FULL, existing.keys().size());
       }
       KeyTable.put(tx, existing.rotatedTo(added));
-      return register(tx, List.of(id), List.of(proposer));
+      return register(tx, id, proposer.stream().toList());
     }
 
     @Override
     public void writeTo(ByteWriter out) {
-      KeyChangeCodec.writeKek(out, kek);
-      KeyChangeCodec.writeHeader(out.u8(Opcode.ROTATE_OR_REWRAP.code()), createdAt);
-      out.u8(SUBTAG).u32(key.id().value()).u8(purpose.code()).blob(key.wrapped().bytes());
-      proposer.writeTo(out);
+      KeyChangeCodec.writeHeader(out, Opcode.ROTATE, createdAt).u8(KIND);
+      out.u32(key.id().value()).u8(purpose.code()).blob(key.wrapped().bytes());
+      proposer.ifPresent(writer -> writer.writeTo(out));
+      kek.writeTo(out);
+    }
+
+    public static Rotate read(ByteReader in) {
+      CreatedAt createdAt = KeyChangeCodec.readHeader(in);
+      int kind = in.u8("kind");
+      in.require(kind == KIND, CoreError.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", kind);
+      DekId id = DekId.read(in);
+      Purpose purpose = Purpose.ofCode(in.u8("purpose"));
+      WrappedKey key = new WrappedKey(id, new WrappedDek(in.blob("wrapped")));
+      Optional<Registration> proposer =
+          purpose == Purpose.RAFT ? Optional.of(Registration.read(in)) : Optional.empty();
+      return new Rotate(createdAt, purpose, key, proposer, KekId.read(in));
     }
 
     @Override
@@ -228,25 +224,13 @@ public sealed interface KeyChange extends Command {
 
     public static AutoRotate read(ByteReader in) {
       DekId replacing = DekId.read(CommandHeader.requireCurrentFormat(in));
-      int opcode = in.u8("opcode");
-      if (opcode == Opcode.UNDER_KEK.code() && readUnderKek(in) instanceof Rotate rotation) {
-        return new AutoRotate(replacing, rotation);
-      }
-      if (opcode == Opcode.ROTATE_OR_REWRAP.code()
-          && readRotateOrRewrap(in) instanceof Rotate rotation) {
-        return new AutoRotate(replacing, rotation);
-      }
-      throw CoreError.ENTRY_MALFORMED.fault("Expected a rotation.");
+      in.require(in.u8("opcode") == Opcode.ROTATE.code(), "Expected a rotation.");
+      return new AutoRotate(replacing, Rotate.read(in));
     }
 
     @Override
     public Optional<RingKey> addedRaftKey() {
       return rotation.addedRaftKey();
-    }
-
-    @Override
-    public ClusterVersion since() {
-      return rotation.since();
     }
   }
 
@@ -280,8 +264,8 @@ public sealed interface KeyChange extends Command {
   }
 
   /**
-   * Removes a key from the ring for good, unless it is active or encrypts stored data. The proposer
-   * must first check that no member's log needs the key, because a command cannot read the logs.
+   * Removes a key from the ring for good, unless it is active. The proposer must first check that
+   * no member's log or snapshot needs the key, because a command cannot read those files.
    */
   record Retire(DekId key) implements KeyChange {
     /**
@@ -301,10 +285,6 @@ public sealed interface KeyChange extends Command {
       if (key.equals(ring.get().activeRaft())) {
         return Refusal.of(RefusalCode.RAFT_KEY_ACTIVE, key.value());
       }
-      long ciphertexts = KeyTable.ciphertextsUnder(tx, key);
-      if (ciphertexts > 0) {
-        return Refusal.of(RefusalCode.KEY_HAS_CIPHERTEXTS, key.value(), ciphertexts);
-      }
       KeyTable.put(tx, ring.get().without(key));
       KeyTable.markRetired(tx, key);
       return tx.done();
@@ -320,45 +300,14 @@ public sealed interface KeyChange extends Command {
     }
   }
 
-  /** Reads a rotation that does not name its KEK, or a rewrap. The two share an opcode. */
-  static Command readRotateOrRewrap(ByteReader in) {
-    return readRotateOrRewrap(in, Optional.empty());
-  }
-
-  private static Command readRotateOrRewrap(ByteReader in, Optional<KekId> kek) {
-    CreatedAt createdAt = KeyChangeCodec.readHeader(in);
-    int subtag = in.u8("kind");
-    if (subtag == KekChange.Rewrap.SUBTAG) {
-      return new KekChange.Rewrap(createdAt, in.list(in.u32("count"), KeyChangeCodec::readKey));
-    }
-    in.require(
-        subtag == Rotate.SUBTAG, CoreError.ENTRY_SUBTAG_UNKNOWN, "Unknown kind %02x.", subtag);
-    DekId id = DekId.read(in);
-    Purpose purpose = Purpose.ofCode(in.u8("purpose"));
-    WrappedKey key = new WrappedKey(id, new WrappedDek(in.blob("wrapped")));
-    return new Rotate(createdAt, purpose, key, Registration.read(in), kek);
-  }
-
-  /** Reads a bootstrap or a rotation that names its KEK. */
-  static KeyChange readUnderKek(ByteReader in) {
-    Optional<KekId> kek = Optional.of(KekId.read(CommandHeader.requireCurrentFormat(in)));
-    int opcode = in.u8("opcode");
-    if (opcode == Opcode.BOOTSTRAP_AT_VERSION.code()) {
-      return Bootstrap.readAtVersion(in, kek);
-    }
-    if (opcode == Opcode.ROTATE_OR_REWRAP.code()
-        && readRotateOrRewrap(in, kek) instanceof Rotate rotation) {
-      return rotation;
-    }
-    throw CoreError.ENTRY_MALFORMED.fault("Expected a bootstrap or a rotation.");
-  }
-
-  /** Registers a command's writers, and refuses any under a key that the command does not add. */
+  /**
+   * Registers a command's writers, and refuses any that are not under the raft key that it adds.
+   */
   private static StoredResult register(
-      CommandTransaction tx, List<DekId> added, List<Registration> writers) {
+      CommandTransaction tx, DekId added, List<Registration> writers) {
     for (Registration writer : writers) {
       StoredResult result =
-          added.contains(writer.dek())
+          added.equals(writer.dek())
               ? new Register(writer).decide(tx)
               : Refusal.of(
                   RefusalCode.WRITER_KEY_NOT_ADDED, writer.node().bits(), writer.dek().value());

@@ -3,7 +3,6 @@ package io.pawl.domain.rotation;
 
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.machine.CommandHeader;
@@ -11,7 +10,6 @@ import io.pawl.domain.machine.Opcode;
 import io.pawl.domain.registry.Registration;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
-import java.util.Optional;
 
 /**
  * Encodes the fields that the commands of the key ring share. {@link Registration} encodes a
@@ -20,31 +18,22 @@ import java.util.Optional;
  * <pre>
  * 04 bootstrap  version u8 = 2 | created_at_ms u64 | dek_id u32 | len u32 | wrapped   for storage
  *                 | dek_id u32 | len u32 | wrapped                                    for raft
- *                 | count u32 | writers
+ *                 | count u32 | writers | kek_id u32 | cluster_version u16
  * 05 rotate     version u8 = 2 | created_at_ms u64 | kind u8 = 1 | dek_id u32 | purpose u8
- *                 | len u32 | wrapped | writer
- *    rewrap     version u8 = 2 | created_at_ms u64 | kind u8 = 2
- *                 | count u32 | each: dek_id u32 | len u32 | wrapped
+ *                 | len u32 | wrapped | writer, only for a raft key | kek_id u32
  * 13 retire     version u8 = 2 | dek_id u32
  * 14 schedule   version u8 = 2 | period_ms u64
  * 15 automatic  version u8 = 2 | dek_id u32 of the key to replace | rotate, with its opcode
- * 17 bootstrap at version
- *               cluster_version u16, at least 2 | bootstrap, without its opcode
- * 22 under KEK  version u8 = 2 | kek_id u32 | bootstrap at version or rotate, with its opcode
- * 23 replace    version u8 = 2 | kek_id u32 of the old KEK | kek_id u32 | rewrap, with its opcode
+ * 23 replace    version u8 = 2 | kek_id u32 of the old KEK | kek_id u32
+ *                 | count u32 | each: dek_id u32 | len u32 | wrapped
  * 24 release    version u8 = 2 | kek_id u32
  * </pre>
  */
 final class KeyChangeCodec {
   private KeyChangeCodec() {}
 
-  static void writeKek(ByteWriter out, Optional<KekId> kek) {
-    kek.ifPresent(id -> id.writeTo(CommandHeader.write(out, Opcode.UNDER_KEK)));
-  }
-
-  /** Writes the format version and the time. */
-  static void writeHeader(ByteWriter out, CreatedAt createdAt) {
-    out.u8(2).u64(createdAt.unixMillis());
+  static ByteWriter writeHeader(ByteWriter out, Opcode opcode, CreatedAt createdAt) {
+    return CommandHeader.write(out, opcode).u64(createdAt.unixMillis());
   }
 
   static CreatedAt readHeader(ByteReader in) {

@@ -4,16 +4,12 @@ package io.pawl.domain.rotation;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
-import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.machine.CommandTransaction;
-import io.pawl.domain.machine.Refusal;
-import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -22,13 +18,11 @@ import java.util.Optional;
  * <pre>
  * "!retired|" dek_id u32         u64, the revision that retired the key
  * "!rotation-period"             u64, in milliseconds
- * "!sealed-total|" dek_id u32    u64, the number of envelopes under a storage key
  * </pre>
  */
 public final class KeyTable {
   public static final Bytes RETIRED = Bytes.utf8("!retired|");
   public static final Bytes ROTATION_PERIOD = Bytes.utf8("!rotation-period");
-  public static final Bytes CIPHERTEXT_COUNTS = Bytes.utf8("!sealed-total|");
 
   private KeyTable() {}
 
@@ -38,24 +32,11 @@ public final class KeyTable {
   }
 
   /**
-   * The key that encrypts new data. Cheaper than {@link KeyRing#storedIn}, which decodes every key.
+   * The key that seals new commands. Cheaper than {@link KeyRing#storedIn}, which decodes every
+   * key.
    */
-  public static Optional<DekId> activeStorageKey(State state) {
-    return state.get(KeyRingCodec.KEY).map(KeyRingCodec::activeStorage);
-  }
-
-  /**
-   * Returns a refusal unless this is the active storage key. Commands check this before they store
-   * an envelope, so that no new data is stored under an old key.
-   */
-  public static Optional<Refusal> refusalUnlessActive(State state, DekId key) {
-    Optional<DekId> active = activeStorageKey(state);
-    if (active.isEmpty()) {
-      return Optional.of(Refusal.of(RefusalCode.NO_ACTIVE_KEY, key.value()));
-    }
-    return active.get().equals(key)
-        ? Optional.empty()
-        : Optional.of(Refusal.of(RefusalCode.KEY_REPLACED, key.value(), active.get().value()));
+  public static Optional<DekId> activeRaftKey(State state) {
+    return state.get(KeyRingCodec.KEY).map(KeyRingCodec::activeRaft);
   }
 
   /** Whether an id is unavailable for new keys. */
@@ -64,31 +45,7 @@ public final class KeyTable {
   }
 
   public static boolean isRetired(State state, DekId id) {
-    return state.get(keyOf(RETIRED, id)).isPresent();
-  }
-
-  /** How many stored envelopes are encrypted under a key. */
-  public static long ciphertextsUnder(State state, DekId id) {
-    return state.counter(keyOf(CIPHERTEXT_COUNTS, id));
-  }
-
-  public static void addCiphertexts(CommandTransaction tx, DekId id, long delta) {
-    tx.add(keyOf(CIPHERTEXT_COUNTS, id), delta);
-  }
-
-  /** Decodes a row of {@link #CIPHERTEXT_COUNTS}, for tools. */
-  public static Map<Long, Long> describeCiphertextCount(Bytes key, Bytes row) {
-    long id = Rows.parse(key.suffix(CIPHERTEXT_COUNTS.length()), in -> in.u32("dek_id"));
-    return Map.of(id, Rows.number(row));
-  }
-
-  /** How many stored envelopes have yet to be re-encrypted under the active storage key. */
-  public static long ciphertextsUnderOldKeys(State state) {
-    return KeyRing.storedIn(state).stream()
-        .flatMap(ring -> ring.keys().stream().filter(key -> !key.id().equals(ring.activeStorage())))
-        .filter(key -> key.purpose() == Purpose.STORAGE)
-        .mapToLong(key -> ciphertextsUnder(state, key.id()))
-        .sum();
+    return state.get(retirementRow(id)).isPresent();
   }
 
   /** How old an active key may become, in milliseconds. 0 if there is no schedule. */
@@ -105,10 +62,10 @@ public final class KeyTable {
   }
 
   static void markRetired(CommandTransaction tx, DekId id) {
-    tx.put(keyOf(RETIRED, id), Rows.u64(tx.newRevision()));
+    tx.put(retirementRow(id), Rows.u64(tx.newRevision()));
   }
 
-  private static Bytes keyOf(Bytes table, DekId id) {
-    return new ByteWriter().bytes(table).u32(id.value()).toBytes();
+  private static Bytes retirementRow(DekId id) {
+    return new ByteWriter().bytes(RETIRED).u32(id.value()).toBytes();
   }
 }

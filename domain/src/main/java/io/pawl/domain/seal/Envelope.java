@@ -3,7 +3,6 @@ package io.pawl.domain.seal;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -60,11 +59,6 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
     int length = envelope.length();
     return Decoded.parse(
         envelope.prefix(PREFIX_LENGTH), CoreError.ENVELOPE_MALFORMED, in -> readKey(in, length));
-  }
-
-  /** The key that a stored envelope is encrypted under. */
-  public static DekId keyOf(BoundEnvelope stored) {
-    return key(stored.envelope()).orElseThrow();
   }
 
   /** Parses an envelope without authenticating it. */

@@ -25,9 +25,9 @@ public record KeyBinding(String label, ClusterId cluster, DekId id, Purpose purp
     this("pawl.kek.v1", cluster, id, purpose);
   }
 
-  /** The binding of a key in a cluster's ring. A restored key stays bound to its origin. */
+  /** The binding of a key in a cluster's ring. */
   public static KeyBinding of(RingKey key, ClusterId cluster) {
-    return new KeyBinding(key.origin().orElse(cluster), key.id(), key.purpose());
+    return new KeyBinding(cluster, key.id(), key.purpose());
   }
 
   /** The binding of the key that encrypts a member's store, which is not in the key ring. */

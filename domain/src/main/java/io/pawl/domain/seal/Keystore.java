@@ -4,11 +4,14 @@ package io.pawl.domain.seal;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +32,21 @@ public final class Keystore implements AutoCloseable {
      */
     byte[] toArray() {
       return secret.toArrayUnlessClosed().orElseThrow(() -> notLoaded(binding.id()));
+    }
+
+    /**
+     * Returns HMAC-SHA-256 under a subkey, which HKDF-Extract derives from this key and a label.
+     * Each use of a MAC has a label of its own, so that a tag is valid for only one of them.
+     */
+    HashFunction mac(byte[] label) {
+      byte[] key = toArray();
+      byte[] subkey = Hashing.hmacSha256(label).hashBytes(key).asBytes();
+      try {
+        return Hashing.hmacSha256(subkey);
+      } finally {
+        Arrays.fill(key, (byte) 0);
+        Arrays.fill(subkey, (byte) 0);
+      }
     }
   }
 
@@ -65,7 +83,7 @@ public final class Keystore implements AutoCloseable {
   public Optional<SecretBytes> copyOf(KeyBinding binding) {
     return Optional.ofNullable(keys.get(binding.id()))
         .filter(key -> key.binding().equals(binding))
-        .map(key -> key.secret().copy());
+        .flatMap(key -> key.secret().copyUnlessClosed());
   }
 
   /**

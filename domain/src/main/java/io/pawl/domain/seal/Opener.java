@@ -3,7 +3,6 @@ package io.pawl.domain.seal;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.seal.Keystore.Dek;
 import io.pawl.domain.wire.Bytes;
 import java.security.GeneralSecurityException;
@@ -17,11 +16,6 @@ public final class Opener {
 
   public Opener(Keystore keys) {
     this.keys = keys;
-  }
-
-  /** Like {@link #open(byte[], byte[])}. The caller should zero the result. */
-  public byte[] open(BoundEnvelope stored) {
-    return open(stored.envelope().toArray(), stored.context().toArray());
   }
 
   /**

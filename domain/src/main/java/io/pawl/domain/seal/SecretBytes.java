@@ -65,6 +65,11 @@ public final class SecretBytes implements AutoCloseable {
     return new SecretBytes(bytes);
   }
 
+  /** Like {@link #copy}, for a secret that another thread may close at any time. */
+  synchronized Optional<SecretBytes> copyUnlessClosed() {
+    return closed ? Optional.empty() : Optional.of(new SecretBytes(bytes));
+  }
+
   synchronized boolean isClosed() {
     return closed;
   }

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 /** A command that gives a test a transaction. It cannot be replicated. */
 public record Edit(ClusterVersion since, Consumer<CommandTransaction> changes) implements Command {
   public Edit(Consumer<CommandTransaction> changes) {
-    this(ClusterVersion.MINIMUM, changes);
+    this(ClusterVersion.OLDEST_OPENABLE, changes);
   }
 
   @Override

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class KeyRingTest {
   private static final RingKey STORAGE = key(9, Purpose.STORAGE);
   private static final RingKey RAFT = key(7, Purpose.RAFT);
-  private static final KeyRing INITIAL = KeyRing.initial(STORAGE, RAFT);
+  private static final KekHistory KEK = KekHistory.startingWith(new KekId(1));
+  private static final KeyRing INITIAL = KeyRing.initial(STORAGE, RAFT, KEK);
 
   @Test
   void rotation_activates_the_new_key_for_its_purpose_and_keeps_the_old_one() {
@@ -47,7 +48,7 @@ class KeyRingTest {
   private static void assertRejected(
       DekId storage, DekId raft, List<RingKey> keys, String message) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new KeyRing(storage, raft, keys))
+        .isThrownBy(() -> new KeyRing(storage, raft, keys, KEK))
         .withMessageContaining(message);
   }
 
@@ -57,7 +58,7 @@ class KeyRingTest {
         LongStream.rangeClosed(1, 4095)
             .mapToObj(id -> key(id, id == 1 ? Purpose.RAFT : Purpose.STORAGE))
             .toList();
-    KeyRing almostFull = new KeyRing(new DekId(2), new DekId(1), keys);
+    KeyRing almostFull = new KeyRing(new DekId(2), new DekId(1), keys, KEK);
 
     KeyRing full = almostFull.rotatedTo(key(4096, Purpose.RAFT));
 
@@ -99,43 +100,35 @@ class KeyRingTest {
   }
 
   @Test
-  void a_key_keeps_its_origin_across_repeated_restores() {
-    ClusterId first = new ClusterId(1, 2);
-    ClusterId second = new ClusterId(3, 4);
+  void only_the_raft_keys_of_a_ring_accept_writers() {
+    KeyRing ring = INITIAL.rotatedTo(key(10, Purpose.RAFT));
 
-    KeyRing ring =
-        INITIAL.restoredFrom(first).rotatedTo(key(10, Purpose.RAFT)).restoredFrom(second);
-
-    assertThat(ring.keys())
-        .extracting(key -> key.origin().orElseThrow())
-        .containsExactly(first, first, second);
+    assertThat(LongStream.rangeClosed(1, 11).filter(id -> ring.acceptsWriters(new DekId(id))))
+        .containsExactly(7L, 10L);
   }
 
   @Test
-  void a_ring_round_trips_with_and_without_its_optional_fields() {
+  void a_ring_round_trips() {
     RingKey timestamped =
         new RingKey(
-            new WrappedKey(new DekId(DekId.MAX), wrapped(1)),
-            Purpose.STORAGE,
-            new CreatedAt(-1),
-            5);
-    KeyRing ring = INITIAL.restoredFrom(new ClusterId(1, 2)).rotatedTo(timestamped);
+            new WrappedKey(new DekId(DekId.MAX), wrapped(1)), Purpose.RAFT, new CreatedAt(-1), 5);
+    KeyRing ring = INITIAL.withKek(KEK.replacedBy(new KekId(2))).rotatedTo(timestamped);
 
     Bytes encoded = KeyRingCodec.encode(ring);
 
     assertThat(KeyRingCodec.decode(encoded)).isEqualTo(new Decoded.Value<>(ring));
-    assertThat(KeyRingCodec.activeStorage(encoded)).isEqualTo(timestamped.id());
+    assertThat(KeyRingCodec.activeRaft(encoded)).isEqualTo(timestamped.id());
   }
 
   /** An older release must fail rather than misread the ring and lose keys. */
   @Test
   void an_unknown_format_version_is_rejected() {
     byte[] bytes = KeyRingCodec.encode(INITIAL).toArray();
-    bytes[0] = 3;
+    bytes[0] = 4;
 
     assertThat(KeyRingCodec.decode(Bytes.wrap(bytes)))
         .isEqualTo(
-            new Decoded.Malformed<>(CoreError.STORED_VALUE_MALFORMED, "Unknown version 03."));
+            new Decoded.Malformed<>(CoreError.STORED_VALUE_MALFORMED, "Unknown version 04."));
   }
 
   @Test
@@ -159,7 +152,7 @@ class KeyRingTest {
 
   @Test
   void a_truncated_ring_has_no_active_key() {
-    assertThatThrownBy(() -> KeyRingCodec.activeStorage(Bytes.ofHex("0107")))
+    assertThatThrownBy(() -> KeyRingCodec.activeRaft(Bytes.ofHex("0107")))
         .hasMessageStartingWith("STORED_VALUE_MALFORMED");
   }
 }

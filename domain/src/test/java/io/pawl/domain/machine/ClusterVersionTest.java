@@ -37,19 +37,9 @@ class ClusterVersionTest {
   }
 
   @Test
-  void a_release_applies_the_entries_of_one_version_that_it_does_not_open() {
-    ClusterVersion previous = new ClusterVersion(5);
-
-    assertThatThrownBy(() -> previous.requireOpenable("The backup"))
-        .hasMessageStartingWith("CLUSTER_TOO_OLD: The backup has not reached cluster version 6.");
-    assertThatNoException().isThrownBy(() -> previous.requireMinimum("The cluster"));
-    assertThatThrownBy(() -> new ClusterVersion(4).requireMinimum("The cluster"))
-        .hasMessageStartingWith("CLUSTER_TOO_OLD");
-  }
-
-  @Test
-  void the_high_byte_of_version_4_does_not_make_it_a_later_version() {
-    assertThat(ClusterVersion.ofStored(0x0704)).isEqualTo(new ClusterVersion(4));
-    assertThat(ClusterVersion.ofStored(5)).isEqualTo(ClusterVersion.MINIMUM);
+  void a_release_refuses_the_data_of_pawl_5() {
+    assertThatNoException().isThrownBy(() -> ClusterVersion.V7.requireOpenable("The directory"));
+    assertThatThrownBy(() -> new ClusterVersion(6).requireOpenable("The directory"))
+        .hasMessageStartingWith("CLUSTER_TOO_OLD: The directory is from before Pawl 6.0");
   }
 }

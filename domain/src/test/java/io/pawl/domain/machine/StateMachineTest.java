@@ -85,10 +85,11 @@ class StateMachineTest {
 
   @Test
   void a_newer_command_is_refused_until_the_upgrade() {
-    Proposal newer = new Proposal(new RequestId(0, 0, 0), new Edit(ClusterVersion.V6, tx -> {}));
+    ClusterVersion next = new ClusterVersion(ClusterVersion.SUPPORTED.value() + 1);
+    Proposal newer = new Proposal(new RequestId(0, 0, 0), new Edit(next, tx -> {}));
 
     assertRefused(newer, CoreError.UPGRADE_REQUIRED);
-    machine.execute(new Upgrade(ClusterVersion.V6, List.of()));
+    machine.execute(new Upgrade(next, List.of()));
 
     assertThat(machine.apply(List.of(newer))).containsExactly(new Done(2));
   }
@@ -119,7 +120,9 @@ class StateMachineTest {
     LogPosition position = new LogPosition(2, 3);
     long digest = digestAfter(position, "a");
 
-    assertThat(digest).as("the digest that every release computes").isEqualTo(8412535448163354044L);
+    assertThat(digest)
+        .as("the digest that every release computes")
+        .isEqualTo(7_082_328_711_712_496_337L);
     assertThat(digestAfter(position, "b")).isNotEqualTo(digest);
     assertThat(digestAfter(new LogPosition(3, 3), "a")).isNotEqualTo(digest);
     assertThat(digestAfter(new LogPosition(2, 4), "a")).isNotEqualTo(digest);

@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -35,17 +36,17 @@ final class RegistryModel {
   final Map<Purpose, DekId> active = new EnumMap<>(Purpose.class);
   final ListMultimap<WriterKey, Registration> granted = LinkedListMultimap.create();
   private final Set<DekId> retired = new HashSet<>();
-  private final Set<DekId> decryptOnly = new HashSet<>();
 
   /** Starts a cluster. Any earlier key is from a backup, which may lack its latest epochs. */
   void start(DekId storage, DekId raft) {
-    decryptOnly.addAll(ring.keySet());
+    retired.addAll(ring.keySet());
+    ring.clear();
     activate(Purpose.STORAGE, storage);
     activate(Purpose.RAFT, raft);
   }
 
   Outcome register(Registration request) {
-    if (!ring.containsKey(request.dek()) || decryptOnly.contains(request.dek())) {
+    if (ring.get(request.dek()) != Purpose.RAFT) {
       return Outcome.KEY_UNKNOWN;
     }
     List<Registration> history = granted.get(request.rowKey());
@@ -62,13 +63,13 @@ final class RegistryModel {
     return history.size() == 1 ? Outcome.INSERTED : Outcome.ADVANCED;
   }
 
-  /** Adds the key under which the proposer registers. An id is never used twice. */
-  Outcome rotate(Purpose purpose, Registration proposer) {
-    if (ring.containsKey(proposer.dek()) || retired.contains(proposer.dek())) {
+  /** Adds a key, under which its proposer may register. An id is never used twice. */
+  Outcome rotate(Purpose purpose, DekId key, Optional<Registration> proposer) {
+    if (ring.containsKey(key) || retired.contains(key)) {
       return Outcome.KEY_CONFLICT;
     }
-    activate(purpose, proposer.dek());
-    granted.put(proposer.rowKey(), proposer);
+    activate(purpose, key);
+    proposer.ifPresent(writer -> granted.put(writer.rowKey(), writer));
     return Outcome.DONE;
   }
 

@@ -73,7 +73,7 @@ class CommandCodecTest {
     "03 02 00000001 0000000000000000 0001 00000000000000010000000000000002, ENTRY_MALFORMED",
     "03 01, ENTRY_VERSION_UNKNOWN",
     "09 01, ENTRY_VERSION_UNKNOWN",
-    "17 0001 01 00000001 00000000 00000002 00000000 00000000, ENTRY_MALFORMED"
+    "27 02 0200 00000007, ENVELOPE_MALFORMED"
   })
   void an_invalid_command_is_reported_with_its_own_sentinel(String hex, CoreError expected) {
     assertThatThrownBy(Commands.decode(Bytes.ofHex(hex.replace(" ", "")))::orElseThrow)

@@ -11,19 +11,17 @@ import io.pawl.domain.key.KekHistory;
 import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.WrappedKey;
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Refusal;
 import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.machine.Result;
-import io.pawl.domain.machine.Upgrade;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class KekChangeTest {
-  private static final KekId A = KekId.parse("0000000a");
+  private static final KekId A = KeyFixtures.KEK;
   private static final KekId B = KekId.parse("0000000b");
   private static final KekId C = KekId.parse("0000000c");
 
@@ -32,7 +30,6 @@ class KekChangeTest {
   @BeforeEach
   void bootstrap() {
     machine.execute(KeyFixtures.bootstrap(KeyFixtures.STORAGE, KeyFixtures.RAFT)).orThrow();
-    machine.execute(new Upgrade(ClusterVersion.V6, List.of())).orThrow();
   }
 
   @Test
@@ -80,7 +77,7 @@ class KekChangeTest {
   private static Command replace(KekId from, KekId to) {
     List<WrappedKey> keys =
         List.of(KeyFixtures.key(KeyFixtures.STORAGE), KeyFixtures.key(KeyFixtures.RAFT));
-    return new KekChange.Replace(from, to, new KekChange.Rewrap(KeyFixtures.TIME, keys));
+    return new KekChange.Replace(from, to, keys);
   }
 
   private static Result kekChanged() {
@@ -88,6 +85,6 @@ class KekChangeTest {
   }
 
   private KekHistory history() {
-    return KeyRing.storedIn(machine.view()).flatMap(KeyRing::kek).orElseThrow();
+    return KeyRing.storedIn(machine.view()).orElseThrow().kek();
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.rotation;
 
+import static io.pawl.domain.arbitrary.KeyFixtures.KEK;
 import static io.pawl.domain.arbitrary.KeyFixtures.RAFT;
 import static io.pawl.domain.arbitrary.KeyFixtures.STORAGE;
 import static io.pawl.domain.arbitrary.KeyFixtures.TIME;
@@ -14,9 +15,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.pawl.domain.arbitrary.InMemoryMachine;
-import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
@@ -27,11 +27,8 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Priority;
 import io.pawl.domain.machine.Refusal;
 import io.pawl.domain.machine.RefusalCode;
-import io.pawl.domain.machine.Result.Refused;
-import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.registry.Registration;
 import io.pawl.domain.registry.WriterTable;
-import io.pawl.domain.rotation.KekChange.Rewrap;
 import io.pawl.domain.rotation.KeyChange.AutoRotate;
 import io.pawl.domain.rotation.KeyChange.Bootstrap;
 import io.pawl.domain.rotation.KeyChange.Rotate;
@@ -56,15 +53,10 @@ class KeyChangeTest {
     machine
         .execute(
             new Bootstrap(
-                TIME,
-                key(STORAGE),
-                key(RAFT),
-                List.of(writer),
-                ClusterVersion.MINIMUM,
-                Optional.empty()))
+                TIME, key(STORAGE), key(RAFT), List.of(writer), ClusterVersion.SUPPORTED, KEK))
         .orThrow();
 
-    assertThat(machine.view().clusterVersion()).isEqualTo(ClusterVersion.MINIMUM);
+    assertThat(machine.view().clusterVersion()).isEqualTo(ClusterVersion.SUPPORTED);
     assertThat(WriterTable.get(machine.view(), writer.rowKey())).isPresent();
     assertRefused(bootstrap(NEXT, RAFT), RefusalCode.ALREADY_BOOTSTRAPPED, 7, 8);
   }
@@ -73,18 +65,11 @@ class KeyChangeTest {
   void an_invalid_bootstrap_leaves_no_key_ring() {
     assertRefused(bootstrap(RAFT, RAFT), RefusalCode.KEY_ID_IN_USE, 8);
     assertRefused(
-        new Bootstrap(
-            TIME, key(STORAGE), EMPTY_RAFT, List.of(), ClusterVersion.INITIAL, Optional.empty()),
+        new Bootstrap(TIME, key(STORAGE), EMPTY_RAFT, List.of(), ClusterVersion.INITIAL, KEK),
         RefusalCode.KEY_EMPTY,
         8);
     assertRefused(
-        new Bootstrap(
-            TIME,
-            key(STORAGE),
-            RAFT_AS_STORAGE,
-            List.of(),
-            ClusterVersion.INITIAL,
-            Optional.empty()),
+        new Bootstrap(TIME, key(STORAGE), RAFT_AS_STORAGE, List.of(), ClusterVersion.INITIAL, KEK),
         RefusalCode.KEY_BYTES_IN_USE,
         8,
         7);
@@ -93,12 +78,12 @@ class KeyChangeTest {
             TIME,
             key(STORAGE),
             key(RAFT),
-            List.of(registration(NEXT, 1)),
+            List.of(registration(STORAGE, 1)),
             ClusterVersion.INITIAL,
-            Optional.empty()),
+            KEK),
         RefusalCode.WRITER_KEY_NOT_ADDED,
         0xabcd,
-        9);
+        7);
 
     assertRefused(rotation(Purpose.RAFT, NEXT), RefusalCode.NOT_BOOTSTRAPPED);
     assertRefused(rewrap(key(RAFT)), RefusalCode.NOT_BOOTSTRAPPED);
@@ -138,36 +123,21 @@ class KeyChangeTest {
   }
 
   @Test
-  void only_the_active_storage_key_takes_new_data() {
-    assertThat(KeyTable.refusalUnlessActive(machine.view(), STORAGE)).isPresent();
-
+  void a_restore_retires_every_inherited_key() {
     machine.execute(bootstrap(STORAGE, RAFT));
-    machine.execute(rotation(Purpose.STORAGE, NEXT));
+    machine.execute(rotation(Purpose.RAFT, NEXT));
 
-    assertThat(KeyTable.refusalUnlessActive(machine.view(), NEXT)).isEmpty();
-    assertThat(KeyTable.refusalUnlessActive(machine.view(), STORAGE).map(StoredResult::toResult))
-        .contains(
-            new Refused(CoreError.KEY_REPLACED, "Encrypted under key 7, but key 9 is active."));
-  }
-
-  /** Envelopes are bound to the cluster that generated their key, however many restores ago. */
-  @Test
-  void a_key_keeps_its_origin_across_repeated_restores() {
-    ClusterId first = new ClusterId(1, 2);
-    ClusterId second = new ClusterId(3, 4);
-    machine.execute(bootstrap(STORAGE, RAFT));
-
-    machine.restore(bootstrap(NEXT, new DekId(10)), first);
-    machine.restore(bootstrap(new DekId(11), new DekId(12)), second);
+    machine.restore(bootstrap(new DekId(11), new DekId(12)));
 
     assertThat(KeyRing.storedIn(machine.view()).orElseThrow().keys())
-        .extracting(key -> key.origin().orElse(null))
-        .containsExactly(first, first, second, second, null, null);
+        .extracting(RingKey::id)
+        .containsExactly(new DekId(11), new DekId(12));
+    assertThat(List.of(STORAGE, RAFT, NEXT)).allMatch(id -> KeyTable.isRetired(machine.view(), id));
   }
 
   @Test
   void commands_are_limited_in_size() {
-    assertSizes(2, 4096, size -> new Rewrap(TIME, nCopies(size, key(STORAGE))));
+    assertSizes(2, 4096, size -> new KekChange.Replace(KEK, KEK, nCopies(size, key(STORAGE))));
     assertSizes(
         0,
         16_384,
@@ -178,7 +148,7 @@ class KeyChangeTest {
                 key(RAFT),
                 nCopies(size, registration(STORAGE, 1)),
                 ClusterVersion.INITIAL,
-                Optional.empty()));
+                KEK));
   }
 
   @Test
@@ -187,7 +157,17 @@ class KeyChangeTest {
         .isThrownBy(
             () ->
                 new Rotate(
-                    TIME, Purpose.RAFT, EMPTY_RAFT, registration(RAFT, 1), Optional.empty()));
+                    TIME, Purpose.RAFT, EMPTY_RAFT, Optional.of(registration(RAFT, 1)), KEK));
+  }
+
+  @Test
+  void only_the_rotation_of_a_raft_key_registers_a_writer() {
+    Optional<Registration> writer = Optional.of(registration(NEXT, 1));
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> new Rotate(TIME, Purpose.STORAGE, key(NEXT), writer, KEK));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> new Rotate(TIME, Purpose.RAFT, key(NEXT), Optional.empty(), KEK));
   }
 
   @Test
@@ -197,12 +177,7 @@ class KeyChangeTest {
     assertThat(
             List.of(
                 new Bootstrap(
-                    TIME,
-                    key(STORAGE),
-                    key(RAFT),
-                    List.of(),
-                    ClusterVersion.INITIAL,
-                    Optional.empty()),
+                    TIME, key(STORAGE), key(RAFT), List.of(), ClusterVersion.INITIAL, KEK),
                 rotation,
                 new KeyChange.AutoRotate(STORAGE, rotation)))
         .map(change -> change.addedRaftKey().orElseThrow().id())
@@ -225,8 +200,8 @@ class KeyChangeTest {
     }
   }
 
-  private static Rewrap rewrap(WrappedKey second) {
-    return new Rewrap(TIME, List.of(key(STORAGE), second));
+  private static Command rewrap(WrappedKey second) {
+    return new KekChange.Replace(KEK, new KekId(0xb), List.of(key(STORAGE), second));
   }
 
   private void assertRefused(Command command, RefusalCode code, long... arguments) {

@@ -3,6 +3,9 @@ package io.pawl.domain.rotation;
 
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.CreatedAt;
+import io.pawl.domain.key.KekId;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.registry.Incarnation;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -17,6 +20,9 @@ import io.pawl.domain.wire.Decoded;
  * <p>Version 1 has neither incarnations nor creation times, so both become zero. All processes then
  * have the same incarnation, which is why that design cannot tell a clone from a retry.
  *
+ * <p>The design's bootstrap and rotation name no KEK and no cluster version, so they get fixed
+ * ones. Its rotation of a storage key registers a writer, which is dropped.
+ *
  * <pre>
  * 03 register   version u8 = 1 | writer
  * 04 bootstrap  version u8 = 1 | storage key | raft key | count u32 | writers
@@ -29,6 +35,7 @@ import io.pawl.domain.wire.Decoded;
 public final class OriginalFormat {
   public static final Incarnation NO_INCARNATION = new Incarnation(0, 0);
   public static final CreatedAt NO_TIME = new CreatedAt(0);
+  public static final KekId NO_KEK = new KekId(0);
 
   private static final int REGISTER = 0x03;
   private static final int BOOTSTRAP = 0x04;
@@ -79,6 +86,7 @@ public final class OriginalFormat {
     for (long i = 0; i < count; i++) {
       translateWriter(in, out);
     }
+    ClusterVersion.SUPPORTED.writeTo(NO_KEK.writeTo(out));
   }
 
   private static void translateRotation(ByteReader in, ByteWriter out) {
@@ -88,8 +96,11 @@ public final class OriginalFormat {
         CoreError.ENTRY_SUBTAG_UNKNOWN,
         "Unknown kind %02x.",
         kind);
-    out.u8(kind).u32(in.u32("dek_id")).u8(in.u8("purpose")).blob(in.blob("wrapped"));
-    translateWriter(in, out);
+    out.u8(kind).u32(in.u32("dek_id"));
+    int purpose = in.u8("purpose");
+    out.u8(purpose).blob(in.blob("wrapped"));
+    translateWriter(in, purpose == Purpose.STORAGE.code() ? new ByteWriter() : out);
+    NO_KEK.writeTo(out);
   }
 
   private static void translateWriter(ByteReader in, ByteWriter out) {

@@ -50,13 +50,6 @@ class MacEnvelopeTest {
         new MacEnvelope(DEK, tag, Bytes.ofHex("02").concat(CONTENT)).bytes(), keys, new byte[] {1});
   }
 
-  @Test
-  void the_first_byte_tells_it_from_an_encrypted_envelope() {
-    assertThat(MacEnvelope.isOne(encoded.toArray())).isTrue();
-    assertThat(MacEnvelope.isOne(Envelope.prefix(DEK))).isFalse();
-    assertThat(MacEnvelope.isOne(new byte[0])).isFalse();
-  }
-
   private static Bytes open(Bytes bytes, Keystore keys, byte[] context) {
     MacEnvelope envelope = MacEnvelope.decode(bytes).orElseThrow();
     envelope.verify(keys, context);

@@ -10,7 +10,6 @@ import static io.pawl.domain.fault.CoreError.EPOCH_ROLLBACK;
 import static io.pawl.domain.fault.CoreError.INPUT_MALFORMED;
 import static io.pawl.domain.fault.CoreError.KEY_ACTIVE;
 import static io.pawl.domain.fault.CoreError.KEY_CONFLICT;
-import static io.pawl.domain.fault.CoreError.KEY_IN_USE;
 import static io.pawl.domain.fault.CoreError.KEY_REPLACED;
 import static io.pawl.domain.fault.CoreError.KEY_RING_CHANGED;
 import static io.pawl.domain.fault.CoreError.KEY_UNKNOWN;
@@ -18,7 +17,6 @@ import static io.pawl.domain.fault.CoreError.NOT_BOOTSTRAPPED;
 import static io.pawl.domain.fault.CoreError.REQUEST_FORGOTTEN;
 import static io.pawl.domain.fault.CoreError.SLOT_TAKEN;
 import static io.pawl.domain.fault.CoreError.TRANSACTION_CONFLICT;
-import static io.pawl.domain.fault.CoreError.UPGRADE_REQUIRED;
 import static io.pawl.domain.fault.CoreError.WRITER_CLONED;
 import static io.pawl.domain.fault.CoreError.WRITE_LIMIT_EXCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,7 +30,6 @@ import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.commit.Read;
 import io.pawl.domain.commit.Write;
-import io.pawl.domain.dispatch.Commands;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KekId;
@@ -52,22 +49,15 @@ import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.registry.Incarnation;
 import io.pawl.domain.registry.LocalEpoch;
 import io.pawl.domain.registry.NodeId;
-import io.pawl.domain.registry.NodeSlot;
 import io.pawl.domain.registry.Register;
 import io.pawl.domain.registry.Registration;
 import io.pawl.domain.rotation.KekChange.Release;
 import io.pawl.domain.rotation.KekChange.Replace;
-import io.pawl.domain.rotation.KekChange.Rewrap;
 import io.pawl.domain.rotation.KeyChange.AutoRotate;
 import io.pawl.domain.rotation.KeyChange.Bootstrap;
 import io.pawl.domain.rotation.KeyChange.Retire;
 import io.pawl.domain.rotation.KeyChange.Rotate;
 import io.pawl.domain.rotation.KeyChange.ScheduleRotation;
-import io.pawl.domain.rotation.KeyTable;
-import io.pawl.domain.seal.Envelope;
-import io.pawl.domain.seal.Nonce;
-import io.pawl.domain.seal.Salt;
-import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,7 +82,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("golden")
 class GoldenHistoriesRecorderTest {
-  private static final KekId FIRST_KEK = new KekId(0xa);
+  private static final KekId FIRST_KEK = KeyFixtures.KEK;
   private static final KekId SECOND_KEK = new KekId(0xb);
   private static final KekId THIRD_KEK = new KekId(0xc);
   private static final DekId NEW_KEY = new DekId(9);
@@ -102,27 +92,30 @@ class GoldenHistoriesRecorderTest {
   private final GoldenHistory history = new GoldenHistory();
   private final List<String> lines = new ArrayList<>();
   private long requests;
-  private long writes;
   private int rewraps;
 
   @Test
   void registry() throws IOException {
     explain("A writer needs a key.");
-    refuse(KEY_UNKNOWN, new Register(registration(STORAGE, 1)));
+    refuse(KEY_UNKNOWN, new Register(registration(RAFT, 1)));
     accept(KeyFixtures.bootstrap(STORAGE, RAFT));
 
     explain("Inserted, advanced and replayed.");
-    accept(new Register(registration(STORAGE, 1)));
-    accept(new Register(registration(STORAGE, 3)));
-    accept(new Register(registration(STORAGE, 3)));
+    accept(new Register(registration(RAFT, 1)));
+    accept(new Register(registration(RAFT, 3)));
+    accept(new Register(registration(RAFT, 3)));
 
     explain("An earlier epoch, a clone, and another node with the same slot.");
-    refuse(EPOCH_ROLLBACK, new Register(registration(STORAGE, 2)));
+    refuse(EPOCH_ROLLBACK, new Register(registration(RAFT, 2)));
     refuse(WRITER_CLONED, register(0xabcd, 3));
     refuse(SLOT_TAKEN, register(0x1abcd, 4));
 
-    explain("Other slots and other keys are independent.");
-    accept(register(0x1234, 0), new Register(registration(RAFT, 0)));
+    explain("Other slots and other keys are independent, and a storage key has no writers.");
+    accept(
+        register(0x1234, 0),
+        KeyFixtures.rotation(Purpose.RAFT, NEW_KEY),
+        new Register(registration(NEW_KEY, 2)));
+    refuse(KEY_UNKNOWN, new Register(registration(STORAGE, 1)));
     save("01-registry");
   }
 
@@ -130,16 +123,14 @@ class GoldenHistoriesRecorderTest {
   void key_ring() throws IOException {
     explain("Nothing can change before the bootstrap.");
     refuse(NOT_BOOTSTRAPPED, KeyFixtures.rotation(Purpose.STORAGE, NEW_KEY));
-    refuse(NOT_BOOTSTRAPPED, new Rewrap(TIME, List.of(key(STORAGE), key(RAFT))));
+    refuse(NOT_BOOTSTRAPPED, replace(key(STORAGE), key(RAFT)));
 
-    explain("A bootstrap needs two distinct keys, and registers writers only under those.");
-    refuse(KEY_CONFLICT, firstBootstrap(wrapped(RAFT, Bytes.EMPTY)));
-    refuse(KEY_CONFLICT, firstBootstrap(key(STORAGE)));
-    refuse(KEY_CONFLICT, firstBootstrap(wrapped(RAFT, key(STORAGE).wrapped().bytes())));
-    refuse(KEY_UNKNOWN, firstBootstrap(key(RAFT), registration(NEW_KEY, 0)));
-    accept(
-        firstBootstrap(key(RAFT), registration(STORAGE, 0), registration(RAFT, 0)),
-        new Upgrade(ClusterVersion.MINIMUM, List.of("n1-1")));
+    explain("A bootstrap needs two distinct keys, and registers writers only under its raft key.");
+    refuse(KEY_CONFLICT, bootstrapWith(wrapped(RAFT, Bytes.EMPTY)));
+    refuse(KEY_CONFLICT, bootstrapWith(key(STORAGE)));
+    refuse(KEY_CONFLICT, bootstrapWith(wrapped(RAFT, key(STORAGE).wrapped().bytes())));
+    refuse(KEY_UNKNOWN, bootstrapWith(key(RAFT), registration(STORAGE, 0)));
+    accept(bootstrapWith(key(RAFT), registration(RAFT, 0)));
     refuse(KEY_CONFLICT, KeyFixtures.bootstrap(NEW_KEY, NEWER_KEY));
 
     explain("Of two automatic rotations of the same key, only the first takes effect.");
@@ -156,31 +147,26 @@ class GoldenHistoriesRecorderTest {
     refuse(KEY_UNKNOWN, new Retire(new DekId(11)));
     accept(new Retire(STORAGE), new Retire(RAFT), new Retire(RAFT));
     refuse(KEY_CONFLICT, KeyFixtures.rotation(Purpose.RAFT, RAFT));
-    refuse(KEY_UNKNOWN, new Register(registration(STORAGE, 1)));
+    refuse(KEY_UNKNOWN, new Register(registration(RAFT, 1)));
 
     explain("A rewrap must have new bytes for exactly the keys of the ring.");
     Bytes same = Bytes.utf8("same");
-    refuse(KEY_RING_CHANGED, new Rewrap(TIME, List.of(key(STORAGE), key(NEW_KEY))));
-    refuse(KEY_CONFLICT, new Rewrap(TIME, List.of(key(NEW_KEY), wrapped(NEWER_KEY, Bytes.EMPTY))));
-    refuse(
-        KEY_CONFLICT, new Rewrap(TIME, List.of(wrapped(NEW_KEY, same), wrapped(NEWER_KEY, same))));
-    accept(rewrap());
+    refuse(KEY_RING_CHANGED, replace(key(STORAGE), key(NEW_KEY)));
+    refuse(KEY_CONFLICT, replace(key(NEW_KEY), wrapped(NEWER_KEY, Bytes.EMPTY)));
+    refuse(KEY_CONFLICT, replace(wrapped(NEW_KEY, same), wrapped(NEWER_KEY, same)));
+    accept(new Replace(FIRST_KEK, SECOND_KEK, rewrap()));
+
+    explain("A cluster version never falls.");
+    accept(new Upgrade(new ClusterVersion(8), List.of("n1-1", "n2-1")));
+    accept(new Upgrade(ClusterVersion.V7, List.of()));
     save("02-key-ring");
   }
 
   @Test
   void kek() throws IOException {
-    explain("The ring can name its KEK only from cluster version 6, and a version never falls.");
+    explain("Every new key must name the ring's KEK.");
     accept(KeyFixtures.bootstrap(STORAGE, RAFT));
-    refuse(UPGRADE_REQUIRED, new Replace(FIRST_KEK, FIRST_KEK, rewrap()));
-    accept(new Upgrade(ClusterVersion.V6, List.of("n1-1", "n2-1")));
-    accept(new Upgrade(ClusterVersion.MINIMUM, List.of()));
-
-    explain("Once the ring names its KEK, every new key must name the same one.");
-    refuse(KEY_REPLACED, rotation(NEW_KEY, FIRST_KEK));
-    accept(new Replace(FIRST_KEK, FIRST_KEK, rewrap()));
-    refuse(KEY_REPLACED, rewrap());
-    refuse(KEY_REPLACED, KeyFixtures.rotation(Purpose.STORAGE, NEW_KEY));
+    refuse(KEY_REPLACED, rotation(NEW_KEY, SECOND_KEK));
     accept(rotation(NEW_KEY, FIRST_KEK));
 
     explain("A KEK that has been replaced can be released, but can never return.");
@@ -200,8 +186,6 @@ class GoldenHistoriesRecorderTest {
 
   @Test
   void commits() throws IOException {
-    explain("A row can be written only under the active key.");
-    refuse(KEY_REPLACED, commit(List.of(), write("a", STORAGE)));
     accept(bootstrap(STORAGE, RAFT, FIRST_KEK));
 
     explain("A commit sees the writes of earlier commits in its own entry.");
@@ -224,6 +208,11 @@ class GoldenHistoriesRecorderTest {
     refuse(TRANSACTION_CONFLICT, put("c"), put("result", range("b", "e")));
     refuse(TRANSACTION_CONFLICT, remove("d"), put("result", range("b", "e")));
 
+    explain("So does removing a row, and creating it again with the same value.");
+    Read removed = row("b");
+    accept(remove("b"), put("b"));
+    refuse(TRANSACTION_CONFLICT, put("result", removed));
+
     explain("A conflict is final: a retry gets the stored result, even if its reads hold again.");
     Proposal insert = proposal(put("f", row("f")));
     accept(put("f"));
@@ -233,20 +222,14 @@ class GoldenHistoriesRecorderTest {
 
     explain("A key that is one byte too long refuses the whole commit.");
     String longest = "k".repeat(WriteLimits.MAX_KEY_BYTES - keyOf("").length());
-    refuse(
-        WRITE_LIMIT_EXCEEDED,
-        commit(List.of(), write("g", STORAGE), write(longest + "k", STORAGE)));
+    refuse(WRITE_LIMIT_EXCEEDED, commit(List.of(), write("g"), write(longest + "k")));
     accept(put(longest));
     save("04-commits");
   }
 
   @Test
   void claims() throws IOException {
-    explain("Claims need cluster version 6.");
     accept(KeyFixtures.bootstrap(STORAGE, RAFT));
-    refuse(UPGRADE_REQUIRED, claim(1));
-    refuse(UPGRADE_REQUIRED, Commit.releasing(1));
-    accept(new Upgrade(ClusterVersion.V6, List.of()));
 
     explain("A claim changes no outcome, so a commit without one can overtake it.");
     Commit overtaken = commitOfClaim(1);
@@ -261,32 +244,24 @@ class GoldenHistoriesRecorderTest {
   }
 
   @Test
-  void reencryption() throws IOException {
+  void rows_and_keys() throws IOException {
     accept(bootstrap(STORAGE, RAFT, FIRST_KEK));
-    accept(put("overwritten"), put("removed"), put("unchanged"));
+    accept(put("a"), put("b"));
 
-    explain("After a rotation, the old key gains no rows, and cannot be retired while it has any.");
-    Commit late = put("late");
-    accept(rotation(NEW_KEY, FIRST_KEK));
-    refuse(KEY_REPLACED, late);
-    refuse(KEY_IN_USE, new Retire(STORAGE));
+    explain("Rotating and retiring keys changes no row, so a commit may follow within the entry.");
+    accept(
+        rotation(NEW_KEY, FIRST_KEK),
+        KeyFixtures.rotation(Purpose.RAFT, NEWER_KEY),
+        put("result", row("a"), range("a", "c")));
+    accept(new Retire(STORAGE), new Retire(RAFT), put("result", row("a")));
 
-    explain("A reseal skips the rows that have changed, so repeating it changes nothing.");
-    Command reseal = reseal("overwritten", "removed", "unchanged");
-    accept(put("overwritten"), remove("removed"));
-    accept(reseal);
-    accept(reseal);
-    accept(new Retire(STORAGE));
-
-    explain("After a restore, the rows keep their versions, and their key only decrypts.");
-    Command outdated = reseal("unchanged");
-    Read version = row("unchanged");
+    explain("After a restore, the rows keep their versions, and every inherited key is retired.");
+    Read version = row("a");
     restore(bootstrap(new DekId(20), new DekId(21), FIRST_KEK));
-    refuse(KEY_UNKNOWN, new Register(registration(NEW_KEY, 2)));
-    refuse(KEY_REPLACED, outdated);
+    refuse(KEY_UNKNOWN, new Register(registration(NEWER_KEY, 2)));
+    refuse(KEY_CONFLICT, rotation(NEW_KEY, FIRST_KEK));
     accept(put("result", version));
-    accept(reseal("overwritten", "unchanged"), new Retire(NEW_KEY));
-    save("06-reencryption");
+    save("06-rows-and-keys");
   }
 
   @Test
@@ -401,31 +376,31 @@ class GoldenHistoriesRecorderTest {
 
   private static Register register(long node, int epoch) {
     return new Register(
-        new Registration(STORAGE, new NodeId(node), new LocalEpoch(epoch), new Incarnation(2, 2)));
+        new Registration(RAFT, new NodeId(node), new LocalEpoch(epoch), new Incarnation(2, 2)));
   }
 
   private static Bootstrap bootstrap(DekId storage, DekId raft, KekId kek) {
-    return new Bootstrap(
-        TIME, key(storage), key(raft), List.of(), ClusterVersion.V6, Optional.of(kek));
+    return new Bootstrap(TIME, key(storage), key(raft), List.of(), ClusterVersion.V7, kek);
   }
 
-  /** Returns a bootstrap in its first format, which has no cluster version. */
-  private static Bootstrap firstBootstrap(WrappedKey raft, Registration... cohort) {
-    return new Bootstrap(
-        TIME, key(STORAGE), raft, List.of(cohort), ClusterVersion.INITIAL, Optional.empty());
+  private static Bootstrap bootstrapWith(WrappedKey raft, Registration... cohort) {
+    return new Bootstrap(TIME, key(STORAGE), raft, List.of(cohort), ClusterVersion.V7, FIRST_KEK);
   }
 
   private static Rotate rotation(DekId id, KekId kek) {
-    return new Rotate(TIME, Purpose.STORAGE, key(id), registration(id, 1), Optional.of(kek));
+    return new Rotate(TIME, Purpose.STORAGE, key(id), Optional.empty(), kek);
   }
 
-  private Rewrap rewrap() {
+  private static Replace replace(WrappedKey... keys) {
+    return new Replace(FIRST_KEK, SECOND_KEK, List.of(keys));
+  }
+
+  /** Returns new wrapped bytes for every key of the ring. */
+  private List<WrappedKey> rewrap() {
     rewraps++;
-    return new Rewrap(
-        TIME,
-        KeyRing.storedIn(history.state()).orElseThrow().keys().stream()
-            .map(key -> wrapped(key.id(), Bytes.utf8(rewraps + "/" + key.id().value())))
-            .toList());
+    return KeyRing.storedIn(history.state()).orElseThrow().keys().stream()
+        .map(key -> wrapped(key.id(), Bytes.utf8(rewraps + "/" + key.id().value())))
+        .toList();
   }
 
   private static WrappedKey wrapped(DekId id, Bytes content) {
@@ -434,8 +409,8 @@ class GoldenHistoriesRecorderTest {
 
   // The commands of transactions.
 
-  private Commit put(String name, Read... reads) {
-    return commit(List.of(reads), write(name, activeKey()));
+  private static Commit put(String name, Read... reads) {
+    return commit(List.of(reads), write(name));
   }
 
   private static Commit remove(String name) {
@@ -459,17 +434,7 @@ class GoldenHistoriesRecorderTest {
 
   private Commit commitOfClaim(long id) {
     List<Read> reads = List.of(row("a"), range("c", "e"));
-    return new Commit(reads, List.of(write("a", activeKey())), APPLY_WEIGHT, Optional.of(id));
-  }
-
-  /** Builds the command from its encoding, because its class is package-private. */
-  private Command reseal(String... names) {
-    ByteWriter out = new ByteWriter().u8(0x21).u8(2);
-    for (String name : names) {
-      row(name).writeTo(out);
-      out.blob(keyOf(name)).flag(true).blob(envelope(activeKey()));
-    }
-    return Commands.decode(out.toBytes()).orElseThrow();
+    return new Commit(reads, List.of(write("a")), APPLY_WEIGHT, Optional.of(id));
   }
 
   private Read row(String name) {
@@ -490,18 +455,9 @@ class GoldenHistoriesRecorderTest {
     return Read.Range.of(keyOf(from), keyOf(to), rows);
   }
 
-  private Write write(String name, DekId key) {
-    return new Write(keyOf(name), Optional.of(envelope(key)));
-  }
-
-  /** Each envelope has a new nonce, which gives its row a new version. Nothing decrypts it. */
-  private Bytes envelope(DekId key) {
-    Nonce nonce = new Nonce(new NodeSlot(1), new LocalEpoch(1), ++writes);
-    return new Envelope(key, new Salt(0, 0), nonce, Bytes.wrap(new byte[17])).bytes();
-  }
-
-  private DekId activeKey() {
-    return KeyTable.activeStorageKey(history.state()).orElseThrow();
+  /** Every row has the same value, so only its revision can tell two writes apart. */
+  private static Write write(String name) {
+    return Write.put(keyOf(name), Bytes.utf8("value"));
   }
 
   private static Bytes keyOf(String name) {

@@ -9,8 +9,10 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.common.io.MoreFiles;
 import io.pawl.domain.arbitrary.Formats;
+import io.pawl.domain.commit.SealedCommand;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Opcode;
 import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.transcript.GoldenHistory.Step;
@@ -36,11 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GoldenHistoriesTest {
   /** The histories have these, but no row holds their codes, because a retry can succeed. */
   private static final ImmutableSet<RefusalCode> NEVER_STORED =
-      ImmutableSet.of(
-          RefusalCode.KEY_REPLACED,
-          RefusalCode.NO_ACTIVE_KEY,
-          RefusalCode.KEK_CHANGED,
-          RefusalCode.KEY_ALREADY_ROTATED);
+      ImmutableSet.of(RefusalCode.KEK_CHANGED, RefusalCode.KEY_ALREADY_ROTATED);
 
   /** These need thousands of keys or megabytes of rows. */
   private static final ImmutableSet<RefusalCode> TOO_LARGE_TO_RECORD =
@@ -53,14 +51,17 @@ class GoldenHistoriesTest {
     transcript.check(new GoldenHistory()::run);
   }
 
-  /** Some commands have several opcodes, and some opcodes have several commands. */
+  /**
+   * The state machine never sees a sealed command, whose encoding {@code SealedCommandTest} fixes.
+   */
   @Test
-  void every_command_is_accepted_under_each_of_its_opcodes() throws Exception {
+  void every_command_is_accepted() throws Exception {
     List<Command> accepted =
         GoldenHistory.allSteps().stream().flatMap(step -> step.accepted().stream()).toList();
 
     assertThat(accepted.stream().map(Formats::opcodeOf).distinct())
-        .containsExactlyInAnyOrderElementsOf(Formats.opcodes());
+        .containsExactlyInAnyOrderElementsOf(
+            Sets.difference(Formats.opcodes(), Set.of("%02x".formatted(Opcode.SEALED.code()))));
     assertThat(accepted.stream().map(command -> command.getClass().getName()).distinct())
         .containsExactlyInAnyOrderElementsOf(commandClasses());
   }
@@ -114,7 +115,9 @@ class GoldenHistoriesTest {
       if (path.endsWith(".class")) {
         String name = path.substring(0, path.length() - ".class".length());
         Class<?> type = Class.forName(name, false, Command.class.getClassLoader());
-        if (Command.class.isAssignableFrom(type) && !type.isInterface()) {
+        if (Command.class.isAssignableFrom(type)
+            && !type.isInterface()
+            && type != SealedCommand.class) {
           commands.add(name);
         }
       }

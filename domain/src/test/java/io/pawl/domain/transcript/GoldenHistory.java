@@ -8,7 +8,6 @@ import com.google.common.collect.Streams;
 import com.google.common.hash.Hashing;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.dispatch.Commands;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Noop;
 import io.pawl.domain.machine.Proposal;
@@ -42,9 +41,6 @@ import java.util.stream.IntStream;
  */
 public final class GoldenHistory {
   public static final Path DIRECTORY = Page.ROOT.resolve("domain/src/test/golden");
-
-  /** The cluster that every restored backup comes from. */
-  private static final ClusterId ORIGIN = new ClusterId(1, 2);
 
   /** A log entry of a history, with the rows before and after it. */
   public record Step(
@@ -125,7 +121,7 @@ public final class GoldenHistory {
 
   private void restore(Bytes bootstrap) {
     Command keys = Commands.decode(bootstrap).orElseThrow();
-    machine.restore((KeyChange.Bootstrap) keys, ORIGIN);
+    machine.restore((KeyChange.Bootstrap) keys);
   }
 
   private void applyNoops(int count) {

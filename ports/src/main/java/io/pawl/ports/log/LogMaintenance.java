@@ -41,8 +41,8 @@ public interface LogMaintenance {
   void scrub(IntConsumer pace);
 
   /**
-   * Whether this member needs a key to authenticate its stored entries or its configuration. Blocks
-   * while it reads them.
+   * Whether this member needs a key in order to restart: for its stored entries, its configuration
+   * or its latest snapshot. Blocks while it reads them.
    */
   boolean needsKey(DekId key);
 }

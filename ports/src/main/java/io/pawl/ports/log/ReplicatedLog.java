@@ -27,9 +27,9 @@ public interface ReplicatedLog {
    * appended and never will be. After {@link Result.Unknown}, it may still take effect, even much
    * later. In all three cases, the caller may retry with the same id.
    *
-   * <p>A proposal that does not decode is refused. An {@link io.pawl.domain.machine.Upgrade} is
-   * refused with {@code MEMBERS_CHANGING} unless it names exactly the members, and no node is being
-   * added.
+   * <p>A proposal is refused unless it decodes, and the leader's cipher {@linkplain LogCipher#admit
+   * admits} it. An {@link io.pawl.domain.machine.Upgrade} is refused with {@code MEMBERS_CHANGING}
+   * unless it names exactly the members, and no node is being added.
    */
   CompletableFuture<Result> propose(Proposal proposal);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.log;
 
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.AppliedEntry;
 import io.pawl.domain.machine.LogPosition;
 import java.nio.file.Path;
@@ -35,4 +36,7 @@ public interface Snapshots {
    * @return the last entry in the snapshot
    */
   AppliedEntry verifySnapshot(Path file);
+
+  /** Returns the key that a snapshot claims to be encrypted under. Reads only its header. */
+  DekId keyOfSnapshot(Path file);
 }

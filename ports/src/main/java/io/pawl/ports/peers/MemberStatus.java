@@ -25,6 +25,8 @@ import java.util.Optional;
  * @param warnings what an operator should attend to, although the member may be ready
  * @param origin present if the cluster was recovered from another one without losing a write
  * @param backups empty if none are scheduled
+ * @param nextSnapshotBytes the disk space that the member's next snapshot can take. 0 if the member
+ *     is suspended
  */
 public record MemberStatus(
     Member member,
@@ -45,18 +47,7 @@ public record MemberStatus(
     List<Warning> warnings,
     Optional<Origin> origin,
     Optional<Backups> backups,
-    Maintenance maintenance) {
-  /**
-   * What the other members need to know in order to pace and to follow a re-encryption.
-   *
-   * @param nextSnapshotBytes the disk space that the member's next snapshot can take
-   * @param ciphertextsExamined grows while the member, as the leader, searches for ciphertexts
-   *     under old keys. It restarts with the process
-   */
-  public record Maintenance(long nextSnapshotBytes, long ciphertextsExamined) {
-    /** For a member that is suspended, or too old to report this. */
-    public static final Maintenance UNKNOWN = new Maintenance(0, 0);
-  }
+    long nextSnapshotBytes) {
 
   /**
    * What a member runs, and what it could run.

@@ -22,14 +22,17 @@ public interface Peers {
 
   /**
    * Makes a member compact its log and rewrite its store, so that its files hold no keys but the
-   * current ones. This can take minutes, and needs cluster version 6.
+   * current ones. This can take minutes.
    */
   CompletableFuture<?> erase(Member member);
 
   /** Fails unless a member has what {@link #erase} needs, such as disk space. Changes nothing. */
   CompletableFuture<?> checkErasure(Member member);
 
-  /** Asks whether a member's log needs a key, or may come to need it. This can take a minute. */
+  /**
+   * Asks whether a member's log or snapshot needs a key, or may come to need it. This can take a
+   * minute.
+   */
   CompletableFuture<Boolean> needsKey(Member member, DekId key);
 
   /** The URL of a member's HTTP address. */

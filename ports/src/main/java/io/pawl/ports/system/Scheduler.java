@@ -22,4 +22,7 @@ public interface Scheduler {
 
   /** Runs a task that may block, for example on a disk or a KEK. */
   <T> CompletableFuture<T> blocking(Supplier<T> task);
+
+  /** Lets other threads use the CPU first. This is only a hint, which virtual time ignores. */
+  default void yieldCpu() {}
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.disk;
 
-import io.pawl.adapters.ratis.sealed.Link;
+import io.pawl.adapters.ratis.authentication.Link;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.AppliedEntry;

@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis.disk;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.common.primitives.Bytes;
-import io.pawl.adapters.ratis.sealed.Link;
+import io.pawl.adapters.ratis.authentication.Link;
 import io.pawl.ports.log.LogCipher;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -32,7 +32,7 @@ public final class ConfigurationMac {
 
   /** Throws the cipher's fault if the MAC is missing or wrong. */
   static void verify(LogEntryProto entry, RaftGroupId group, LogCipher cipher) {
-    var unused = cipher.open(of(entry), context(entry, group));
+    var unused = cipher.verify(of(entry), context(entry, group));
   }
 
   /** Returns an entry's MAC, which is empty if it has none. */

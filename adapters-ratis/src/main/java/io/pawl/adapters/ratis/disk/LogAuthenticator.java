@@ -30,10 +30,10 @@ public final class LogAuthenticator {
     this.cipher = cipher;
   }
 
-  /** Authenticates the next entry, as {@link StoredEntry#open} does. */
+  /** Authenticates the next entry, as {@link StoredEntry#verify} does. */
   @CanIgnoreReturnValue
-  public Optional<Bytes> open(StoredEntry entry) {
-    Optional<Bytes> content = entry.open(log.group(), cipher);
+  public Optional<Bytes> verify(StoredEntry entry) {
+    Optional<Bytes> content = entry.verify(log.group(), cipher);
     history.append(entry);
     return content;
   }
@@ -63,7 +63,7 @@ public final class LogAuthenticator {
         LOG.warn("Discarding {}, whose key this member does not have.", log.configurationFile());
         Files.delete(log.configurationFile());
       } else if (entry.isPresent()) {
-        var unused = entry.get().open(log.group(), cipher);
+        var unused = entry.get().verify(log.group(), cipher);
         history.addConfiguration(entry.get());
       } else {
         Files.deleteIfExists(log.configurationFile());

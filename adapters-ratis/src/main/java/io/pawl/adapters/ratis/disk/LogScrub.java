@@ -63,7 +63,7 @@ public record LogScrub(
       var unused =
           log.readConfiguration()
               .filter(entry -> entry.requiredKey().map(cipher::accepts).orElse(true))
-              .flatMap(entry -> entry.open(log.group(), cipher));
+              .flatMap(entry -> entry.verify(log.group(), cipher));
     } catch (InvalidProtocolBufferException e) {
       throw LogError.LOG_DAMAGED.fault("%s is corrupt.", log.configurationFile());
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches;
 
+import io.pawl.adapters.ratis.authentication.Authenticator;
+import io.pawl.adapters.ratis.authentication.LogChain;
 import io.pawl.adapters.ratis.patches.election.StaleConfigurationPatch;
 import io.pawl.adapters.ratis.patches.reflection.Interceptor;
 import io.pawl.adapters.ratis.patches.reflection.Interceptor.Handler;
@@ -10,8 +12,6 @@ import io.pawl.adapters.ratis.patches.replication.EarlyAckPatch;
 import io.pawl.adapters.ratis.patches.replication.SlowHeartbeatPatch;
 import io.pawl.adapters.ratis.patches.snapshot.EarlyConfigurationPatch;
 import io.pawl.adapters.ratis.patches.snapshot.PartialSnapshotPatch;
-import io.pawl.adapters.ratis.sealed.Authenticator;
-import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.ports.support.WarningLimit;
 import java.io.IOException;
 import java.util.Map;

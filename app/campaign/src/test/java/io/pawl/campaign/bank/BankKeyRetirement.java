@@ -29,8 +29,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 
 /**
- * The bank rotates both keys and retires the old ones. No operator waits for re-encryption or
- * compacts the logs, because {@code Keys.retire} must do both.
+ * The bank rotates both keys and retires the old ones. No operator compacts the logs, because
+ * {@code Keys.retire} must do that.
  */
 public final class BankKeyRetirement implements Transition {
   private static final Pattern SNAPSHOT = Pattern.compile("/sm/snapshot\\.\\d+_\\d+$");

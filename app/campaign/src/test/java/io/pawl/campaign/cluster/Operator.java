@@ -56,20 +56,7 @@ public final class Operator {
     return requireNonNull(last.get());
   }
 
-  public KeyApi.KeyList keys() {
-    return run("GET", "/v1/keys", "").as(KeyApi.KeyList.class);
-  }
-
   public void rotate(Purpose purpose) {
     run("POST", "/v1/keys", Json.write(new KeyApi.RotateRequest(purpose)));
-  }
-
-  public void awaitReencryption() {
-    Deadline.await(
-        () -> "re-encryption has finished: " + keys(), () -> keys().leftToReencrypt() == 0);
-  }
-
-  public void compact() {
-    run("POST", "/v1/compaction", "");
   }
 }

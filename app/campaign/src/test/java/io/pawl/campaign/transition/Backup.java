@@ -71,7 +71,7 @@ public record Backup(Testbed cluster, Machine source) implements Transition {
 
   private void verify(Path file) {
     try (Kek kek = new KekLocation.InFile(cluster.kek()).open()) {
-      assertThat(BackupCheck.of(file, kek, (step, bytes) -> {}).keys()).isPositive();
+      assertThat(BackupCheck.of(file, kek, (step, bytes) -> {}).revision()).isPositive();
     }
   }
 

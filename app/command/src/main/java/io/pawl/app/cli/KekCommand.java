@@ -119,10 +119,7 @@ final class KekCommand extends PawlCommand {
     return operator
         .keys()
         .kek()
-        .orElseThrow(
-            () ->
-                CoreError.UPGRADE_REQUIRED.fault(
-                    "The cluster has not recorded its KEK. It does so a few seconds after reaching cluster version 6, unless its log warns that the keys need two KEKs."));
+        .orElseThrow(() -> CoreError.NOT_BOOTSTRAPPED.fault("No KEK is in use yet."));
   }
 
   @Command(

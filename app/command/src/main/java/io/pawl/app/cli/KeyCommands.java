@@ -38,8 +38,7 @@ final class KeyCommands {
 
   @Command(
       name = "list",
-      description =
-          "List the data encryption keys (DEKs), the rotation schedule and re-encryption progress.",
+      description = "List the data encryption keys (DEKs) and the rotation schedule.",
       footer = "pawl keys list")
   static final class ListKeys extends ClusterCommand {
 
@@ -49,7 +48,6 @@ final class KeyCommands {
         String state,
         @Nullable Long createdAtMs,
         long revision,
-        long ciphertexts,
         int writers,
         int epochsLeft) {
 
@@ -60,7 +58,6 @@ final class KeyCommands {
             key.state(),
             key.created().map(Instant::toEpochMilli).orElse(null),
             key.revision(),
-            key.ciphertexts(),
             key.writers(),
             key.epochsLeft());
       }
@@ -69,11 +66,7 @@ final class KeyCommands {
     private record ActiveKeys(@Nullable Long storage, @Nullable Long raft) {}
 
     private record KeyList(
-        String clusterId,
-        ActiveKeys active,
-        List<ListedKey> keys,
-        long rotationPeriodSeconds,
-        long leftToReencrypt) {
+        String clusterId, ActiveKeys active, List<ListedKey> keys, long rotationPeriodSeconds) {
       private static KeyList of(KeyApi.KeyList response) {
         List<ListedKey> keys = response.keys().stream().map(ListedKey::of).toList();
         return new KeyList(
@@ -82,19 +75,17 @@ final class KeyCommands {
                 response.active(Purpose.STORAGE).orElse(null),
                 response.active(Purpose.RAFT).orElse(null)),
             keys,
-            response.schedule().periodSeconds(),
-            response.leftToReencrypt());
+            response.schedule().periodSeconds());
       }
 
       @Override
       public String toString() {
-        return "%s\n%s\nleft to re-encrypt: %s"
-            .formatted(table(), new Schedule(rotationPeriodSeconds), leftToReencrypt);
+        return "%s\n%s".formatted(table(), new Schedule(rotationPeriodSeconds));
       }
 
       private String table() {
         return TextTable.format(
-            "KEY, PURPOSE, STATE, CREATED, CIPHERTEXTS, WRITERS, EPOCHS LEFT",
+            "KEY, PURPOSE, STATE, CREATED, WRITERS, EPOCHS LEFT",
             keys,
             key ->
                 Arrays.asList(
@@ -102,7 +93,6 @@ final class KeyCommands {
                     key.purpose(),
                     key.state(),
                     key.createdAtMs() == null ? null : Instant.ofEpochMilli(key.createdAtMs()),
-                    key.ciphertexts(),
                     key.writers(),
                     key.epochsLeft()));
       }
@@ -157,7 +147,7 @@ final class KeyCommands {
   @Command(
       description = {
         "Replace every data encryption key, and erase removed rows.",
-        "Rotates both keys, waits for re-encryption, retires all old keys, and has every member replace"
+        "Rotates both keys, retires all old keys, and has every member replace"
             + " its files. The cluster keeps serving. Every member must be running, and needs the disk"
             + " space for a snapshot and a copy of its store. Earlier backups still contain the old keys"
             + " and data. If the command fails or is interrupted, run it again."
@@ -191,7 +181,6 @@ final class KeyCommands {
     private static void show(KeyApi.RekeyProgress progress, Progress display) {
       switch (progress.stage()) {
         case "rotating" -> display.show("Rotating the keys");
-        case "reencrypting" -> display.showRemaining("Re-encrypting", progress.remaining());
         case "retiring" -> display.showRemaining("Retiring the old keys", progress.remaining());
         case "erasing" -> display.show("Rewriting every member's files");
         default -> display.close();
@@ -222,7 +211,7 @@ final class KeyCommands {
   @Command(
       description = {
         "Generate a new data encryption key and make it the active key, now or on a schedule.",
-        "The cluster then re-encrypts its data in the background; see `pawl keys list`. With --purpose,"
+        "The old key stays in `pawl keys list` until it is retired. With --purpose,"
             + " every run generates another key."
       },
       footer = "pawl rotate --purpose storage")
@@ -230,7 +219,7 @@ final class KeyCommands {
     @Option(
         names = "--purpose",
         paramLabel = "storage|raft",
-        description = "Key to rotate now: storage for the data, raft for the log.")
+        description = "Key to rotate now: storage for snapshots and backups, raft for the log.")
     private @Nullable Purpose purpose;
 
     @Option(
@@ -285,7 +274,7 @@ final class KeyCommands {
       name = "list",
       description = {
         "List the writers registered under each key, with their nonce slots and epochs.",
-        "A writer is a member that encrypts under the key. Its slot and epoch are part of every"
+        "A writer is a member that encrypts commits under a raft key. Its slot and epoch are part of every"
             + " nonce it uses."
       },
       footer = "pawl writers list --dek 1926352102")

@@ -15,7 +15,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.demo.Line.Tone;
 import io.pawl.core.BlockingDatabase;
 import io.pawl.core.Codec;
-import io.pawl.core.DataKey;
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.KeyRange;
 import io.pawl.core.Keys;
@@ -99,7 +98,7 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
         "Start %s again".formatted(leader),
         "it catches up, and reads \"%s\"".formatted(NEW_SECRET));
 
-    long key = cluster.node(leader).database().keys().active(Purpose.STORAGE).join();
+    long key = cluster.node(leader).database().keys().active(Purpose.RAFT).join();
     transcript.show(
         "$ pawl writers list",
         "%s has %s".formatted(leader, operator.findWriter(new NodeName(leader), key)));
@@ -108,16 +107,16 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
   private void rotateKey() {
     transcript.skipLine();
     Keys keys = cluster.node("n1").database().keys();
-    long old = keys.active(Purpose.STORAGE).join();
-    long active = keys.rotate(Purpose.STORAGE).join();
-    transcript.show("Rotate the storage key", "key %s replaces key %s".formatted(active, old));
+    long old = keys.active(Purpose.RAFT).join();
+    long active = keys.rotate(Purpose.RAFT).join();
+    transcript.show("Rotate the raft key", "key %s replaces key %s".formatted(active, old));
 
-    await(() -> rowsUnder(old, keys), rows -> rows == 0);
+    on("n1").run(tx -> tx.put(NOTES, "n1", SECRET + " under the new key"));
     IntStream.range(0, ROWS).forEach(n -> verify("n1", key(n), value(n)));
     transcript.show(
         Tone.SAFE,
-        "Wait for re-encryption",
-        "%s rows read back, none left under the old key".formatted(ROWS));
+        "Commit under the new key",
+        "n1 has %s".formatted(operator.findWriter(new NodeName("n1"), active)));
   }
 
   private void swapEngine() throws IOException {
@@ -136,7 +135,7 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
     Map<String, HashCode> hashes;
     long revision;
     do {
-      // The restarted member registers an epoch in the background, which changes the state.
+      // The leader's background jobs may change the state between two backups.
       revision = latestRevision();
       hashes = hashStates();
     } while (revision != latestRevision());
@@ -183,7 +182,7 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
     transcript.show(
         Tone.SAFE,
         "$ pawl check-nonces DIR --kek KEK",
-        "%s ciphertexts, %s reused nonces".formatted(check.envelopes(), check.repeated()));
+        "%s commits, %s reused nonces".formatted(check.envelopes(), check.repeated()));
   }
 
   /** Returns the database as one node serves it. A node reads from its own store. */
@@ -202,13 +201,6 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
 
   private static String value(int number) {
     return SECRET + " " + number;
-  }
-
-  private static long rowsUnder(long id, Keys keys) {
-    return keys.list().join().stream()
-        .filter(key -> key.id() == id)
-        .map(DataKey::rows)
-        .collect(MoreCollectors.onlyElement());
   }
 
   private List<Member> members(String node) {
@@ -246,8 +238,8 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
   }
 
   /**
-   * Equal states yield different ciphertexts, so this decrypts the backup and hashes its rows. They
-   * include the registry and the key ring, which an application cannot read.
+   * Decrypts the backup and hashes its rows. They include the registry and the key ring, which an
+   * application cannot read.
    */
   private HashCode hashRows(Path backup) {
     Hasher hasher = Hashing.sha256().newHasher();

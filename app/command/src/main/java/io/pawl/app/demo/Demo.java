@@ -83,7 +83,7 @@ public final class Demo {
   }
 
   private static void showRegistry(Operator operator, Node member, Transcript transcript) {
-    long key = member.database().keys().active(Purpose.STORAGE).join();
+    long key = member.database().keys().active(Purpose.RAFT).join();
     transcript.show(
         "$ pawl writers list",
         "%s has %s".formatted(WRITER.value(), operator.findWriter(WRITER, key)));

@@ -36,13 +36,15 @@ final class RegisteredStartup implements Attack.Startup {
   private final ReplicatedRegistry registry;
   private final Transcript transcript;
 
-  /** The registry has rows only for the cluster's keys, so the writer borrows the ID of one. */
+  /**
+   * The registry has rows only for the cluster's raft keys, so the writer borrows the ID of one.
+   */
   private final DekId key;
 
   RegisteredStartup(Node member, Transcript transcript) {
     this.registry = ReplicatedRegistry.of(member);
     this.transcript = transcript;
-    this.key = new DekId(member.database().keys().active(Purpose.STORAGE).join());
+    this.key = new DekId(member.database().keys().active(Purpose.RAFT).join());
   }
 
   @Override

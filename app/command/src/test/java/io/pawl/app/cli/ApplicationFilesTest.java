@@ -8,9 +8,6 @@ import io.pawl.core.KekSource;
 import io.pawl.core.Ledger;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
-import io.pawl.ports.testkit.Deadline;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -41,14 +38,12 @@ final class ApplicationFilesTest {
   }
 
   @Test
-  void the_offline_checks_count_its_ciphertexts() {
+  void the_offline_checks_count_its_rows_and_its_commits() {
     assertThat(Output.of("backup", "check", backup.toString(), "--kek=" + kek).out())
-        .contains(" 3 ciphertexts");
-    for (Path path : List.of(backup, data)) {
-      Output nonces = Output.of("check-nonces", path.toString(), "--kek=" + kek);
-      assertThat(nonces.code()).as("%s", nonces).isZero();
-      assertThat(nonces.out()).containsPattern("(?m)^\\d+ +3$");
-    }
+        .contains(" 3 rows");
+    Output nonces = Output.of("check-nonces", data.toString(), "--kek=" + kek);
+    assertThat(nonces.code()).as("%s", nonces).isZero();
+    assertThat(nonces.out()).containsPattern("(?m)^\\d+ +3$");
   }
 
   @Test
@@ -86,20 +81,6 @@ final class ApplicationFilesTest {
             .database(id)
             .start()) {
       assertThat(join(Ledger.get(node.database(), "b"))).contains("value");
-    }
-  }
-
-  @Test
-  void a_directory_without_a_kind_is_marked_once_its_node_is_ready(@TempDir Path directory)
-      throws IOException {
-    NodeBuilder builder = Node.builder().data(directory).kek(KekSource.file(kek)).store("mvstore");
-    builder.database(builder.create());
-    Path marker = directory.resolve("pawl.internal/kind/application");
-    Files.delete(marker);
-
-    try (Node node = builder.start()) {
-      assertThat(node.health().isReady()).isTrue();
-      Deadline.await(() -> Files.exists(marker));
     }
   }
 }

@@ -126,7 +126,7 @@ final class ApplicationOperatorTest {
       String join =
           """
           {"cluster": "", "id": "alice-1", "address": "a:1\\nforged", "listen": "a:2", \
-          "member": false, "supported_version": 6}\
+          "member": false, "supported_version": 7}\
           """;
 
       TlsFiles alice = cluster.ca.issueForServer("alice");

@@ -36,7 +36,7 @@ final class CheckNoncesTest {
   }
 
   @Test
-  void a_rolled_back_disk_repeats_the_nonces_of_rows_and_of_log_entries() throws IOException {
+  void a_rolled_back_disk_repeats_the_nonces_of_commits() throws IOException {
     Path lost = writeAroundRollback(this::put);
 
     Output output = check(lost, data);
@@ -44,8 +44,7 @@ final class CheckNoncesTest {
     assertThat(output.code()).isEqualTo(14);
     assertThat(output.out())
         .containsPattern(
-            "count 1 \\(different salts\\)\n  a row of table entry, .*/lost/.*\n  a row of table entry, ")
-        .containsPattern("\\(different salts\\)\n  entry \\d+ in .*\n  entry \\d+ in ")
+            "count 1 \\(different salts\\)\n  entry \\d+ in .*/lost/.*\n  entry \\d+ in .*/data/")
         .contains("NONCE_REPEATED: ", "kept the keystreams apart")
         .doesNotContain("KEYSTREAM_REPEATED", LedgerNode.SECRET);
     assertThat(check(lost).code()).isZero();

@@ -92,15 +92,15 @@ final class EverySubcommandTest {
   }
 
   private void manageKeys(Node node) {
-    long first = activeStorageKey(node);
+    long first = activeRaftKey(node);
     NodeId writer = NodeId.of(new NodeName("n1"));
     String registration = "%s +%s +%s +\\d+ +\\d+ ".formatted(first, writer.slot(), writer);
     assertThat(operate("writers", "list")).containsPattern(registration);
 
-    operate("rotate", "--purpose=storage");
-    long second = activeStorageKey(node);
+    operate("rotate", "--purpose=raft");
+    long second = activeRaftKey(node);
     assertThat(second).isNotEqualTo(first);
-    Deadline.await(() -> operate("keys", "list").contains("left to re-encrypt: 0"));
+    join(Ledger.put(node.database(), "key", "value"));
 
     operate("keys", "retire", first);
     assertThat(operate("keys", "list")).doesNotContain(first + " ");
@@ -113,8 +113,8 @@ final class EverySubcommandTest {
     assertThat(operate("keys", "list")).doesNotContain(second + " ");
   }
 
-  private static long activeStorageKey(Node node) {
-    return join(node.database().keys().active(Purpose.STORAGE));
+  private static long activeRaftKey(Node node) {
+    return join(node.database().keys().active(Purpose.RAFT));
   }
 
   private void replaceKek(String database, Path data) {
@@ -128,6 +128,8 @@ final class EverySubcommandTest {
 
       assertThat(operate("snapshot")).startsWith("n1: snapshot at");
       operate("backup", "create", backup);
+      // Leaves a commit in the log, for check-nonces.
+      join(Ledger.put(node.database(), "key", "value"));
     }
   }
 
@@ -147,8 +149,8 @@ final class EverySubcommandTest {
             .filter(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+"))
             .findFirst()
             .orElseThrow();
-    assertThat(run("inspect", snapshot, "--kek", newKek).out()).contains("!sealed");
-    assertThat(run("check-nonces", data, backup, "--kek", newKek).out()).contains("CIPHERTEXTS");
+    assertThat(run("inspect", snapshot, "--kek", newKek).out()).contains("!table");
+    assertThat(run("check-nonces", data, "--kek", newKek).out()).contains("CIPHERTEXTS");
 
     assertThat(run("backup", "check", backup, "--kek", newKek).out()).contains("is authentic");
     assertThat(run("backup", "list", backup, "--kek", newKek).out()).containsPattern("entry +1 ");

@@ -57,8 +57,12 @@ final class KeyServicesTest {
         assertThat(unverified).doesNotExist();
       }
 
-      for (String command : List.of("backup check", "inspect", "check-nonces")) {
-        Output output = Output.of("%s %s --kek %s".formatted(command, backup, locator).split(" "));
+      for (String command :
+          List.of(
+              "backup check " + backup,
+              "inspect " + backup,
+              "check-nonces " + home.resolve("data"))) {
+        Output output = Output.of("%s --kek %s".formatted(command, locator).split(" "));
         assertThat(output.err()).as(command).contains("KEK_UNAVAILABLE", "is unreachable");
         assertThat(output.code()).as(command).isEqualTo(12);
       }

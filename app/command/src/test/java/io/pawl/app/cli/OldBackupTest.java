@@ -16,9 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the commands make of an application's backup at cluster version 5. */
+/** What the commands make of a backup at cluster version 5, which even Pawl 5.1 refused. */
 final class OldBackupTest {
-  private static final Path GOLDEN = Path.of("../core/api/src/test/golden/v5-core");
+  private static final Path GOLDEN = Path.of("src/test/golden/backups/too-old");
 
   @TempDir Path home;
 
@@ -30,7 +30,7 @@ final class OldBackupTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"backup check", "backup list", "inspect", "check-nonces"})
+  @ValueSource(strings = {"backup check", "backup list", "inspect"})
   void a_command_that_reads_it_says_how_to_convert_it(String command) {
     assertRefused(run(command, GOLDEN.resolve("backup")));
   }
@@ -44,16 +44,6 @@ final class OldBackupTest {
             "--node=n1",
             "--data=" + home.resolve("data"),
             "--store=mvstore"));
-  }
-
-  /** A cluster keeps such a snapshot for a while after its upgrade. */
-  @Test
-  void the_same_rows_can_be_inspected_as_the_snapshot_of_a_log() throws IOException {
-    Path snapshot = Files.copy(GOLDEN.resolve("backup"), home.resolve("snapshot.1_8"));
-
-    Output output = run("inspect", snapshot);
-
-    assertThat(output.code()).as("%s", output).isZero();
   }
 
   private Output run(String command, Path file, String... options) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The secret store of Pawl 5.1 wrote files in the same formats as an application does. Whatever is
+ * The secret store of Pawl 5.1 wrote files in the same formats as an application did. Whatever is
  * given such a file refuses it, leaves it as it is, and says which release can read it.
  */
 final class SecretStoreFilesTest {
@@ -59,7 +59,6 @@ final class SecretStoreFilesTest {
         "backup export STORE/backup",
         "backup export STORE/backup notes",
         "inspect STORE/backup",
-        "check-nonces STORE/backup",
         "check-nonces STORE/data",
         "database restore STORE/backup --node=n1 --store=mvstore --data=HOME/new",
         "database create --node=n1 --store=mvstore --data=STORE/data"
@@ -83,7 +82,7 @@ final class SecretStoreFilesTest {
 
     for (ThrowingCallable use :
         List.<ThrowingCallable>of(node::start, node::create, node::recover, node::forceRecovery)) {
-      assertThatThrownBy(use).hasMessageContainingAll("WRONG_DATABASE_KIND", ADVICE);
+      assertThatThrownBy(use).hasMessageContainingAll("CLUSTER_TOO_OLD", ADVICE);
     }
   }
 

@@ -53,10 +53,6 @@ final class DemoControlsTest {
             Patch.of("Table", "plaintext.toArray()", "plaintext.suffix(1).toArray()"),
             "has the wrong content for the cave's password"),
         argumentSet(
-            "re-encryption zeroes a value",
-            CoreBugs.ZEROED_REENCRYPTION,
-            "has the wrong content for row"),
-        argumentSet(
             "each member stores a row of its own",
             Patch.of(
                 "StoreApplier",

@@ -35,7 +35,7 @@ final class ManyWritersTest {
     try (ApplicationCluster cluster = new ApplicationCluster(home, 1)) {
       cluster.startAll(cluster::builder);
       Node node = cluster.node(0);
-      DekId key = new DekId(Deadline.join(node.database().keys().active(Purpose.STORAGE)));
+      DekId key = new DekId(Deadline.join(node.database().keys().active(Purpose.RAFT)));
       ReplicatedRegistry registry = ReplicatedRegistry.of(node);
       for (NodeId writer : writers) {
         registry.register(new Registration(key, writer, new LocalEpoch(7), INCARNATION)).orThrow();

@@ -8,15 +8,14 @@ import java.time.Instant;
  *
  * @param id is never reused
  * @param isActive whether it encrypts new data. Any other key only decrypts
- * @param rows how many stored rows are encrypted under it. Always 0 for a raft key
  */
-public record DataKey(long id, Purpose purpose, boolean isActive, Instant createdAt, long rows) {
+public record DataKey(long id, Purpose purpose, boolean isActive, Instant createdAt) {
 
   /** What a key encrypts. Each purpose has one active key. */
   public enum Purpose {
-    /** The values of rows. */
+    /** Snapshots and backups. */
     STORAGE,
-    /** The log, snapshots and backups. */
+    /** The commits in the log. Each member encrypts its own, with nonces that it has registered. */
     RAFT
   }
 }

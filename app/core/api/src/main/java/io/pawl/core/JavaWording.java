@@ -18,13 +18,10 @@ enum JavaWording implements Wording {
       case RETIRE_KEYS -> "Run `pawl keys retire`, or call `Keys.retire`.";
       case REWRAP -> "Run `pawl kek replace`, or call `Keys.rewrap`.";
       case UPGRADE -> "Run `pawl upgrade`, or call `Database.upgrade`.";
-      case UPGRADE_AND_COMPACT ->
-          "For a database, start every node on Pawl 5.0, call `Database.upgrade`, and wait until"
-              + " `Database.members` reports cluster version 6 for every member. Then return to this"
-              + " release. If the other members are at version 6, do so only on this node."
-              + " For a backup, pass it to `NodeBuilder.restore` on Pawl 5.0 with an empty"
-              + " directory, start that node, call `Database.upgrade`, and take a new backup with"
-              + " `Node.backUp`.";
+      case MIGRATE_BY_BACKUP ->
+          "Stop the application's writes before the backup. Use `pawl backup create` or `Node.backUp`, and then"
+              + " `pawl database restore` or `NodeBuilder.restore`. Give every node the new database ID. "
+              + of(Advice.USE_EARLIER_RELEASE);
       case REMOVE_MEMBER ->
           "To remove a member, pass its ID to `pawl members remove` or `Database.removeMember`.";
       case LIST_MEMBERS ->
@@ -50,9 +47,7 @@ enum JavaWording implements Wording {
           "Members accept requests only from each other. Pass `NodeBuilder.tls` a"
               + " certificate from the members' CA, with the node's name as its common name.";
       case USE_EARLIER_RELEASE ->
-          "If it is the secret store's, stay on Pawl 5.1.0, the last release that includes the secret store.";
-      case RESTORE_WITHOUT_NEW_KEYS ->
-          "Pass `NodeBuilder.restore` a backup from before the key ring was full.";
+          "If the data is the secret store's, stay on Pawl 5.1.0, the last release that includes the secret store.";
       case INITIALIZE_WITHOUT_PEERS -> "This node has neither peers nor a database ID.";
       case INITIALIZE_PEERS -> "No peer has a cluster yet, and this node has no database ID.";
       case LIST_PEERS ->

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 /**
  * Manages the cluster's data encryption keys. Calls are retried like those of the {@link Database}.
  * {@link #retire}, {@link #rekey()} and {@link #rewrap} can fail partway, so repeat them until they
- * succeed. They need cluster version 6. Thread-safe.
+ * succeed. Thread-safe.
  *
  * <pre>{@code
  * long old = keys.active(DataKey.Purpose.STORAGE).join();
@@ -51,9 +51,11 @@ public final class Keys {
   }
 
   /**
-   * Activates a new key, and returns its id. The leader then re-encrypts the stored rows in the
-   * background, and each member then rewrites its store under a new key of its own. Both pause
-   * while a member is short of disk space.
+   * Activates a new key, and returns its id. No row is re-encrypted through the log, so
+   * transactions continue, and none conflicts because of the rotation. Each member then rewrites
+   * its store in the background, which pauses while that member is short of disk space.
+   *
+   * <p>The old key still decrypts what it has encrypted. To destroy it, call {@link #retire}.
    */
   public CompletableFuture<Long> rotate(DataKey.Purpose purpose) {
     return Conversions.map(calls.rotate(toDomain(purpose)), key -> key.id().value());
@@ -83,9 +85,9 @@ public final class Keys {
    * key is in no member's files. It can survive in earlier backups, in copies of a disk, and in the
    * file system's free blocks.
    *
-   * <p>The call waits for re-encryption while that makes progress. Every member then compacts its
-   * log and rewrites its store, so all must be running, and need the disk space for a copy of the
-   * store. To destroy all old keys, {@link #rekey()} is cheaper than one call for each.
+   * <p>Every member compacts its log and rewrites its store, so all must be running, and need the
+   * disk space for a copy of the store. To destroy all old keys, {@link #rekey()} is cheaper than
+   * one call for each.
    *
    * <p>Idempotent. After a failure or a cancellation, call it again even if the key is no longer
    * listed, because the members' files may still contain the key.
@@ -121,8 +123,7 @@ public final class Keys {
 
   /**
    * Says which KEK the cluster needs, and whether a replaced one can be destroyed. Empty until the
-   * cluster has recorded its KEK, which it does within seconds of {@linkplain Database#upgrade
-   * reaching} cluster version 6.
+   * cluster has generated its first keys.
    */
   public CompletableFuture<Optional<KekStatus>> kekStatus() {
     return Conversions.map(calls.list(), ring -> ring.kek().map(Keys::describe));
@@ -144,7 +145,6 @@ public final class Keys {
     return new RekeyProgress(
         switch (progress.stage()) {
           case ROTATING -> RekeyProgress.Stage.ROTATING;
-          case REENCRYPTING -> RekeyProgress.Stage.REENCRYPTING;
           case RETIRING -> RekeyProgress.Stage.RETIRING;
           case ERASING -> RekeyProgress.Stage.ERASING;
           case DONE -> RekeyProgress.Stage.DONE;
@@ -168,8 +168,7 @@ public final class Keys {
           case RAFT -> DataKey.Purpose.RAFT;
         },
         usage.state() == KeyState.ACTIVE,
-        Instant.ofEpochMilli(key.createdAt().unixMillis()),
-        usage.ciphertexts());
+        Instant.ofEpochMilli(key.createdAt().unixMillis()));
   }
 
   private static Purpose toDomain(DataKey.Purpose purpose) {

@@ -20,8 +20,6 @@ import java.util.OptionalLong;
  * @param rowLimit the number of rows that the smallest heap among the reachable members holds. Once
  *     {@code rows} reaches it, putting a row fails with {@code ROW_LIMIT_REACHED}. It is an
  *     estimate until then, which assumes that new keys are as long as the existing ones
- * @param rowsToReencrypt the rows that are still encrypted under an old storage key. It rises to
- *     {@code rows} at a rotation, and is zero once re-encryption is complete
  * @param isLeader whether this node believes that it leads the cluster. <b>This is not a lock:</b>
  *     a paused leader still reports true for seconds after its successor has been elected
  * @param lastBackup when this node's latest scheduled backup began. Empty if there is none, and
@@ -34,7 +32,6 @@ public record Metrics(
     long conflicts,
     OptionalLong rows,
     OptionalLong rowLimit,
-    OptionalLong rowsToReencrypt,
     boolean isLeader,
     Optional<Instant> lastBackup,
     Optional<Instant> certificateExpiry) {}

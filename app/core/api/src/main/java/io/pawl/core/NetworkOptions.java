@@ -97,7 +97,7 @@ final class NetworkOptions {
           "This node has no certificate, and %s is not a loopback address.", address.bind());
     } else if (!trustsLocalUsers) {
       throw RequestError.TLS_REQUIRED.fault(
-          "This node has no certificate, so any local user could read row keys and delete rows through %s.",
+          "This node has no certificate, so any local user could destroy the data through %s.",
           address.bind());
     }
   }

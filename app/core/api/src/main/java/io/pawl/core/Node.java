@@ -18,7 +18,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * One process of an encrypted, replicated application. A node joins its peers, repairs and scrubs
- * its files, and rotates and re-encrypts in the background. Thread-safe.
+ * its files, and rotates keys in the background. Thread-safe.
  *
  * <p>A database is {@linkplain NodeBuilder#create created} once, in a step of its own. Starting a
  * node never creates one, so a mistyped path or a missing volume cannot pass for an empty database.
@@ -119,7 +119,6 @@ public final class Node implements AutoCloseable {
         counts.conflicts(),
         figure(vitals, RowUsage::rows),
         figure(vitals, RowUsage::limit),
-        figure(vitals, RowUsage::toReencrypt),
         vitals.isLeader(),
         report.lastBackup(),
         report.certificateExpiry());

@@ -4,7 +4,7 @@ package io.pawl.core;
 /**
  * What {@link Keys#rekey(java.util.function.Consumer)} is doing.
  *
- * @param remaining how many keys or rows this stage has left. 0 in the last two stages
+ * @param remaining how many keys this stage has left. 0 in the last two stages
  */
 public record RekeyProgress(Stage stage, long remaining) {
 
@@ -12,8 +12,6 @@ public record RekeyProgress(Stage stage, long remaining) {
   public enum Stage {
     /** New keys become active. */
     ROTATING,
-    /** The leader encrypts the stored rows under the new storage key. */
-    REENCRYPTING,
     /** The logs are compacted, and the old keys are removed from the key ring. */
     RETIRING,
     /** Every member replaces its log, its snapshot and its store with new files. */

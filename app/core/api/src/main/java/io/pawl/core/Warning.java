@@ -39,7 +39,7 @@ public record Warning(Kind kind, String message) {
     ROW_LIMIT_NEAR,
     /**
      * The data disk has less than twice its {@linkplain NodeBuilder#diskReserve reserve} free, or
-     * too little for re-encryption or an erasure, which have paused.
+     * too little for an erasure, which has paused.
      */
     DISK_SPACE_LOW,
 

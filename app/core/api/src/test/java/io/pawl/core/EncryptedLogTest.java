@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.domain.commit.SealedCommand;
+import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.seal.Envelope;
-import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,15 +50,17 @@ final class EncryptedLogTest {
       assertThat(cluster.node(joiner).get(PREFIX + 0)).isEqualTo(SECRET);
 
       cluster.stopAll();
-      Set<Envelope> entries = new HashSet<>();
+      Set<Envelope> commits = new HashSet<>();
       for (int i = 0; i < cluster.size(); i++) {
         Path log = cluster.node(i).memberDirectory().resolve("log");
         assertThat(TestDirectories.filesContaining(PREFIX, log)).isEmpty();
-        LogFiles.read(log).forEach(entry -> addEnvelope(entry, entries));
+        LogFiles.sealedProposals(log).forEach(proposal -> commits.add(envelopeOf(proposal)));
       }
+
+      assertThat(commits).hasSizeGreaterThanOrEqualTo(written.get());
       // Without the salts, which would hide a reused epoch.
-      assertThat(entries).map(it -> List.of(it.dek(), it.nonce())).doesNotHaveDuplicates();
-      assertThat(entries.stream().map(Envelope::dek).distinct())
+      assertThat(commits).map(it -> List.of(it.dek(), it.nonce())).doesNotHaveDuplicates();
+      assertThat(commits.stream().map(Envelope::dek).distinct())
           .hasSizeGreaterThanOrEqualTo(ROTATIONS);
     }
   }
@@ -109,11 +111,8 @@ final class EncryptedLogTest {
     Deadline.join(writer);
   }
 
-  private static void addEnvelope(LogEntryProto entry, Set<Envelope> envelopes) {
-    Bytes data = Bytes.wrap(entry.getStateMachineLogEntry().getLogData().toByteArray());
-    if (Envelope.decode(data) instanceof Decoded.Value<Envelope> envelope) {
-      envelopes.add(envelope.value());
-    }
+  private static Envelope envelopeOf(Proposal proposal) {
+    return Envelope.decode(((SealedCommand) proposal.command()).envelope()).orElseThrow();
   }
 
   private TestCluster threeMembers() throws IOException {

@@ -196,11 +196,8 @@ final class ErasureTest {
     assertThat(new Thief(oldKek).steal(home.resolve("n1")).hasRead(CARD)).isFalse();
   }
 
-  /** A manifest is also valid without the checksum on its second line. */
   private static void markAsJoining(Path data) throws IOException {
-    Path manifest = data.resolve("pawl.internal/node");
-    String identity = Files.readAllLines(manifest).get(0);
-    Files.writeString(manifest, identity.replace("\"accepted\":true", "\"accepted\":false"));
+    Forgeries.editManifest(data, json -> json.replace("\"accepted\":true", "\"accepted\":false"));
   }
 
   /** Enough rows that MVStore does not reuse all of its file at the next commit. */

@@ -85,7 +85,7 @@ final class ForgedConfigurationTest {
     LogEntryProto allMembers = latestConfiguration(first);
     rewindToBootstrap(first);
     cluster.start(0);
-    first.awaitReady();
+    first.put("forked", SECRET);
     cluster.stop(0);
     Files.write(logOf(first).resolve("raft-meta.conf"), allMembers.toByteArray());
 
@@ -217,7 +217,8 @@ final class ForgedConfigurationTest {
     TestNode first = cluster.node(0);
     rewindToBootstrap(first);
     cluster.start(0);
-    first.awaitReady();
+    // The store learns of the new term only from a command.
+    first.put("later", SECRET);
     cluster.stop(0);
     setTerm(first, FORGED_TERM);
     for (Path segment : LogFiles.segments(first.data())) {
@@ -347,7 +348,7 @@ final class ForgedConfigurationTest {
         // Without a vote, the log would count as erased whatever the flag says.
         Files.writeString(Files.createDirectory(log).resolve("raft-meta"), "term=0\nvotedFor=\n");
         editManifest(
-            node,
+            node.data(),
             json ->
                 json.replaceAll("(\"bootstrapper\" *: *)false", "$1true")
                     .replaceAll("(\"accepted\" *: *)true", "$1false"));

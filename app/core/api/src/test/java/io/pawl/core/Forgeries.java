@@ -2,6 +2,7 @@
 package io.pawl.core;
 
 import io.pawl.core.internal.replica.TestDirectories;
+import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,10 +50,11 @@ final class Forgeries {
     Files.writeString(logOf(node).resolve("raft-meta"), "term=%s\nvotedFor=\n".formatted(term));
   }
 
-  /** Edits the JSON in the node's manifest, and drops the checksum. */
-  static void editManifest(TestNode node, UnaryOperator<String> edit) throws IOException {
-    Path manifest = node.data().resolve("pawl.internal/node");
-    Files.writeString(manifest, edit.apply(Files.readAllLines(manifest).get(0)));
+  /** Edits the JSON in a data directory's manifest, and recomputes the checksum. */
+  static void editManifest(Path data, UnaryOperator<String> edit) throws IOException {
+    Path manifest = data.resolve("pawl.internal/node");
+    String json = edit.apply(Files.readAllLines(manifest).get(0));
+    Files.writeString(manifest, "%s\n%08x\n".formatted(json, Bytes.utf8(json).crc32c()));
   }
 
   /** Returns the directory with the log's segments, the vote and the configuration. */

@@ -8,7 +8,6 @@ import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.machine.ClusterVersion;
-import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +28,9 @@ final class GoldenCoreFilesRecorderTest {
     var unused = golden.nodeIn(data).create();
     try (Node node = golden.nodeIn(data).start()) {
       GoldenCoreFiles.writeRows(node.database());
-      reencrypt(node.database());
+      for (DataKey.Purpose purpose : DataKey.Purpose.values()) {
+        join(node.database().keys().rotate(purpose));
+      }
       node.backUp(golden.backup());
     }
     TestDirectories.copy(data, golden.data());
@@ -48,14 +49,5 @@ final class GoldenCoreFilesRecorderTest {
     GoldenCoreFiles.Fingerprints fingerprints = golden.copyTo(directory).load();
     assertThat(fingerprints.log()).isEqualTo(fingerprints.store());
     Files.writeString(golden.expectations(), Json.write(fingerprints) + "\n");
-  }
-
-  private static void reencrypt(Database database) {
-    long active = join(database.keys().rotate(DataKey.Purpose.STORAGE));
-    Deadline.await(
-        () -> "every row is re-encrypted",
-        () ->
-            join(database.keys().list()).stream()
-                .allMatch(key -> key.id() == active || key.rows() == 0));
   }
 }

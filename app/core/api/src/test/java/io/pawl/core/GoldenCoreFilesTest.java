@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.GoldenStates;
+import io.pawl.domain.machine.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,14 +18,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A release must read the files that an application wrote at each cluster version that it opens. If
- * this test fails, do not record the files again: restore compatibility.
+ * A release must read the files that an application wrote at each cluster version that it opens,
+ * and restore every backup since Pawl 5.1. If this test fails, do not record the files again:
+ * restore compatibility.
  */
 final class GoldenCoreFilesTest {
+  private static final int VERSION_OF_PAWL_5_1 = 6;
+
   @TempDir Path directory;
 
   static Stream<GoldenCoreFiles> versions() {
     return GoldenStates.frozenVersions().mapToObj(GoldenCoreFiles::of);
+  }
+
+  static Stream<GoldenCoreFiles> restorableVersions() {
+    return IntStream.rangeClosed(VERSION_OF_PAWL_5_1, ClusterVersion.SUPPORTED.value())
+        .mapToObj(GoldenCoreFiles::of);
   }
 
   @ParameterizedTest
@@ -53,7 +63,7 @@ final class GoldenCoreFilesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("versions")
+  @MethodSource("restorableVersions")
   @Tag("faults")
   void a_node_restores_the_backup_and_serves_its_rows(GoldenCoreFiles golden) throws IOException {
     NodeBuilder empty = golden.copyTo(directory).nodeIn(directory.resolve("restored"));

@@ -92,15 +92,12 @@ public abstract class KekOutageScenarios {
     join(keys.rotate(Purpose.STORAGE));
 
     nodes.awaitProblem(follower, "KEK_UNAVAILABLE");
-    Deadline.await(
-        () -> "re-encryption ends",
-        () -> join(keys.list()).stream().allMatch(key -> key.isActive() || key.rows() == 0));
     Database lockedOut = nodes.database(follower);
-    assertThatThrownBy(() -> join(Ledger.get(lockedOut, "old")))
-        .hasMessageContaining("KEK_UNAVAILABLE");
-    assertThatThrownBy(() -> join(Ledger.put(lockedOut, "new", SECRET)))
-        .hasMessageContaining("KEK_UNAVAILABLE");
-    join(lockedOut.compact()); // Every member writes a snapshot.
+    assertThat(join(Ledger.get(lockedOut, "old"))).contains(SECRET);
+    put(follower, "new");
+    // A snapshot is encrypted under the active storage key.
+    assertThatThrownBy(() -> join(lockedOut.compact()))
+        .hasMessageContaining("COMPACTION_INCOMPLETE");
     put(leader, "new");
     assertRecovers(follower);
   }
@@ -138,7 +135,7 @@ public abstract class KekOutageScenarios {
     int leader = nodes.leader();
     int lagging = after(leader);
     nodes.stop(lagging);
-    join(nodes.database(leader).keys().rotate(Purpose.RAFT));
+    join(nodes.database(leader).keys().rotate(Purpose.STORAGE));
     assertThatThrownBy(() -> join(nodes.database(leader).compact()))
         .hasMessageContaining("COMPACTION_INCOMPLETE");
     nodes.stopAll();

@@ -185,7 +185,7 @@ final class LargestTransactions {
 
   /** Counts the rows, apart from those that fill the cache. */
   private long storedRows() {
-    return join(node.database().keys().list()).stream().mapToLong(it -> it.rows()).sum()
+    return join(node.database().tables()).values().stream().mapToLong(Long::longValue).sum()
         - cachedRows;
   }
 

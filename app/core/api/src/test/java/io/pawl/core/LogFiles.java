@@ -6,9 +6,13 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.commit.Commit;
+import io.pawl.domain.commit.SealedCommand;
 import io.pawl.domain.commit.Write;
+import io.pawl.domain.dispatch.Commands;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.seal.MacEnvelope;
+import io.pawl.domain.wire.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -99,7 +103,18 @@ final class LogFiles {
         .toList();
   }
 
-  /** Returns an unencrypted entry that removes a row of the {@link Ledger}, which takes no key. */
+  /** Returns the sealed commits and claims in the only log below a directory, in order. */
+  static List<Proposal> sealedProposals(Path directory) throws IOException {
+    return read(directory).stream()
+        .filter(LogEntryProto::hasStateMachineLogEntry)
+        .map(entry -> Bytes.wrap(entry.getStateMachineLogEntry().getLogData().toByteArray()))
+        .map(data -> MacEnvelope.decode(data).orElseThrow().content())
+        .flatMap(content -> Commands.decodeEntry(content).orElseThrow().stream())
+        .filter(proposal -> proposal.command() instanceof SealedCommand)
+        .toList();
+  }
+
+  /** Returns an entry without a MAC, whose unsealed commit removes a row of the {@link Ledger}. */
   static LogEntryProto plantedRemoval(String key, long term, long index) {
     Commit removal = new Commit(List.of(), List.of(Write.remove(RawLedger.storedKey(key))), 0);
     Proposal proposal = new Proposal(new RequestId(0, 1, 2), removal);

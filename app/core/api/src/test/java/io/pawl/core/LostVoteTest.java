@@ -62,7 +62,7 @@ final class LostVoteTest {
       node.awaitSettled();
       node.stop();
       Forgeries.editManifest(
-          node, json -> json.replace("\"accepted\":true", "\"accepted\":" + accepted));
+          node.data(), json -> json.replace("\"accepted\":true", "\"accepted\":" + accepted));
       for (Path logOrStore : MoreFiles.listFiles(node.memberDirectory())) {
         MoreFiles.deleteDirectoryContents(logOrStore, RecursiveDeleteOption.ALLOW_INSECURE);
       }

@@ -101,7 +101,6 @@ final class MetricsTest {
         conflicts,
         unknown,
         unknown,
-        unknown,
         /* isLeader= */ false,
         Optional.empty(),
         Optional.empty());

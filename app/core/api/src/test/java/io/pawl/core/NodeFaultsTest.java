@@ -11,7 +11,6 @@ import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,34 +22,22 @@ final class NodeFaultsTest {
   @TempDir Path home;
 
   @Test
-  void a_read_that_needs_a_hung_kek_holds_up_no_entry() {
+  void a_hung_kek_holds_up_no_entry_and_no_read() {
     FaultyKek kek = new FaultyKek();
     CompletableFuture<Void> response = new CompletableFuture<>();
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.startAll(
           node -> node == 0 ? nodes.builder(0) : nodes.builder(1).kek(new KekSource(() -> kek)));
-      CompletableFuture<Void> queried = new CompletableFuture<>();
-      CompletableFuture<Optional<String>> read;
       kek.beforeUnwrap = response::join;
       try {
         join(nodes.database(0).keys().rotate(Purpose.STORAGE));
         join(Ledger.put(nodes.database(0), "key", "value"));
-        read =
-            nodes
-                .database(1)
-                .transact(
-                    tx -> {
-                      queried.complete(null);
-                      return tx.get(Ledger.ENTRIES, "key");
-                    });
-        join(queried);
 
-        join(Ledger.put(nodes.database(0), "other", "value"));
-        assertThat(join(nodes.database(1).keys().list())).anyMatch(key -> key.rows() == 2);
+        assertThat(join(Ledger.get(nodes.database(1), "key"))).contains("value");
+        assertThat(join(nodes.database(1).keys().list())).hasSize(3);
       } finally {
         response.complete(null);
       }
-      assertThat(join(read)).contains("value");
     }
   }
 

@@ -11,10 +11,15 @@ import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.TestCa;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.rotation.KeyChange;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
@@ -26,7 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator cannot act as a member, even with a certificate in a member's name. */
 final class OperatorCertificateTest {
-  private static final String KEY = "4111";
+  private static final Duration PERIOD = Duration.ofDays(1);
+
+  /** Changes to the key ring are not sealed, so TLS is all that protects them. */
+  private static final Command KEY_CHANGE = new KeyChange.ScheduleRotation(PERIOD.toMillis());
 
   private static TestCa ca;
   private static TlsFiles memberCertificate;
@@ -35,7 +43,6 @@ final class OperatorCertificateTest {
   private static HttpPeerTransport transport;
   private static PeerClient operator;
   private static MemberApi.MemberReport leader;
-  private static String storedKey;
 
   @BeforeAll
   static void start(@TempDir Path home) {
@@ -47,10 +54,6 @@ final class OperatorCertificateTest {
     transport = new HttpPeerTransport(Credentials.of(operatorCertificate).context());
     operator = new PeerClient(transport);
     leader = operator.members(nodes.http(0)).join().members().get(0);
-    Ledger.put(nodes.database(0), KEY, "token").join();
-    try (RelayAttacker member = new RelayAttacker(memberCertificate, leader)) {
-      storedKey = member.readFirstKey();
-    }
   }
 
   @AfterAll
@@ -60,32 +63,32 @@ final class OperatorCertificateTest {
   }
 
   @BeforeEach
-  void restoreRow() {
-    Ledger.put(nodes.database(0), KEY, "token").join();
+  void cancelSchedule() {
+    nodes.database(0).keys().scheduleRotation(Duration.ZERO).join();
   }
 
   /** The positive control. */
   @Test
-  void the_certificate_of_the_member_itself_reads_a_key_and_removes_its_row() {
+  void the_certificate_of_the_member_itself_suffices_to_change_the_rotation_schedule() {
     try (RelayAttacker member = new RelayAttacker(memberCertificate, leader)) {
-      member.remove(storedKey);
+      assertThat(member.propose(KEY_CHANGE)).isEmpty();
     }
 
-    assertThat(storedKey).endsWith(KEY);
-    assertThat(Ledger.get(nodes.database(0), KEY).join()).isEmpty();
+    assertThat(rotationPeriod()).isEqualTo(PERIOD);
   }
 
   @Test
   void the_raft_port_refuses_the_handshake_of_an_operator() {
     try (LoggedWarnings warnings = new LoggedWarnings("io.pawl.adapters.ratis.transport");
-        RelayAttacker reader = new RelayAttacker(operatorCertificate, leader);
-        RelayAttacker remover = new RelayAttacker(operatorCertificate, leader)) {
-      assertThatThrownBy(reader::readFirstKey).isInstanceOf(StatusRuntimeException.class);
-      assertThatThrownBy(() -> remover.remove(storedKey))
-          .isInstanceOf(StatusRuntimeException.class);
+        RelayAttacker first = new RelayAttacker(operatorCertificate, leader);
+        RelayAttacker second = new RelayAttacker(operatorCertificate, leader)) {
+      for (RelayAttacker attacker : List.of(first, second)) {
+        assertThatThrownBy(() -> attacker.propose(KEY_CHANGE))
+            .isInstanceOf(StatusRuntimeException.class);
+      }
 
       assertThat(warnings.await("The certificate of n0 is client-only")).hasSize(1);
-      assertThat(Ledger.get(nodes.database(0), KEY).join()).contains("token");
+      assertThat(rotationPeriod()).isZero();
     }
   }
 
@@ -93,12 +96,17 @@ final class OperatorCertificateTest {
   void a_certificate_that_is_not_client_only_cannot_relay_in_the_name_of_another_node() {
     try (LoggedWarnings warnings = new LoggedWarnings("io.pawl.adapters.ratis.relay");
         RelayAttacker alice = new RelayAttacker(ca.issueForServer("alice"), leader)) {
-      assertThatThrownBy(alice::readFirstKey).hasMessageContaining("NOT_PERMITTED");
-      assertThatThrownBy(() -> alice.remove(storedKey)).hasMessageContaining("NOT_PERMITTED");
+      for (int attempt = 0; attempt < 2; attempt++) {
+        assertThat(alice.propose(KEY_CHANGE)).map(Sentinel::name).contains("NOT_PERMITTED");
+      }
 
       assertThat(warnings.await("Refused a request that alice")).hasSize(1);
-      assertThat(Ledger.get(nodes.database(0), KEY).join()).contains("token");
+      assertThat(rotationPeriod()).isZero();
     }
+  }
+
+  private static Duration rotationPeriod() {
+    return nodes.database(0).keys().rotationPeriod().join();
   }
 
   @Test
@@ -128,7 +136,12 @@ final class OperatorCertificateTest {
           operator.join(
               address,
               new MemberApi.JoinRequest(
-                  cluster, "n0-1", "a:1", "a:2", /* member= */ false, /* supportedVersion= */ 6),
+                  cluster,
+                  "n0-1",
+                  "a:1",
+                  "a:2",
+                  /* member= */ false,
+                  ClusterVersion.SUPPORTED.value()),
               List.of());
       case DIGEST -> operator.digest(member, 1);
       case KEY_RING -> operator.keyRing(address);

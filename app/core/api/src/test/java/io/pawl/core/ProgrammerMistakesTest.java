@@ -177,7 +177,7 @@ final class ProgrammerMistakesTest {
   }
 
   @Test
-  void no_ciphertext_escapes_the_count_that_protects_its_key() throws IOException {
+  void no_ciphertext_reaches_the_application_and_no_table_is_lost_with_a_key() throws IOException {
     // A transaction deals only in the application's types, and even raw bytes are plaintext.
     assertThat(Transaction.class.getMethods())
         .extracting(Method::toGenericString)
@@ -189,7 +189,7 @@ final class ProgrammerMistakesTest {
 
     // Until the last line, nothing tells the restarted nodes about the table.
     nodes.startAll();
-    assertThat(join(nodes.database(0).keys().list())).anyMatch(key -> key.rows() == 1);
+
     replaceKey(Purpose.STORAGE);
     nodes.get(1).backUp(home.resolve("backup"));
     nodes.wipe(0);

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * On a disk of any size, a rotation or a rekey either completes, or pauses until the disk has grown
- * as its warning advises. Meanwhile, every write succeeds. In a cluster, the small disk is that of
+ * as its warnings advise. Meanwhile, every write succeeds. In a cluster, the small disk is that of
  * the last member to join.
  *
  * <p>A rotation is complete once that member has rewritten its store in the background.
@@ -68,15 +68,16 @@ final class RotationOnSmallDisksTest {
             case ROTATION -> database.keys().rotate(DataKey.Purpose.STORAGE);
             case REKEY -> database.keys().rekey().thenCompose(first -> database.keys().rekey());
           };
-      List<BooleanSupplier> stages =
-          List.of(() -> call.isDone() && isReencrypted(database), original::hasBeenReplaced);
+      List<BooleanSupplier> stages = List.of(call::isDone, original::hasBeenReplaced);
       for (BooleanSupplier isDone : stages) {
-        writeUntil(
-            database, () -> isDone.getAsBoolean() || advisedMebibytes(nodes, last).isPresent());
-      }
-      advisedMebibytes(nodes, last).ifPresent(disk::grow);
-      for (BooleanSupplier isDone : stages) {
-        writeUntil(database, isDone);
+        // The advice is a minimum, and the writes use up some of the new space.
+        while (!isDone.getAsBoolean()) {
+          Optional<Long> advice = advisedMebibytes(nodes, last);
+          advice.ifPresent(disk::grow);
+          writeUntil(
+              database,
+              () -> isDone.getAsBoolean() || !advisedMebibytes(nodes, last).equals(advice));
+        }
       }
 
       join(call);
@@ -106,10 +107,36 @@ final class RotationOnSmallDisksTest {
         join(database.run(tx -> tx.put(DOCUMENTS, 0, new byte[1 << 20])));
       }
       disk.fillLeaving(3 * logMebibytes);
+      StoreIdentity original = StoreIdentity.now(storeOf(nodes, 0, "mvstore"));
 
       join(database.keys().rotate(DataKey.Purpose.STORAGE));
 
-      writeUntil(database, () -> isReencrypted(database));
+      writeUntil(database, original::hasBeenReplaced);
+    }
+  }
+
+  /**
+   * A member rejects a snapshot under a retired key. If the key were retired here, the node could
+   * start again only after writing a snapshot that does not fit.
+   */
+  @Tag("long")
+  @Test
+  void a_storage_key_stays_while_there_is_no_room_to_replace_its_snapshot() throws IOException {
+    try (SmallDisk disk = SmallDisk.mount(home.resolve("n0"), 200);
+        Nodes nodes = new Nodes(home, 1)) {
+      nodes.startAll(node -> nodes.builder(node).diskReserve(RESERVE));
+      load(nodes.database(0));
+      Keys keys = nodes.database(0).keys();
+      long old = join(keys.active(DataKey.Purpose.STORAGE));
+      disk.fillLeaving(8);
+      join(keys.rotate(DataKey.Purpose.STORAGE));
+
+      Throwable failure = join(keys.retire(old).handle((retired, thrown) -> thrown));
+      nodes.stop(0);
+      nodes.startAll(node -> nodes.builder(node).diskReserve(RESERVE));
+
+      assertThat(failure).hasMessageContaining("DISK_SPACE_LOW");
+      assertThat(join(nodes.database(0).keys().list())).extracting(DataKey::id).contains(old);
     }
   }
 
@@ -151,13 +178,9 @@ final class RotationOnSmallDisksTest {
         });
   }
 
-  private static boolean isReencrypted(Database database) {
-    return join(database.keys().list()).stream().allMatch(key -> key.isActive() || key.rows() == 0);
-  }
-
   /** Present while a node warns that the work is paused. */
   private static Optional<Long> advisedMebibytes(Nodes nodes, int node) {
-    return Pattern.compile("paused, because n" + node + " needs .* about (\\d+) MiB")
+    return Pattern.compile("paused, because n" + node + " needs at least (\\d+) MiB")
         .matcher(nodes.get(node).health().warnings().toString())
         .results()
         .map(match -> Long.valueOf(match.group(1)))

@@ -1,26 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
+import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.testkit.Deadline;
+import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Forwards TCP connections on loopback. It can make them as slow to open as a cold TLS handshake,
- * stall them as a firewall does, or break them.
+ * stall them as a firewall does, break them, or record them.
  */
 final class SlowProxy implements AutoCloseable {
   private final ServerSocket listener =
@@ -31,10 +37,30 @@ final class SlowProxy implements AutoCloseable {
   private volatile CompletableFuture<?> resumed = CompletableFuture.completedFuture(null);
   private final AtomicLong bytesUntilStall = new AtomicLong(Long.MAX_VALUE);
   private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
+  private final boolean isRecording;
+
+  /** One for each direction of each connection. */
+  private final Queue<ByteArrayOutputStream> recordings = new ConcurrentLinkedQueue<>();
 
   SlowProxy(String target) throws IOException {
+    this(target, /* isRecording= */ false);
+  }
+
+  private SlowProxy(String target, boolean isRecording) throws IOException {
     this.target = HostAndPort.fromString(target);
+    this.isRecording = isRecording;
     inBackground(this::accept);
+  }
+
+  /** Returns a proxy that keeps all traffic in memory, for {@link #hasSeen}. */
+  static SlowProxy recording(String target) throws IOException {
+    return new SlowProxy(target, /* isRecording= */ true);
+  }
+
+  /** Whether these bytes have passed, in either direction. */
+  boolean hasSeen(Bytes bytes) {
+    String text = new String(bytes.toArray(), ISO_8859_1);
+    return recordings.stream().anyMatch(it -> it.toString(ISO_8859_1).contains(text));
   }
 
   String address() {
@@ -84,11 +110,13 @@ final class SlowProxy implements AutoCloseable {
 
   private long copy(Socket from, Socket to) throws IOException {
     try (to) {
-      return from.getInputStream().transferTo(stalling(to.getOutputStream()));
+      return from.getInputStream().transferTo(forwarding(to.getOutputStream()));
     }
   }
 
-  private OutputStream stalling(OutputStream target) {
+  private OutputStream forwarding(OutputStream target) {
+    ByteArrayOutputStream recording = new ByteArrayOutputStream();
+    recordings.add(recording);
     return new FilterOutputStream(target) {
       @Override
       public void write(byte[] bytes, int offset, int length) throws IOException {
@@ -97,6 +125,9 @@ final class SlowProxy implements AutoCloseable {
           stall();
         }
         resumed.join();
+        if (isRecording) {
+          recording.write(bytes, offset, length);
+        }
         out.write(bytes, offset, length);
       }
     };

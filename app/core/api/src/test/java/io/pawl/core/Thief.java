@@ -6,16 +6,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Ints;
-import com.google.crypto.tink.subtle.AesGcmHkdfStreaming;
 import com.google.crypto.tink.subtle.AesSiv;
 import com.google.crypto.tink.subtle.Hkdf;
 import com.google.crypto.tink.subtle.PrfAesCmac;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.replica.TestDirectories;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +43,13 @@ public final class Thief {
   /** Every wrapped data key follows its length. */
   private static final String BEFORE_WRAPPED_KEY = "\0\0\0" + (char) WRAPPED_LENGTH;
 
+  private static final String SNAPSHOT_MAGIC = "PAWLSNP1";
+  private static final int SNAPSHOT_CLUSTER_OFFSET = 9;
+  private static final int SNAPSHOT_KEY_ID_OFFSET = 25;
+  private static final int SNAPSHOT_HEADER_LENGTH = 37 + WRAPPED_LENGTH;
+  private static final int SIV_TAG_LENGTH = 16;
+  private static final int CHUNK_LENGTH = SIV_TAG_LENGTH + (64 << 10);
+
   private final List<byte[]> keks = new ArrayList<>();
 
   private final Map<Integer, byte[]> dataKeys = new HashMap<>();
@@ -71,7 +74,11 @@ public final class Thief {
   public Thief steal(Path directory) throws IOException, GeneralSecurityException {
     for (Path path : TestDirectories.listRecursively(directory)) {
       if (Files.isRegularFile(path)) {
-        loot.add(text(Files.readAllBytes(path)));
+        String file = text(Files.readAllBytes(path));
+        loot.add(file);
+        if (isSnapshot(file)) {
+          clusters.add(text(slice(file, SNAPSHOT_CLUSTER_OFFSET, 16)));
+        }
         storedRows.addAll(EngineFiles.rowsIn(path));
       }
       // Ratis names a directory after the cluster.
@@ -106,15 +113,14 @@ public final class Thief {
       }
     }
     for (String storeKey : storeKeys) {
-      AesSiv keyCipher = siv(storeKey, "pawl.store.keys.v1");
-      AesSiv rowCipher = siv(storeKey, "pawl.store.rows.v1");
+      AesSiv keyCipher = new AesSiv(sivKey(bytes(storeKey), "pawl.store.keys.v1"));
+      AesSiv rowCipher = new AesSiv(sivKey(bytes(storeKey), "pawl.store.rows.v1"));
       storedRows.forEach(row -> openRow(row, keyCipher, rowCipher));
     }
   }
 
-  private static AesSiv siv(String storeKey, String label) throws GeneralSecurityException {
-    return new AesSiv(
-        Hkdf.computeHkdf("HmacSha256", bytes(storeKey), new byte[0], bytes(label), 64));
+  private static byte[] sivKey(byte[] key, String label) throws GeneralSecurityException {
+    return Hkdf.computeHkdf("HmacSha256", key, new byte[0], bytes(label), 64);
   }
 
   private void openRow(EngineFiles.StoredRow row, AesSiv keyCipher, AesSiv rowCipher) {
@@ -133,7 +139,10 @@ public final class Thief {
     }
   }
 
-  /** Each round can uncover a layer: a snapshot, the key ring in it, and then the values. */
+  /**
+   * Each round can uncover a layer. For example, a snapshot's header yields its storage key, its
+   * key ring then yields the raft keys, and those open the commits in a log.
+   */
   private void openEverythingElse() throws GeneralSecurityException {
     Set<String> visited = new HashSet<>();
     while (!visited.containsAll(loot)) {
@@ -184,32 +193,46 @@ public final class Thief {
     return Optional.empty();
   }
 
+  private static boolean isSnapshot(String file) {
+    return file.startsWith(SNAPSHOT_MAGIC) && file.length() > SNAPSHOT_HEADER_LENGTH;
+  }
+
+  /** Decrypts a snapshot or a backup, even if it is incomplete. */
   private void openSnapshot(String file) throws GeneralSecurityException {
-    if (!file.startsWith("PAWLSNP1")) {
+    if (!isSnapshot(file)) {
       return;
     }
-    byte[] key = dataKeys.get(Ints.fromByteArray(slice(file, 25, Integer.BYTES)));
+    byte[] key =
+        dataKeys.get(Ints.fromByteArray(slice(file, SNAPSHOT_KEY_ID_OFFSET, Integer.BYTES)));
     if (key == null) {
       return;
     }
-    int headerLength = 33 + WRAPPED_LENGTH + (file.charAt(8) == 3 ? Integer.BYTES : 0);
-    try (InputStream rows =
-        new AesGcmHkdfStreaming(key, "HmacSha256", 32, 64 << 10, 0)
-            .newDecryptingStream(
-                new ByteArrayInputStream(bytes(file.substring(headerLength))),
-                slice(file, 0, headerLength))) {
-      loot.add(text(rows.readAllBytes()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    byte[] fileKey = sivKey(key, "pawl.file.v1");
+    StringBuilder rows = new StringBuilder();
+    for (int at = SNAPSHOT_HEADER_LENGTH; at + SIV_TAG_LENGTH < file.length(); at += CHUNK_LENGTH) {
+      rows.append(text(decryptSiv(fileKey, slice(file, at, CHUNK_LENGTH))));
     }
+    loot.add(rows.toString());
   }
 
-  /** An envelope has no length, so each is decrypted up to the next one under the same key. */
+  /** Decrypts AES-SIV as a counter mode, which starts at the tag with two of its bits cleared. */
+  private static byte[] decryptSiv(byte[] key, byte[] message) throws GeneralSecurityException {
+    byte[] counter = Arrays.copyOf(message, SIV_TAG_LENGTH);
+    counter[8] &= 0x7f;
+    counter[12] &= 0x7f;
+    return counterMode(Arrays.copyOfRange(key, 32, 64), counter)
+        .doFinal(message, SIV_TAG_LENGTH, message.length - SIV_TAG_LENGTH);
+  }
+
+  /**
+   * Opens the commits in a log. An envelope has no length, so each is decrypted up to the next one
+   * under the same key.
+   */
   private void openEnvelopes(String bytes) throws GeneralSecurityException {
     for (Map.Entry<Integer, byte[]> key : dataKeys.entrySet()) {
       String header = "\2\0" + text(Ints.toByteArray(key.getKey()));
       for (String envelope : Iterables.skip(Splitter.on(header).split(bytes), 1)) {
-        loot.add(text(decrypt(key.getValue(), bytes(envelope))));
+        loot.add(text(decryptXaes(key.getValue(), bytes(envelope))));
       }
     }
   }
@@ -217,7 +240,7 @@ public final class Thief {
   /**
    * Decrypts XAES-256-GCM as a counter mode, which needs neither the tag nor the associated data.
    */
-  private static byte[] decrypt(byte[] key, byte[] message) throws GeneralSecurityException {
+  private static byte[] decryptXaes(byte[] key, byte[] message) throws GeneralSecurityException {
     if (message.length < 24) {
       return new byte[0];
     }
@@ -228,12 +251,13 @@ public final class Thief {
       derived.put(new PrfAesCmac(key).compute(block.array(), 16));
     }
     byte[] counter = ByteBuffer.allocate(16).put(message, 12, 12).putInt(2).array();
+    return counterMode(derived.array(), counter).doFinal(message, 24, message.length - 24);
+  }
+
+  private static Cipher counterMode(byte[] key, byte[] counter) throws GeneralSecurityException {
     Cipher ctr = Cipher.getInstance("AES/CTR/NoPadding");
-    ctr.init(
-        Cipher.DECRYPT_MODE,
-        new SecretKeySpec(derived.array(), "AES"),
-        new IvParameterSpec(counter));
-    return ctr.doFinal(message, 24, message.length - 24);
+    ctr.init(Cipher.DECRYPT_MODE, new SecretKeySpec(key, "AES"), new IvParameterSpec(counter));
+    return ctr;
   }
 
   private static List<Integer> occurrences(String part, String bytes) {

@@ -30,7 +30,6 @@ final class FormatsPageTest {
         .containsExactlyInAnyOrderElementsOf(Formats.opcodes());
   }
 
-  /** The list also has the retired opcodes, so one that is used again would appear twice. */
   @Test
   void every_opcode_is_listed_once() {
     Stream<String> firstColumn = findAll("(?m)^\\|([^|]*)\\|", page.section("Log entries").text());

@@ -3,10 +3,8 @@ package io.pawl.checks.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
-import com.google.common.collect.Multiset;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.store.LocalStore;
@@ -15,20 +13,20 @@ import io.pawl.core.internal.replica.transaction.LocalTransactions;
 import io.pawl.domain.arbitrary.InMemoryMachine;
 import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.commit.Claim;
+import io.pawl.domain.commit.SealedCommand;
 import io.pawl.domain.dispatch.Commands;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.key.RingKey;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.registry.NodeName;
-import io.pawl.domain.rotation.KeyTable;
-import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.transcript.GoldenHistory;
 import io.pawl.domain.transcript.GoldenHistory.Step;
 import io.pawl.domain.wire.ByteWriter;
@@ -36,10 +34,10 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.testkit.VirtualTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -71,11 +69,18 @@ final class EntryTarget implements FuzzTarget {
 
   @Override
   public List<Bytes> seeds() {
-    return IntStream.range(0, steps.size()).mapToObj(this::seed).toList();
+    List<Bytes> seeds = new ArrayList<>();
+    for (int step = 0; step < steps.size(); step++) {
+      seeds.add(seed(step, steps.get(step).entry()));
+    }
+    // The histories upgrade beyond this release, at which a member halts.
+    Command upgrade = new Upgrade(ClusterVersion.SUPPORTED, List.of("n1-1"));
+    seeds.add(seed(/* step= */ 1, List.of(new Proposal(new RequestId(0, 1, 1), upgrade))));
+    return seeds;
   }
 
-  private Bytes seed(int step) {
-    return new ByteWriter().u8(step).bytes(Proposal.encode(steps.get(step).entry())).toBytes();
+  private static Bytes seed(int step, List<Proposal> entry) {
+    return new ByteWriter().u8(step).bytes(Proposal.encode(entry)).toBytes();
   }
 
   @Override
@@ -99,6 +104,10 @@ final class EntryTarget implements FuzzTarget {
       return Optional.empty();
     }
     assertThat(Proposal.encode(entry.get())).isEqualTo(encoded);
+
+    if (entry.get().stream().anyMatch(proposal -> proposal.command() instanceof SealedCommand)) {
+      return Optional.empty(); // The log opens it first, which SealedTarget covers.
+    }
 
     Optional<Outcome> outcome = applyOnMember(before, entry.get());
     outcome.map(Outcome::step).ifPresent(EntryTarget::check);
@@ -153,24 +162,13 @@ final class EntryTarget implements FuzzTarget {
     assertThat(withoutPosition(step.after())).isEqualTo(withoutPosition(plain.rows()));
 
     step.after().forEach(RowTarget::assertRoundTrips);
-    assertEveryEnvelopeIsCounted(plain.view(), step.after());
+    assertThat(ApplicationRows.count(plain.view()))
+        .as("The number of the application's rows")
+        .isEqualTo(Maps.filterKeys(step.after(), ApplicationRows::includes).size());
   }
 
   /** The map numbers its entries from 1, whatever state it starts from. */
   private static Map<Bytes, Bytes> withoutPosition(Map<Bytes, Bytes> rows) {
     return Maps.filterKeys(rows, key -> !key.equals(State.APPLIED));
-  }
-
-  /** A row is lost if its key leaves the ring, which the key's count is there to prevent. */
-  private static void assertEveryEnvelopeIsCounted(State state, Map<Bytes, Bytes> rows) {
-    Multiset<DekId> stored = HashMultiset.create();
-    for (Bytes envelope : Maps.filterKeys(rows, ApplicationRows::includes).values()) {
-      stored.add(Envelope.decode(envelope).orElseThrow().dek());
-    }
-    Multiset<DekId> counted = HashMultiset.create();
-    for (RingKey key : KeyRing.storedIn(state).map(KeyRing::keys).orElse(List.of())) {
-      counted.add(key.id(), Math.toIntExact(KeyTable.ciphertextsUnder(state, key.id())));
-    }
-    assertThat(counted).as("The number of envelopes under each key").isEqualTo(stored);
   }
 }

@@ -5,12 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.pawl.checks.fuzz.EntryTarget.Outcome;
 import io.pawl.domain.arbitrary.Formats;
+import io.pawl.domain.arbitrary.UnencryptedEnvelope;
 import io.pawl.domain.commit.ApplicationRows;
+import io.pawl.domain.commit.Commit;
+import io.pawl.domain.commit.SealedCommand;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.Command;
 import io.pawl.domain.transcript.GoldenHistory.Step;
 import io.pawl.domain.wire.Bytes;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -29,20 +36,25 @@ final class EntryTargetTest {
   }
 
   @Test
-  void the_member_accepts_every_opcode() {
+  void the_member_accepts_every_opcode_but_that_of_a_sealed_command() {
+    Command sealed = new SealedCommand(UnencryptedEnvelope.of(new DekId(1), Bytes.EMPTY));
+    Set<String> opened = Sets.difference(Formats.opcodes(), Set.of(Formats.opcodeOf(sealed)));
+
     assertThat(opcodesAcceptedIn(OUTCOMES.stream().map(Outcome::step)))
-        .containsExactlyInAnyOrderElementsOf(Formats.opcodes());
+        .containsExactlyInAnyOrderElementsOf(opened);
   }
 
   @Test
-  void a_commit_a_reseal_and_a_commit_with_a_claim_each_change_a_row() {
+  void a_commit_changes_a_row_with_and_without_a_claim() {
     Stream<Step> writing =
         OUTCOMES.stream()
             .map(Outcome::step)
             .filter(step -> step.entry().size() == 1)
-            .filter(step -> !sealedRows(step.after()).equals(sealedRows(step.before())));
+            .filter(step -> !applicationRows(step.after()).equals(applicationRows(step.before())));
 
-    assertThat(opcodesAcceptedIn(writing)).containsExactlyInAnyOrder("20", "21", "26");
+    assertThat(writing.map(step -> (Commit) step.entry().get(0).command()))
+        .map(commit -> commit.claim().isPresent())
+        .contains(true, false);
   }
 
   @Test
@@ -57,7 +69,7 @@ final class EntryTargetTest {
     return steps.flatMap(step -> step.accepted().stream()).map(Formats::opcodeOf).distinct();
   }
 
-  private static Map<Bytes, Bytes> sealedRows(Map<Bytes, Bytes> rows) {
+  private static Map<Bytes, Bytes> applicationRows(Map<Bytes, Bytes> rows) {
     return Maps.filterKeys(rows, ApplicationRows::includes);
   }
 }

@@ -2,8 +2,8 @@
 package io.pawl.checks.fuzz;
 
 import com.google.common.base.Ascii;
+import io.pawl.adapters.ratis.authentication.SegmentTarget;
 import io.pawl.adapters.ratis.relay.RelayTarget;
-import io.pawl.adapters.ratis.sealed.SegmentTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -11,6 +11,7 @@ import java.nio.file.Path;
 enum Target {
   ENTRY(scratch -> new EntryTarget()),
   CLAIM(scratch -> new ClaimTarget()),
+  SEALED(scratch -> new SealedTarget()),
   ROW(scratch -> new RowTarget()),
   ENVELOPE(scratch -> new EnvelopeTarget()),
   RELAY(scratch -> new RelayTarget()),

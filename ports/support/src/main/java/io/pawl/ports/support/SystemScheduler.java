@@ -46,4 +46,10 @@ public final class SystemScheduler implements Scheduler {
   public AutoCloseable repeat(Runnable task, Duration delay) {
     return threads.repeat(pool, Duration.ZERO, delay, task);
   }
+
+  @Override
+  @SuppressWarnings("ThreadPriorityCheck") // No guarantee depends on the hint.
+  public void yieldCpu() {
+    Thread.yield();
+  }
 }

@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
-import static java.util.stream.Collectors.partitioningBy;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
@@ -18,10 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Seals and appends the entries of one term, and responds once its process has applied them. */
+/** Appends the entries of one term, and responds once its process has applied them. */
 final class InMemoryLeader {
   private final long term;
   private final InMemoryLogDisk disk;
@@ -54,32 +50,18 @@ final class InMemoryLeader {
     return pending.result();
   }
 
-  /** Appends one entry for the queued prerequisites, and one for all other proposals. */
+  /** Appends one entry for the queued proposals, or refuses all of them. */
   void flush() {
-    Map<Boolean, List<Pending>> isPrerequisite =
-        queue.stream().collect(partitioningBy(it -> cipher.isPrerequisite(it.proposal())));
+    List<Pending> batch = List.copyOf(queue);
     queue.clear();
-    append(requireNonNull(isPrerequisite.get(true)), cipher::mac);
-    append(requireNonNull(isPrerequisite.get(false)), entry -> sealer());
-  }
-
-  private BinaryOperator<byte[]> sealer() {
-    if (!cipher.canSeal()) {
-      throw LogError.NO_LEADER.fault("The leader cannot encrypt log entries yet.");
-    }
-    return cipher::seal;
-  }
-
-  private void append(
-      List<Pending> batch, Function<List<Proposal>, BinaryOperator<byte[]>> protection) {
     if (batch.isEmpty()) {
       return;
     }
     List<Proposal> entry = batch.stream().map(Pending::proposal).toList();
     try {
-      BinaryOperator<byte[]> protect = protection.apply(entry);
+      BinaryOperator<byte[]> mac = cipher.mac(entry);
       byte[] content = Proposal.encode(entry).toArray();
-      append(/* isConfiguration= */ false, context -> protect.apply(content, context));
+      append(/* isConfiguration= */ false, context -> mac.apply(content, context));
       appended.put(disk.last(), batch);
     } catch (Fault fault) {
       batch.forEach(

@@ -8,10 +8,8 @@ import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.LogPosition;
-import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.MacEnvelope;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.Snapshots;
 import java.io.IOException;
@@ -24,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** One member's sealed entries and its snapshot. They are durable as soon as they are stored. */
+/** One member's entries and its snapshot. They are durable as soon as they are stored. */
 final class InMemoryLogDisk {
   private final NavigableMap<Long, Entry> entries = new TreeMap<>();
 
@@ -34,7 +32,7 @@ final class InMemoryLogDisk {
   /** The newest configuration among the purged entries, which a snapshot does not replace. */
   private Optional<Entry> configuration = Optional.empty();
 
-  private Snapshot snapshot = new Snapshot(0, Bytes.EMPTY);
+  private Snapshot snapshot = new Snapshot(0, Bytes.EMPTY, Optional.empty());
 
   /**
    * A stored entry. A configuration entry has only a MAC and no content, and models the entries
@@ -46,14 +44,12 @@ final class InMemoryLogDisk {
     }
 
     DekId key() {
-      return MacEnvelope.decode(envelope) instanceof Decoded.Value<MacEnvelope> mac
-          ? mac.value().dek()
-          : Envelope.key(envelope).orElseThrow();
+      return MacEnvelope.decode(envelope).orElseThrow().dek();
     }
 
-    Bytes open(LogCipher cipher) {
+    Bytes verify(LogCipher cipher) {
       try {
-        return Bytes.wrap(cipher.open(envelope.toArray(), contextOf(position)));
+        return Bytes.wrap(cipher.verify(envelope.toArray(), contextOf(position)));
       } catch (Fault fault) {
         throw fault.sentinel() instanceof KekError
             ? fault
@@ -63,7 +59,7 @@ final class InMemoryLogDisk {
     }
   }
 
-  private record Snapshot(long index, Bytes content) {}
+  private record Snapshot(long index, Bytes content, Optional<DekId> key) {}
 
   private interface FileAction<T> {
     T apply(Path file) throws IOException;
@@ -122,6 +118,10 @@ final class InMemoryLogDisk {
     }
   }
 
+  Optional<DekId> snapshotKey() {
+    return snapshot.key();
+  }
+
   long snapshotIndex() {
     return snapshot.index();
   }
@@ -132,7 +132,11 @@ final class InMemoryLogDisk {
           LogPosition position = state.writeSnapshot(file);
           // A clone shares this disk, and may be further ahead.
           if (position.index() > snapshot.index()) {
-            snapshot = new Snapshot(position.index(), Bytes.wrap(Files.readAllBytes(file)));
+            snapshot =
+                new Snapshot(
+                    position.index(),
+                    Bytes.wrap(Files.readAllBytes(file)),
+                    Optional.of(state.keyOfSnapshot(file)));
           }
           return position;
         });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.RunningLog;
 import java.util.List;
@@ -9,6 +10,9 @@ import java.util.function.BooleanSupplier;
 /** The three members that {@link ReplicatedLogContract} tests, addressed by their names. */
 public interface LogFixture {
   List<String> NAMES = List.of("n1", "n2", "n3");
+
+  /** The key that the members' appliers must report for every snapshot. */
+  DekId SNAPSHOT_KEY = new DekId(1);
 
   RunningLog log(String name);
 

@@ -35,7 +35,7 @@ public final class MissingAppendHookPatch {
 
   private static Object reject(Invocation call) {
     throw new IllegalStateException(
-        "Ratis called %s during an append, which could expose plaintext."
+        "Ratis called %s during an append, which could store an entry without its MAC."
             .formatted(call.methodName()));
   }
 }

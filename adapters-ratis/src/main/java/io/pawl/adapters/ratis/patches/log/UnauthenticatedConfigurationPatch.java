@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches.log;
 
-import io.pawl.adapters.ratis.sealed.Authenticator;
+import io.pawl.adapters.ratis.authentication.Authenticator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;

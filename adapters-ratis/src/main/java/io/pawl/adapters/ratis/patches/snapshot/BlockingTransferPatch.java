@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches.snapshot;
 
+import io.pawl.adapters.ratis.authentication.Authenticator;
 import io.pawl.adapters.ratis.patches.log.CorruptSourcePatch;
 import io.pawl.adapters.ratis.patches.transport.DeadConnectionPatch;
-import io.pawl.adapters.ratis.sealed.Authenticator;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches.snapshot;
 
+import io.pawl.adapters.ratis.authentication.Authenticator;
+import io.pawl.adapters.ratis.authentication.LogChain;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.adapters.ratis.patches.election.RaftState;
-import io.pawl.adapters.ratis.sealed.Authenticator;
-import io.pawl.adapters.ratis.sealed.LogChain;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import java.io.IOException;
 import java.util.Optional;

@@ -21,7 +21,7 @@ public enum CliError implements Sentinel {
           + " apart, so they reveal no plaintext.",
       "Find out whether disks were rolled back, which also undoes writes,"
           + " or a process was cloned with its memory. If neither happened, report a bug."
-          + " Restart every member, and run `pawl rekey`. Older backups keep the repeated nonces."),
+          + " Restart every member, and run `pawl rekey`. Copies of the old logs keep the repeated nonces."),
   KEYSTREAM_REPEATED(
       Kind.CORRUPT,
       "Different ciphertexts have the same key, nonce and salt, so each reveals the"

@@ -2,11 +2,10 @@
 package io.pawl.app.cli.offline;
 
 import io.pawl.app.cli.command.TextTable;
-import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.snapshot.Backup;
 import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.dispatch.StateTable;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.SortedMap;
@@ -32,7 +31,7 @@ public final class BackupTables {
    *
    * @throws Fault {@code TABLE_UNKNOWN}, because skipping a row could hide data
    */
-  public static List<Size> of(SnapshotFile backup) {
+  public static List<Size> of(Backup backup) {
     BackupTables visitor = new BackupTables();
     backup.forEachRow(visitor::add);
     return visitor.sizes();
@@ -49,7 +48,7 @@ public final class BackupTables {
     if (StateTable.of(key) == StateTable.APPLICATION_ROWS) {
       String table = ApplicationRows.tableOf(key);
       int keyBytes = key.length() - ApplicationRows.prefixOf(table).length();
-      int valueBytes = row.length() - Envelope.OVERHEAD;
+      int valueBytes = ApplicationRows.valueOf(row).length();
       tables.merge(table, new Size(table, 1, (long) keyBytes + valueBytes), Size::plus);
     }
   }

@@ -13,19 +13,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Scans files for distinct ciphertexts that share a nonce. */
+/** Scans logs for distinct commits that share a nonce. */
 @Command(
     description = {
-      "Scan stored ciphertexts for nonce reuse. Exits with code 14 if any is found.",
-      "Reads the data directories of stopped nodes, snapshots and backups."
-          + " A file that cannot be decrypted is an error, and so is finding no ciphertexts."
+      "Scan the encrypted commits in logs for nonce reuse. Exits with code 14 if any is found.",
+      "Reads the logs in the data directories of stopped nodes. Snapshots, backups and stores have no registered nonces."
+          + " A log that cannot be authenticated is an error, and so is finding no commits."
     },
-    footer = "pawl check-nonces /var/lib/pawl/data /var/backups/pawl --kek kek")
+    footer = "pawl check-nonces /var/lib/pawl/data --kek kek")
 public final class CheckNoncesCommand extends PawlCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "PATH",
-      description = "Files or directories to scan. Directories are scanned recursively.")
+      description = "Log segments or directories to scan. Directories are scanned recursively.")
   private List<Path> paths = new ArrayList<>();
 
   @Mixin private final KekOptions kek = new KekOptions();

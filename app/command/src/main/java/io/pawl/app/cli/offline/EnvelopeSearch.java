@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
@@ -22,12 +21,9 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Finds the envelopes in log segments and snapshots.
+ * Finds the envelopes of the sealed commands in log segments. No other file has registered nonces.
  *
- * <p>Storage engine files are skipped. A node can rebuild its store from the latest snapshot and
- * the log that follows it, so those two contain every ciphertext in the store.
- *
- * @param roots the paths that the user has named. An unrecognized file is a problem only if it is
+ * @param roots the paths that the user has named. Another kind of file is a problem only if it is
  *     one of them
  * @param onEnvelope receives every occurrence of every envelope, with a description of its location
  */
@@ -40,9 +36,6 @@ record EnvelopeSearch(
 
   /** The lock file in each log directory. Ratis holds it while the server is running. */
   private static final String LOCK_FILE = "in_use.lock";
-
-  /** The directory, next to the log, where Ratis stages incoming and possibly partial snapshots. */
-  private static final String STAGING_DIRECTORY = "tmp";
 
   /** Searches the paths recursively and returns the problems encountered. */
   static List<Defect> in(
@@ -63,10 +56,12 @@ record EnvelopeSearch(
         if (Files.isDirectory(path)) {
           requireStopped(path.resolve(LOCK_FILE));
           try (Stream<Path> children = Files.list(path)) {
-            children.sorted().filter(child -> !isStagingDirectory(child)).forEach(this::search);
+            children.sorted().forEach(this::search);
           }
         } else if (!read(path) && roots.contains(path)) {
-          throw StoredFile.unrecognized(path);
+          throw RequestError.FILE_UNREADABLE.fault(
+              "%s is not a log segment. Only logs have registered nonces, so pass a data directory.",
+              path);
         }
       }
     } catch (IOException | UncheckedIOException e) {
@@ -81,12 +76,8 @@ record EnvelopeSearch(
   }
 
   private boolean read(Path file) throws IOException {
-    return Files.isRegularFile(file) && StoredFile.read(file, keys, part -> search(part, file));
-  }
-
-  private static boolean isStagingDirectory(Path path) {
-    return path.endsWith(STAGING_DIRECTORY)
-        && Files.exists(path.resolveSibling(StoredLog.SEGMENT_DIRECTORY));
+    return Files.isRegularFile(file)
+        && StoredFile.readSegment(file, keys, part -> search(part, file));
   }
 
   /** Rejects the log of a running server, which could purge entries before they are scanned. */
@@ -104,9 +95,8 @@ record EnvelopeSearch(
   }
 
   private void search(StoredFile.Part part, Path file) {
-    for (StoredFile.Found found : part.envelopes()) {
-      onEnvelope.accept(
-          StoredFile.envelope(found.envelope()), "%s in %s".formatted(found.location(), file));
+    if (part.content() instanceof Envelope envelope) {
+      onEnvelope.accept(envelope, "%s in %s".formatted(part.location(), file));
     }
   }
 }

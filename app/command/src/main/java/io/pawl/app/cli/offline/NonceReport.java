@@ -136,7 +136,8 @@ public record NonceReport(
       problems.add(
           new Defect(
               RequestError.FILE_UNREADABLE.name(),
-              "No ciphertexts were found in %s.".formatted(paths)));
+              "Nothing in %s has a nonce. Only the commits in a log have one, and compaction removes them."
+                  .formatted(paths)));
     }
 
     Set<Use> reused = tally.reused.keySet();

@@ -9,7 +9,6 @@ import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.Keys;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.jobs.Threads;
-import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.core.simulation.Incident.Kind;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
@@ -181,7 +180,7 @@ final class Incidents {
     nodes.start(node.self(), node.disk());
     SimulatedNode clone = nodes.launch(node.self(), copy);
     clones.add(clone);
-    // Make both processes encrypt now, so that they race for an epoch under the storage key. That
+    // Make both processes encrypt now, so that they race for an epoch under the raft key. That
     // would rarely happen by chance.
     List.of(nodes.named(node.self().node()), clone).forEach(this::encryptOnce);
     return end.thenRun(
@@ -192,12 +191,12 @@ final class Incidents {
   }
 
   private void encryptOnce(SimulatedNode node) {
-    StorageCipher cipher = node.replica().keys().cipher();
     var unused =
         node.database()
             .keys()
-            .active(Purpose.STORAGE)
-            .thenCompose(key -> cipher.encrypt(Bytes.EMPTY, Bytes.EMPTY, Threads.DIRECT))
+            .active(Purpose.RAFT)
+            .thenCompose(key -> node.replica().keys().sealers().active(Threads.DIRECT))
+            .thenApply(sealer -> Bytes.wrap(sealer.seal(new byte[0], new byte[0])))
             .thenAccept(envelope -> nonces.used(node, envelope));
   }
 

@@ -34,7 +34,8 @@ record SimulatedPeers(
 
   @Override
   public CompletableFuture<Optional<Long>> digest(Member member, long index) {
-    return call(member, replica -> completedFuture(replica.storage().applier().digestAt(index)));
+    return call(
+        member, replica -> completedFuture(replica.consensus().cluster().digests().apply(index)));
   }
 
   @Override

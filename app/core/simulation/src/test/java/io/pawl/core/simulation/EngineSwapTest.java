@@ -4,8 +4,8 @@ package io.pawl.core.simulation;
 import static io.pawl.core.simulation.Incident.Kind.CLONE;
 import static io.pawl.core.simulation.Incident.Kind.CRASH;
 import static io.pawl.core.simulation.Incident.Kind.ENGINE_SWITCH;
+import static io.pawl.core.simulation.Incident.Kind.RAFT_KEY_ROTATION;
 import static io.pawl.core.simulation.Incident.Kind.REKEY;
-import static io.pawl.core.simulation.Incident.Kind.STORAGE_KEY_ROTATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.Codec;
@@ -46,7 +46,7 @@ final class EngineSwapTest {
   Arbitrary<Scenario<String>> words() {
     return Scenario.of(
         Arbitraries.strings().alpha().ofLength(4),
-        Incident.of(ENGINE_SWITCH, CRASH, CLONE, STORAGE_KEY_ROTATION, REKEY));
+        Incident.of(ENGINE_SWITCH, CRASH, CLONE, RAFT_KEY_ROTATION, REKEY));
   }
 
   /** Moves the story to a row named after its last word, so that it scans, removes and puts. */

@@ -195,7 +195,7 @@ final class PlantedBugsProperties {
                 withNeedsKey(true)
                     .drive(
                         ONE_STEP,
-                        (cluster, any) -> cluster.call(db -> db.keys().rotate(Purpose.STORAGE))))
+                        (cluster, any) -> cluster.call(db -> db.keys().rotate(Purpose.RAFT))))
         .hasMessageContaining("KEY_IN_LOG");
   }
 

@@ -33,7 +33,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * bulk scan ROWS          reads all rows, and checks their number
  * bulk backup FILE        writes and verifies a backup
  * bulk rekey ROWS RATE    rekeys beside RATE increments a second. Prints the milliseconds of the
- *                         rekey, its re-encryption and its erasure, and the increments' p99
+ *                         rekey and of its erasure, and the increments' p99
  * </pre>
  */
 final class Bulk {
@@ -87,10 +87,9 @@ final class Bulk {
     rekey.join();
 
     long total = requireNonNull(starts.get(Stage.DONE));
-    long reencryption = requireNonNull(starts.get(Stage.RETIRING));
     long erasure = total - requireNonNull(starts.get(Stage.ERASING));
     long p99 = Math.round(Quantiles.percentiles().index(99).compute(latencies));
-    return List.of(total, reencryption, erasure, p99);
+    return List.of(total, erasure, p99);
   }
 
   /**

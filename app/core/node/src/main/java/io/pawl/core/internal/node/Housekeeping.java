@@ -20,7 +20,6 @@ final class Housekeeping {
   private final NodeResources node;
   private final Replica replica;
   private final MemberMonitor monitor;
-  private final AtomicBoolean hasRecordedKind = new AtomicBoolean();
 
   private final AtomicBoolean isResumingJoin;
 
@@ -33,7 +32,6 @@ final class Housekeeping {
 
   List<Task> list(StoreErasure erasure, SpaceReclaimer reclaimer, MemberBackups source) {
     return List.of(
-        new Task(INTERVAL, this::recordKindOnceReady),
         new Task(INTERVAL, this::clearKekCache),
         new Task(StoreErasure.INTERVAL, () -> erasure.tick(replica.consensus().log())),
         new Task(INTERVAL, () -> eraseOnceJoined(erasure)),
@@ -47,13 +45,6 @@ final class Housekeeping {
   private void eraseOnceJoined(StoreErasure erasure) {
     if (monitor.latest().problems().isEmpty() && isResumingJoin.getAndSet(false)) {
       erasure.rewriteSoon(replica.consensus().log());
-    }
-  }
-
-  /** Writes a missing kind marker, once this node has shown that it can apply its log. */
-  private void recordKindOnceReady() {
-    if (monitor.latest().problems().isEmpty() && !hasRecordedKind.getAndSet(true)) {
-      node.directory().recordKind();
     }
   }
 

@@ -4,11 +4,9 @@ package io.pawl.core.internal.node;
 import com.google.common.base.Throwables;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Survey;
-import io.pawl.core.internal.protocol.DatabaseKind;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.domain.fault.ClusterError;
-import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
@@ -36,13 +34,6 @@ record JoinClient(NodeResources node) {
           LogError.STATE_MISMATCH, LogError.MEMBER_DATA_MISSING, ClusterError.REMOVAL_UNCONFIRMED);
 
   /**
-   * Errors that are final only for the node that was asked. The last two occur during an upgrade,
-   * because Pawl 5.0 neither relays an applicant's predecessors, nor accepts them from a relay.
-   */
-  private static final Set<Sentinel> SPECIFIC_TO_NODE =
-      Set.of(LogError.STATE_MISMATCH, LogError.MEMBER_DATA_MISSING, CoreError.INPUT_MALFORMED);
-
-  /**
    * Returns the status of the given members and of the configured peers, omitting those that do not
    * respond.
    */
@@ -67,7 +58,7 @@ record JoinClient(NodeResources node) {
 
   /**
    * Returns why this node must not ask to join a peer's cluster under its name. The leader applies
-   * the same rule, unless it runs Pawl 5.0. Checking first also keeps an empty directory empty.
+   * the same rule. Checking first also keeps an empty directory empty.
    */
   Optional<String> nameConflict(MemberStatus peer) {
     try {
@@ -96,24 +87,22 @@ record JoinClient(NodeResources node) {
    * Checks that this node supports a peer's cluster version and can unwrap its keys. Returns false
    * if the peer is not serving.
    *
-   * @throws Fault if the database is of another kind, its version is unsupported, or a key cannot
-   *     be unwrapped
+   * @throws Fault if the cluster's version is unsupported, or a key cannot be unwrapped
    */
   boolean verify(MemberStatus peer) {
     String subject = "The cluster at " + peer.member().httpAddress();
     peer.versions().cluster().requireSupported(subject);
     try (UnwrappedKeys keys = new UnwrappedKeys(node.kek(), new Keystore(peer.cluster()))) {
       MemberApi.Ring response = node.peers().keyRing(peer.member().httpAddress()).join();
-      response.kind().ifPresent(kind -> DatabaseKind.requireSupported(kind, subject));
-      Optional<KeyRing> ring = response.ring().map(it -> KeyRingCodec.decode(it).orElseThrow());
-      if (ring.isEmpty()) {
+      if (response.ring().isEmpty()) {
         return false; // A new cluster has neither keys nor a version to check yet.
       }
       // Fetch the version again. The first status may have been stale, but the peer has passed a
       // read barrier to serve the key ring.
       node.peers().status(peer.member()).join().versions().cluster().requireOpenable(subject);
-      keys.load(ring.get());
-      keys.kekChoice().requireOrder(ring.get());
+      KeyRing ring = KeyRingCodec.decode(response.ring().get()).orElseThrow();
+      keys.load(ring);
+      keys.kekChoice().requireOrder(ring);
       return true;
     } catch (CompletionException unreachable) {
       return false;
@@ -194,7 +183,7 @@ record JoinClient(NodeResources node) {
     return switch (refusal.kind().retry()) {
       case ELSEWHERE, ONCE_RESOLVED -> true;
       case SHORTLY -> refusal != LogError.MEMBERS_CHANGING;
-      case NEVER -> SPECIFIC_TO_NODE.contains(refusal);
+      case NEVER -> refusal == LogError.STATE_MISMATCH;
       case IMMEDIATELY, WITH_BACKOFF -> false;
     };
   }

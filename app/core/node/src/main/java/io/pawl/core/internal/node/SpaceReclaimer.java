@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Acts when re-encryption or an erasure waits for this member's disk. It first compacts the log,
- * which holds a copy of every re-encrypted row. If that is not enough, it reports the pause.
+ * Acts when an erasure waits for this member's disk. It first compacts the log. If that is not
+ * enough, it reports the pause.
  */
 final class SpaceReclaimer {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);

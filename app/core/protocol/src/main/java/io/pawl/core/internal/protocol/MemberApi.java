@@ -76,7 +76,6 @@ public final class MemberApi {
    * @param clusterVersion the cluster version that it has applied
    * @param waiting why the member is not ready; an empty string if it is
    * @param writesRefused present while any member is known to be short of disk space or memory
-   * @param warnings absent if the member is too old to report them
    */
   public record MemberReport(
       String name,
@@ -108,7 +107,7 @@ public final class MemberApi {
       Optional<List<MemberStatus.Warning>> warnings,
       Optional<MemberStatus.Origin> origin,
       Optional<MemberStatus.Backups> backups,
-      Optional<MemberStatus.Maintenance> maintenance) {
+      Optional<Long> nextSnapshotBytes) {
 
     public static MemberReport of(MemberStatus status) {
       return new MemberReport(
@@ -141,7 +140,7 @@ public final class MemberApi {
           Optional.of(status.warnings()),
           status.origin(),
           status.backups(),
-          Optional.of(status.maintenance()));
+          Optional.of(status.nextSnapshotBytes()));
     }
 
     static MemberReport down(io.pawl.ports.log.Member member) {
@@ -207,7 +206,7 @@ public final class MemberApi {
           warnings.orElse(List.of()),
           origin,
           backups,
-          maintenance.orElse(MemberStatus.Maintenance.UNKNOWN));
+          nextSnapshotBytes.orElse(0L));
     }
   }
 
@@ -249,7 +248,10 @@ public final class MemberApi {
    */
   public record PromiseRequest(String cluster, String recoverer) {}
 
-  /** A member's state digest at a log index; empty if the member has no digest for that index. */
+  /**
+   * The MAC of a member's state digest at a log index; empty if the member has no digest for that
+   * index.
+   */
   public record Digest(Optional<Long> digest) {}
 
   /** The names of the members that have compacted their logs. */
@@ -259,9 +261,8 @@ public final class MemberApi {
    * What a node checks before it joins.
    *
    * @param ring the encoded key ring with its wrapped keys; empty if the cluster has no keys yet
-   * @param kind the {@link DatabaseKind}. Absent if the member is too old to report it
    */
-  public record Ring(Optional<Bytes> ring, Optional<String> kind) {}
+  public record Ring(Optional<Bytes> ring) {}
 
   /** Whether a member's log needs a key. */
   public record Needed(boolean needed) {}

@@ -8,7 +8,6 @@ import io.pawl.core.internal.replica.cluster.Consensus;
 import io.pawl.core.internal.replica.cluster.PeriodicSurvey;
 import io.pawl.core.internal.replica.jobs.ResultExpiry;
 import io.pawl.core.internal.replica.jobs.Task;
-import io.pawl.core.internal.replica.keys.KekRecording;
 import io.pawl.core.internal.replica.keys.KeyMaintenance;
 import io.pawl.core.internal.replica.keys.RingPruning;
 import io.pawl.core.internal.replica.keys.RingRotation;
@@ -68,9 +67,7 @@ public final class BackgroundTasks {
     MemberKeys keys = replica.keys();
     return List.of(
         replica.onLeader(JOB_INTERVAL, new ResultExpiry(replica.ports().scheduler()::nanos)),
-        replica.onLeader(JOB_INTERVAL, new KekRecording(keys.generator())),
         replica.onLeader(JOB_INTERVAL, new RingRotation(keys.generator())),
-        replica.onLeader(JOB_INTERVAL, keys.reencryption()),
         replica.onLeader(
             JOB_INTERVAL, new RingPruning(keys.retirement(), replica.ports().scheduler()::nanos)),
         new Task(JOB_INTERVAL, replica.consensus().freshness()::observeLog));

@@ -6,10 +6,9 @@ import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
 import io.pawl.core.internal.replica.keys.KeyMaintenance;
 import io.pawl.core.internal.replica.keys.RaftCipher;
-import io.pawl.core.internal.replica.keys.Reencryption;
 import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.core.internal.replica.keys.Retirement;
-import io.pawl.core.internal.replica.keys.StorageCipher;
+import io.pawl.core.internal.replica.keys.Sealers;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.keys.WriterSessions;
 
@@ -19,10 +18,9 @@ public record MemberKeys(
     KeyGenerator generator,
     RaftCipher raftCipher,
     WriterSessions sessions,
-    StorageCipher cipher,
+    Sealers sealers,
     KeyMaintenance maintenance,
     KeyLifecycle lifecycle,
-    Reencryption reencryption,
     Retirement retirement,
     Erasure erasure,
     Rekey rekey) {}

@@ -7,7 +7,6 @@ import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.log.RunningLog;
-import io.pawl.ports.peers.MemberStatus;
 import java.util.Optional;
 
 /**
@@ -24,10 +23,9 @@ public record ReplicaStatus(
     ClusterVersion clusterVersion,
     Optional<Fault> keyProblem,
     Optional<String> logProblem,
-    MemberStatus.Maintenance maintenance) {
+    long nextSnapshotBytes) {
 
-  static ReplicaStatus of(
-      RunningLog log, StoreApplier applier, UnwrappedKeys keys, long ciphertextsExamined) {
+  static ReplicaStatus of(RunningLog log, StoreApplier applier, UnwrappedKeys keys) {
     return new ReplicaStatus(
         log.status(),
         log.leader().map(Member::node),
@@ -35,6 +33,6 @@ public record ReplicaStatus(
         applier.clusterVersion(),
         keys.problem(),
         log.problem(),
-        new MemberStatus.Maintenance(log.nextSnapshotBytes(), ciphertextsExamined));
+        log.nextSnapshotBytes());
   }
 }

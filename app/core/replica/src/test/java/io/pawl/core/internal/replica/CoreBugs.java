@@ -45,14 +45,6 @@ public final class CoreBugs {
   public static final Patch NO_DEDUPLICATION =
       Patch.of("StateMachine", "return ResultTable.get(state, id);", "return Optional.empty();");
 
-  /** Re-encryption binds a ciphertext to the wrong context, so that it no longer decrypts. */
-  public static final Patch UNREADABLE_REENCRYPTION =
-      Patch.of("Reencryption", "old.context().toArray()", "new byte[0]");
-
-  /** Re-encryption encrypts a buffer that has already been zeroed. */
-  public static final Patch ZEROED_REENCRYPTION =
-      Patch.of("Reencryption", "reencrypted++;", "Arrays.fill(plaintext, (byte) 0);");
-
   /** An envelope holds the plaintext in place of the ciphertext. */
   public static final Patch NO_ENCRYPTION =
       Patch.of(

@@ -37,7 +37,7 @@ public final class ScriptedPeers implements Peers {
     public ClusterVersion supported = ClusterVersion.SUPPORTED;
     public List<Kek> keks = List.of(TestStates.KEK);
     public DiskSpace disk = new DiskSpace(1, 0);
-    public MemberStatus.Maintenance maintenance = MemberStatus.Maintenance.UNKNOWN;
+    public long nextSnapshotBytes;
     public RowCount rows = new RowCount(0, 1, 0);
     public Optional<String> writesRefused = Optional.empty();
     public long revision;
@@ -73,7 +73,7 @@ public final class ScriptedPeers implements Peers {
           List.of(),
           Optional.empty(),
           Optional.empty(),
-          maintenance);
+          nextSnapshotBytes);
     }
   }
 

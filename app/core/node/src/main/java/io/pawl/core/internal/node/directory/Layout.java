@@ -11,7 +11,6 @@ import java.util.function.Supplier;
  * ID/                          the {@link MemberFiles} of member ID
  * pawl.internal/node           the {@link NodeManifest}, which names the current member
  * pawl.internal/version        the cluster version, see {@link VersionMarker}
- * pawl.internal/kind/NAME      an empty file that says what uses the database, see {@link KindMarker}
  * pawl.internal/created/ID     a {@link CopyMarker} for each member directory that Pawl created
  * pawl.internal/disposable/ID  allows member ID to be deleted, unless the manifest names it
  * pawl.internal/scratch/       temporary files, while a marker is being created
@@ -50,8 +49,9 @@ record Layout(Supplier<Path> root) {
     return internal().resolve("version");
   }
 
-  KindMarker kind() {
-    return new KindMarker(internal().resolve("kind"));
+  /** Only Pawl 5 created this path. */
+  Path kind() {
+    return internal().resolve("kind");
   }
 
   Path created() {

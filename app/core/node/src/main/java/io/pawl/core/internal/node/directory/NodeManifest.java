@@ -14,9 +14,6 @@ import io.pawl.domain.wire.Bytes;
 /**
  * The file that holds a node's durable lifecycle: a {@link MemberIdentity} as one line of JSON, and
  * its CRC-32C in hexadecimal on a second line.
- *
- * <p>A manifest from below cluster version 3 gets its checksum when the cluster next confirms the
- * member. The member can catch up to any version before that, so the checksum may be missing.
  */
 final class NodeManifest {
   private NodeManifest() {}
@@ -27,7 +24,7 @@ final class NodeManifest {
   }
 
   /**
-   * Decodes a manifest, with or without a checksum.
+   * Decodes a manifest.
    *
    * @throws Fault if it is damaged
    */
@@ -35,15 +32,10 @@ final class NodeManifest {
     String text = new String(content.toArray(), ISO_8859_1); // One character for each byte.
     String json = text.lines().findFirst().orElse("");
     byte[] utf8 = json.getBytes(ISO_8859_1);
-    if (!text.strip().equals(json) && !text.equals(json + trailer(utf8))) {
+    if (!text.equals(json + trailer(utf8))) {
       throw RequestError.FILE_UNREADABLE.fault("Checksum mismatch.");
     }
     return Json.read(utf8, MemberIdentity.class);
-  }
-
-  /** Whether a manifest is bare JSON, as it is below cluster version 3. */
-  static boolean predatesChecksum(Bytes content) {
-    return new String(content.toArray(), UTF_8).matches("\\{.*}");
   }
 
   private static String trailer(byte[] json) {

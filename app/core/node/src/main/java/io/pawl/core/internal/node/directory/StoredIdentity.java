@@ -3,7 +3,6 @@ package io.pawl.core.internal.node.directory;
 
 import com.google.common.io.MoreFiles;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
-import io.pawl.core.internal.protocol.DatabaseKind;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
@@ -146,25 +145,6 @@ public final class StoredIdentity {
               "%s has a member's log, but %s does not record it. Copy the whole data directory. If the rest is lost, create the empty file %s and its directories. To start without that data, move it out of the data directory.",
               entry, Layout.INTERNAL, marker);
         }
-      }
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(root, e);
-    }
-  }
-
-  /**
-   * Throws if the directory is known to hold another kind of database.
-   *
-   * @throws Fault {@code WRONG_DATABASE_KIND}
-   */
-  public void requireSupportedKind() {
-    Path root = layout.root().get();
-    try {
-      if (member.isPresent()) {
-        layout
-            .kind()
-            .recorded()
-            .forEach(kind -> DatabaseKind.requireSupported(kind, root.toString()));
       }
     } catch (IOException e) {
       throw DiskFaults.unavailable(root, e);

@@ -28,7 +28,7 @@ import org.slf4j.event.Level;
  *
  * @param members empty unless this node is one of them
  * @param survey the latest status reports, which may predate a change to {@code members}
- * @param pausedWork present while re-encryption or an erasure waits for this member's disk
+ * @param pausedWork present while an erasure waits for this member's disk
  */
 public record ClusterObservation(
     MemberStatus self,

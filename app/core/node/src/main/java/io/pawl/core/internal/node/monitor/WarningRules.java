@@ -25,7 +25,6 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.MemberStatus.Warning;
@@ -118,7 +117,7 @@ record WarningRules(Instant startedAt, Wording wording) {
 
   private static Warning ofClock(String problem) {
     return CLOCK_UNTRUSTED.warning(
-        "%s Until it trusts its clock again, it neither rotates keys nor re-encrypts rows. Synchronize the clock.",
+        "%s Until it trusts its clock again, it does not rotate keys. Synchronize the clock.",
         problem);
   }
 
@@ -176,12 +175,6 @@ record WarningRules(Instant startedAt, Wording wording) {
   }
 
   private Optional<Warning> ofVersions(MemberStatus.Versions versions) {
-    if (ClusterVersion.OLDEST_OPENABLE.isAfter(versions.cluster())) {
-      return Optional.of(
-          UPGRADE_UNFINISHED.warning(
-              "This node supports cluster version %s, but the cluster is at %s. Raise the version now. Until then, this release restores none of this database's backups, and adds no member. %s",
-              versions.supported(), versions.cluster(), wording.of(Advice.UPGRADE)));
-    }
     return versions.supported().isAfter(versions.cluster())
         ? Optional.of(
             UPGRADE_UNFINISHED.warning(
@@ -192,12 +185,12 @@ record WarningRules(Instant startedAt, Wording wording) {
 
   private Optional<Warning> ofKeks(KeyRing ring, List<String> kekIds) {
     List<String> configured = kekIds.stream().distinct().toList();
-    boolean isOldKekNeeded = ring.kek().filter(it -> !it.stillNeeded().isEmpty()).isPresent();
+    boolean isOldKekNeeded = !ring.kek().stillNeeded().isEmpty();
     if (configured.size() == 1 && !isOldKekNeeded) {
       return Optional.empty();
     }
     String newKek = configured.get(0);
-    boolean isRewrapped = ring.currentKek().filter(it -> it.toString().equals(newKek)).isPresent();
+    boolean isRewrapped = ring.currentKek().toString().equals(newKek);
     return Optional.of(
         isRewrapped && !isOldKekNeeded
             ? KEK_REPLACEMENT_UNFINISHED.warning(

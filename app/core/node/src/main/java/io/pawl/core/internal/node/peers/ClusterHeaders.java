@@ -33,7 +33,7 @@ final class ClusterHeaders {
   }
 
   private String describeCluster() {
-    return replica.keys().unwrapped().keystore().cluster()
+    return replica.clusterId()
         + replica.consensus().log().members().stream()
             .map(replica.ports().peers()::url)
             .collect(joining(",", " ", ""));

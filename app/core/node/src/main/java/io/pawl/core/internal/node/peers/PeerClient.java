@@ -156,7 +156,6 @@ public final class PeerClient implements Peers {
     return transport.send(address, request, CLUSTER_TIMEOUT, MemberApi.Ring.class);
   }
 
-  /** Sends the predecessors in the query, because Pawl 5.0 rejects a body with an unknown field. */
   public CompletableFuture<MemberApi.JoinResponse> join(
       String address, MemberApi.JoinRequest node, List<String> predecessors) {
     PeerRequest request = PeerRequest.to(PeerRoute.JOIN, node);

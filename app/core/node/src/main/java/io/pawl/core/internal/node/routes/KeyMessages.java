@@ -9,7 +9,6 @@ import io.pawl.core.internal.protocol.HttpInput;
 import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.machine.State;
@@ -87,9 +86,7 @@ public final class KeyMessages {
         Ascii.toLowerCase(usage.state().name()),
         Optional.of(Instant.ofEpochMilli(key.createdAt().unixMillis())),
         key.revision(),
-        usage.ciphertexts(),
         Math.toIntExact(usage.writers().writers()),
-        usage.writers().epochsLeft(),
-        key.origin().map(ClusterId::toString));
+        usage.writers().epochsLeft());
   }
 }

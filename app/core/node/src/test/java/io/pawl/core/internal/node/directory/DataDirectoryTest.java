@@ -24,9 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pawl deletes and overwrites only what it created. */
@@ -243,6 +245,42 @@ final class DataDirectoryTest {
     assertThat(own).allSatisfy(path -> assertThat(modeOf(path)).isEqualTo("rwx------"));
     assertThat(modeOf(data)).isEqualTo("rwxr-xr-x");
     assertThat(modeOf(foreign)).isEqualTo("rwxr-xr-x");
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = {"6              \n6\n", "5\n", "6              \n7\n", ""})
+  void a_directory_of_pawl_5_is_refused_untouched_even_without_a_valid_version_file(
+      @Nullable String versionFile) throws IOException {
+    try (DataDirectory directory = open()) {
+      var unused = createMember(directory);
+      Files.writeString(directory.backup(), "deleted by any startup that gets far enough");
+    }
+    Layout layout = new Layout(() -> data);
+    write(layout.kind().resolve("application"));
+    Files.delete(layout.internal().resolve(Layout.LOCK));
+    Files.delete(layout.version());
+    if (versionFile != null) {
+      Files.writeString(layout.version(), versionFile);
+    }
+    Map<Path, HashCode> before = TestDirectories.hashes(data);
+
+    assertThatThrownBy(this::open).hasMessageStartingWith("CLUSTER_TOO_OLD");
+
+    assertThat(TestDirectories.hashes(data)).isEqualTo(before);
+  }
+
+  @Test
+  void a_directory_of_this_release_opens_without_its_version_file() throws IOException {
+    MemberIdentity member;
+    try (DataDirectory directory = open()) {
+      member = createMember(directory);
+    }
+    Files.delete(new Layout(() -> data).version());
+
+    try (DataDirectory directory = open()) {
+      assertThat(directory.identity()).contains(member);
+    }
   }
 
   private static String modeOf(Path path) throws IOException {

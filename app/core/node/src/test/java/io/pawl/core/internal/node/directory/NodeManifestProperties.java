@@ -4,6 +4,7 @@ package io.pawl.core.internal.node.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.hash.Hashing;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
@@ -42,22 +43,21 @@ final class NodeManifestProperties {
   }
 
   @Example
-  void a_manifest_is_read_with_or_without_a_checksum() {
-    assertThat(NodeManifest.decode(Bytes.utf8(JSON + "}"))).isEqualTo(MEMBER);
-    assertThat(NodeManifest.decode(MANIFEST)).isEqualTo(MEMBER);
+  void a_manifest_is_read_only_with_its_checksum() {
+    assertThat(NodeManifest.decode(withChecksum(JSON + "}"))).isEqualTo(MEMBER);
+    assertThatThrownBy(() -> NodeManifest.decode(Bytes.utf8(JSON + "}"))).isInstanceOf(Fault.class);
   }
 
   @Example
   void a_promise_keeps_its_format() {
     String fenced = JSON + ",\"fence\":{\"recoverers\":[\"n2\"],\"complete_log\":true}}";
-    MemberIdentity member = NodeManifest.decode(Bytes.utf8(fenced));
+    Bytes manifest = withChecksum(fenced);
 
-    assertThat(text(NodeManifest.encode(member)))
-        .startsWith(fenced)
-        .containsPattern("\n\\p{XDigit}{8}\n$");
+    assertThat(NodeManifest.encode(NodeManifest.decode(manifest))).isEqualTo(manifest);
   }
 
-  private static String text(Bytes content) {
-    return new String(content.toArray(), StandardCharsets.UTF_8);
+  private static Bytes withChecksum(String json) {
+    int checksum = Hashing.crc32c().hashString(json, StandardCharsets.UTF_8).asInt();
+    return Bytes.utf8("%s\n%08x\n".formatted(json, checksum));
   }
 }

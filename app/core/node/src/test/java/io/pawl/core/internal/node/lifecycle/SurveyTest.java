@@ -170,7 +170,7 @@ final class SurveyTest {
             state.equals("following") ? Optional.of("n2") : Optional.empty(),
             1,
             "engine",
-            new MemberStatus.Versions("", ClusterVersion.MINIMUM, ClusterVersion.MINIMUM),
+            new MemberStatus.Versions("", ClusterVersion.SUPPORTED, ClusterVersion.SUPPORTED),
             "file",
             List.of(),
             List.of("keyless", "skewed").contains(state) ? Optional.of(state) : Optional.empty(),
@@ -184,7 +184,7 @@ final class SurveyTest {
                 ? Optional.of(new Origin(CLUSTER.toString(), last))
                 : Optional.empty(),
             Optional.empty(),
-            MemberStatus.Maintenance.UNKNOWN);
+            /* nextSnapshotBytes= */ 0);
     return state.equals("down") ? Optional.empty() : Optional.of(status);
   }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.domain.fault.Wording;
 import io.pawl.domain.key.CreatedAt;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekHistory;
+import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
@@ -23,7 +25,10 @@ import org.junit.jupiter.api.Test;
 
 final class ClusterObservationTest {
   private static final KeyRing RING =
-      KeyRing.initial(key(1, Purpose.STORAGE, 1), key(2, Purpose.RAFT, 1));
+      KeyRing.initial(
+          key(1, Purpose.STORAGE, 1),
+          key(2, Purpose.RAFT, 1),
+          KekHistory.startingWith(new KekId(1)));
 
   @Test
   void everyChangeToTheKeysBetweenTwoObservationsIsReported() {

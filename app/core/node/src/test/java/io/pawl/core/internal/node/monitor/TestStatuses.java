@@ -36,6 +36,6 @@ final class TestStatuses {
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        MemberStatus.Maintenance.UNKNOWN);
+        /* nextSnapshotBytes= */ 0);
   }
 }

@@ -52,31 +52,39 @@ final class Attempt implements Proposer {
 
   @Override
   public CompletableFuture<Result> propose(Command command) {
-    return resume(submit(command));
+    RequestId id =
+        call.doubts().proposal().or(call::requestId).orElseGet(replica.consensus()::newRequestId);
+    return resume(submit(() -> completedFuture(new Proposal(id, command))));
   }
 
-  /** Like {@link #propose}, but completes on a thread that must not block. */
-  CompletableFuture<Result> submit(Command command) {
-    RequestId id =
-        call.doubts()
-            .proposal()
-            .or(call::requestId)
-            .orElseGet(() -> host.entropy().requestId(state().revision()));
+  /**
+   * Prepares a proposal and sends it, unless an earlier attempt has a result by now. A large
+   * proposal may take longer to commit than the log waits for a response, so every retry could time
+   * out too. Completes on a thread that must not block.
+   */
+  CompletableFuture<Result> submit(Supplier<CompletableFuture<Proposal>> prepare) {
+    Doubts before = call.doubts();
+    return before
+        .proposal()
+        .flatMap(earlier -> StateMachine.earlierResult(state(), earlier))
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(() -> prepare.get().thenCompose(this::send))
+        .thenApply(
+            result -> {
+              call.afterChange(doubts -> doubts.afterResponse(result, before));
+              return result;
+            });
+  }
+
+  private CompletableFuture<Result> send(Proposal proposal) {
     waitFor("The leader has not responded.");
-    Doubts before = call.beforeChange(doubts -> doubts.proposing(id));
-    // Look for an earlier attempt's result before proposing again. A large proposal may take longer
-    // to commit than the log waits for a response, so every retry could time out too.
-    CompletableFuture<Result> response =
-        before
-            .proposal()
-            .flatMap(earlier -> StateMachine.earlierResult(state(), earlier))
-            .map(CompletableFuture::completedFuture)
-            .orElseGet(() -> replica.consensus().propose(new Proposal(id, command)));
-    return response.thenApply(
-        result -> {
-          call.afterChange(doubts -> doubts.afterResponse(result, before));
-          return result;
-        });
+    var unused = call.beforeChange(doubts -> doubts.proposing(proposal.id()));
+    return replica.consensus().propose(proposal);
+  }
+
+  /** Whether an earlier attempt's proposal has taken effect, or may yet. */
+  boolean isInDoubt() {
+    return call.doubts().proposal().isPresent();
   }
 
   @Override

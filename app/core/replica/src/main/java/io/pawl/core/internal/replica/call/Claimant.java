@@ -8,7 +8,6 @@ import io.pawl.core.internal.replica.transaction.Changes;
 import io.pawl.core.internal.replica.transaction.ClaimQueue;
 import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
@@ -104,8 +103,7 @@ final class Claimant {
   private boolean canClaim(Replica replica) {
     // A function that would outlast its turn would only hold up the others.
     return lastRun.compareTo(ClaimQueue.MAX_TURN) < 0
-        && replica.storage().transactions().claims().hasRoom()
-        && !ClusterVersion.V6.isAfter(replica.storage().applier().clusterVersion());
+        && replica.storage().transactions().claims().hasRoom();
   }
 
   /** Leaves the line, or ends a turn that no commit has ended. */

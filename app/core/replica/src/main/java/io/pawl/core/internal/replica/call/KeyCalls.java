@@ -5,25 +5,22 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
-import io.pawl.core.internal.replica.keys.Reencryption;
 import io.pawl.core.internal.replica.keys.Rekey;
+import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.domain.fault.ClusterError;
-import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Result.Done;
 import io.pawl.domain.rotation.KeyChange;
-import io.pawl.domain.rotation.KeyTable;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** An application's calls that manage the data encryption keys. */
@@ -35,7 +32,12 @@ public record KeyCalls(Calls calls) {
 
   public CompletableFuture<DekId> active(Purpose purpose) {
     return calls.run(
-        (replica, attempt) -> completedFuture(replica.keys().cipher().ring().active(purpose).id()));
+        (replica, attempt) ->
+            completedFuture(
+                KeyRing.storedIn(attempt.state())
+                    .orElseThrow(UnwrappedKeys::noKeysYet)
+                    .active(purpose)
+                    .id()));
   }
 
   public CompletableFuture<RingKey> rotate(Purpose purpose) {
@@ -52,35 +54,11 @@ public record KeyCalls(Calls calls) {
                 .thenApply(Result::orThrow));
   }
 
-  /** Destroys a key. Waits for re-encryption while that makes progress. */
+  /** Destroys a key. */
   public CompletableFuture<Done> retire(DekId key) {
-    AtomicLong fewest = new AtomicLong(Long.MAX_VALUE);
-    AtomicLong examined = new AtomicLong();
-    Call.Body<Done> body =
-        (replica, attempt) -> {
-          long left = KeyTable.ciphertextsUnder(attempt.state(), key);
-          if (left < fewest.getAndAccumulate(left, Math::min)) {
-            attempt.extendCall();
-          }
-          boolean isActive = KeyTable.activeStorageKey(attempt.state()).equals(Optional.of(key));
-          CompletableFuture<?> surveyed =
-              left == 0 || isActive ? completedFuture(null) : extendIfScanning(attempt, examined);
-          return surveyed.thenCompose(any -> replica.keys().retirement().retire(key, attempt));
-        };
-    Set<Sentinel> obstacles =
-        Set.of(CoreError.KEY_IN_USE, ClusterError.KEY_IN_LOG, StoreError.DISK_SPACE_LOW);
+    Call.Body<Done> body = (replica, attempt) -> replica.keys().retirement().retire(key, attempt);
+    Set<Sentinel> obstacles = Set.of(ClusterError.KEY_IN_LOG, StoreError.DISK_SPACE_LOW);
     return Calls.sequence(calls.runLong(obstacles, body), this::erase);
-  }
-
-  private static CompletableFuture<?> extendIfScanning(Attempt attempt, AtomicLong lastExamined) {
-    return attempt
-        .resume(Reencryption.examinedByLeader(attempt.replica().consensus().cluster()))
-        .thenAccept(
-            examined -> {
-              if (examined != lastExamined.getAndSet(examined)) {
-                attempt.extendCall();
-              }
-            });
   }
 
   /** Wraps all keys with the new KEK, and releases the old one. */

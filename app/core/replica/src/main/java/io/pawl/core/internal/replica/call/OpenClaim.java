@@ -5,10 +5,13 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.transaction.ClaimQueue;
 import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Commit;
-import io.pawl.domain.machine.Command;
+import io.pawl.domain.commit.Confidential;
+import io.pawl.domain.commit.SealedCommand;
+import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
@@ -58,18 +61,30 @@ final class OpenClaim {
         scheduler,
         claim,
         response,
-        response.thenCompose(it -> awaitTurn(claim, it, replica)));
+        response
+            .exceptionally(unsealed -> new Result.Unknown())
+            .thenCompose(it -> awaitTurn(claim, it, replica)));
   }
 
   private static CompletableFuture<Result> proposeInBackground(
-      Command command, Replica replica, Scheduler scheduler) {
+      Confidential command, Replica replica, Scheduler scheduler) {
     try {
       return scheduler
-          .blocking(() -> replica.consensus().proposeOwn(command))
+          .blocking(() -> sealAndPropose(command, replica))
           .thenCompose(response -> response);
     } catch (RejectedExecutionException stopped) {
       return failedFuture(stopped);
     }
+  }
+
+  private static CompletableFuture<Result> sealAndPropose(Confidential command, Replica replica) {
+    RequestId id = replica.consensus().newRequestId();
+    return replica
+        .keys()
+        .sealers()
+        .active(Threads.DIRECT)
+        .thenCompose(
+            sealer -> replica.consensus().propose(SealedCommand.seal(id, command, sealer)));
   }
 
   private static CompletableFuture<Void> awaitTurn(Claim claim, Result response, Replica replica) {

@@ -3,10 +3,8 @@ package io.pawl.core.internal.replica.call;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.Rekey;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -15,8 +13,6 @@ import java.util.function.Consumer;
  * may take any length of time, provided that it makes progress.
  */
 final class RekeyCall {
-  /** How often to ask how far the leader has come with re-encryption. */
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private final Calls calls;
   private final Consumer<Rekey.Progress> listener;
@@ -58,19 +54,8 @@ final class RekeyCall {
     } else if (!result.isDone()) {
       continueAfter(
           calls.runLong(
-              Rekey.OBSTACLES, (replica, attempt) -> stepAfter(progress, replica, attempt)));
+              Rekey.OBSTACLES,
+              (replica, attempt) -> replica.keys().rekey().step(progress.since(), attempt)));
     }
-  }
-
-  /** Fails with a refusal that is retried, if re-encryption has not advanced. */
-  private static CompletableFuture<Rekey.Progress> stepAfter(
-      Rekey.Progress before, Replica replica, Attempt attempt) {
-    CompletableFuture<?> pause =
-        before.stage() == Rekey.Stage.REENCRYPTING
-            ? attempt.resume(replica.ports().scheduler().after(POLL_INTERVAL))
-            : completedFuture(before);
-    return pause
-        .thenCompose(elapsed -> replica.keys().rekey().step(before.since(), attempt))
-        .thenApply(after -> after.requireAdvanceOver(before));
   }
 }

@@ -11,6 +11,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.seal.KeyedDigest;
 import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.LogMaintenance;
 import io.pawl.ports.log.LogMembership;
@@ -34,7 +35,7 @@ import java.util.stream.Collectors;
  * The cluster as one member sees it, by asking the others directly.
  *
  * @param self this member's current status
- * @param digests this member's state digest after a log entry, if it still knows it
+ * @param digests this member's {@link KeyedDigest} after a log entry, if it still knows it
  */
 public record ClusterView(
     LogMembership membership,

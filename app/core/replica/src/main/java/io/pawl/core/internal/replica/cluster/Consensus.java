@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.cluster;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.pawl.domain.commit.Confidential;
+import io.pawl.domain.commit.SealedCommand;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
@@ -34,8 +39,11 @@ public final class Consensus {
   /**
    * Makes one attempt to append a proposal. A command that needs a higher cluster version never
    * leaves this member, because an older release could not decode it.
+   *
+   * @param proposal a commit or a claim must have been {@linkplain SealedCommand#seal sealed}
    */
   public CompletableFuture<Result> propose(Proposal proposal) {
+    checkArgument(!(proposal.command() instanceof Confidential), "The command must be sealed.");
     return StateMachine.refusalIfTooNew(state, proposal.command())
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> log.propose(proposal));
@@ -43,7 +51,11 @@ public final class Consensus {
 
   /** Like {@link #propose}, under a new request id. */
   public CompletableFuture<Result> proposeOwn(Command command) {
-    return propose(new Proposal(entropy.requestId(state.revision()), command));
+    return propose(new Proposal(newRequestId(), command));
+  }
+
+  public RequestId newRequestId() {
+    return entropy.requestId(state.revision());
   }
 
   /** See {@link Freshness#catchUp}. */

@@ -12,14 +12,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The one rule for the disk space that re-encryption and erasure may use on a member (ADR 0123).
- * They work only while it has room for the application's writes, its next snapshot, and a copy of
- * its store. An erasure makes such a copy, and an engine's own compaction may make one at any time.
+ * The one rule for the disk space that an erasure may use on a member (ADR 0123). It works only
+ * while it has room for the application's writes, its next snapshot, and a copy of its store. An
+ * erasure makes such a copy, and an engine's own compaction may make one at any time.
  */
 public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
   static DiskBudget of(MemberStatus status) {
-    return new DiskBudget(
-        status.member().node(), status.disk(), status.maintenance().nextSnapshotBytes());
+    return new DiskBudget(status.member().node(), status.disk(), status.nextSnapshotBytes());
   }
 
   /** Returns the budgets of the members that have responded to a survey. */
@@ -60,14 +59,10 @@ public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
     return StoreError.DISK_SPACE_LOW.fault(describeShortage());
   }
 
-  /**
-   * Says how much space lets the work resume. Finishing takes more, for the rows that re-encryption
-   * leaves in the log and in the engine's files.
-   */
+  /** Says how much space lets the work resume. */
   public String describeShortage() {
-    long missing = -spareBytes();
-    return "The work on old keys is paused, because %s needs at least %s MiB more free disk space, and about %s MiB more to finish."
-        .formatted(node, mebibytes(missing), mebibytes(missing + 3 * nextSnapshotBytes));
+    return "The work on old keys is paused, because %s needs at least %s MiB more free disk space."
+        .formatted(node, mebibytes(-spareBytes()));
   }
 
   /** Rounds up, so that a warning does not change with every write. */

@@ -5,14 +5,12 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.KekHistory;
 import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.ports.kek.Kek;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -60,22 +58,19 @@ public record KekChoice(Kek configured, ClusterId cluster) {
    * @throws Fault {@code KEK_MISMATCH} if this node lacks it
    */
   public Kek wrapping(KeyRing ring) {
-    if (ring.kek().isEmpty() && !isReplacing(configured)) {
-      return newKek();
-    }
     // Without a matching id, try the KEKs. The id of a key service changes with its URL.
     return configured.all().stream()
-        .filter(kek -> ring.currentKek().equals(Optional.of(idOf(kek))))
+        .filter(kek -> ring.currentKek().equals(idOf(kek)))
         .findFirst()
         .or(() -> Stream.of(oldKek(), newKek()).filter(kek -> unwrapsAny(kek, ring)).findFirst())
         .orElseThrow(() -> KekError.KEK_MISMATCH.fault("No configured KEK wraps the key ring."));
   }
 
-  public boolean unwrapsAny(Kek kek, KeyRing ring) {
+  private boolean unwrapsAny(Kek kek, KeyRing ring) {
     return ring.keys().stream().anyMatch(key -> unwraps(kek, key));
   }
 
-  boolean unwrapsAll(Kek kek, KeyRing ring) {
+  private boolean unwrapsAll(Kek kek, KeyRing ring) {
     return ring.keys().stream().allMatch(key -> unwraps(kek, key));
   }
 
@@ -109,11 +104,11 @@ public record KekChoice(Kek configured, ClusterId cluster) {
     if (!isReplacing(configured)) {
       return;
     }
-    List<KekId> former = ring.kek().map(KekHistory::former).orElse(List.of());
+    List<KekId> former = ring.kek().former();
     if (former.contains(idOf(newKek()))) {
       throw KekError.KEKS_SWAPPED.fault(
           "KEK %s is configured as the new one, but has been replaced already. The cluster needs KEK %s.",
-          newKek().id(), ring.currentKek().orElseThrow());
+          newKek().id(), ring.currentKek());
     }
     if (!awaitsRewrap(ring) && !former.contains(idOf(oldKek()))) {
       throw KekError.KEKS_SWAPPED.fault(

@@ -12,6 +12,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.rotation.KeyTable;
 import java.time.Duration;
@@ -64,9 +65,11 @@ public final class KeyMaintenance {
   }
 
   private CompletableFuture<?> nextStep() {
-    return KeyRing.storedIn(stored).isEmpty() && consensus.isLeader()
-        ? raftCipher.bootstrap().map(consensus::proposeOwn).orElse(completedFuture(null))
-        : adoptLatestKeys();
+    if (KeyRing.storedIn(stored).isEmpty() && consensus.isLeader()) {
+      return raftCipher.bootstrap().map(consensus::proposeOwn).orElse(completedFuture(null));
+    }
+    adoptLatestKeys();
+    return completedFuture(null);
   }
 
   /** Logs only the first of consecutive failures. */
@@ -82,17 +85,16 @@ public final class KeyMaintenance {
   }
 
   /**
-   * Unwraps newly added keys, and registers an epoch under the active raft key, so that this member
-   * can append as soon as it is elected. May block on the KEK, but not on the log.
+   * Unwraps the keys that were added, and destroys those that were retired. May block on the KEK.
    */
-  public CompletableFuture<?> adoptLatestKeys() {
+  public void adoptLatestKeys() {
     Optional<KeyRing> ring = KeyRing.storedIn(stored);
-    if (ring.isEmpty()) {
-      return completedFuture(null);
+    if (ring.isPresent()) {
+      keys.refresh(ring.get());
+      destroyRetiredKeys(ring.get());
+      // The refresh stops at the first key that fails, which must not keep writes from resuming.
+      keys.load(ring.get().active(Purpose.RAFT));
     }
-    keys.refresh(ring.get());
-    destroyRetiredKeys(ring.get());
-    return raftCipher.sealUnder(ring.get().activeRaft(), sessions);
   }
 
   /**

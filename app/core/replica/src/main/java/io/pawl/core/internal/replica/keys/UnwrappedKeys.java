@@ -2,6 +2,7 @@
 package io.pawl.core.internal.replica.keys;
 
 import com.google.common.collect.ImmutableSet;
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.KeyRing;
@@ -31,6 +32,11 @@ public final class UnwrappedKeys implements AutoCloseable {
   public UnwrappedKeys(Kek kek, Keystore keystore) {
     this.kek = kek;
     this.keystore = keystore;
+  }
+
+  /** The failure of a request that arrives before the first leader has committed the keys. */
+  public static Fault noKeysYet() {
+    return ClusterError.NODE_NOT_READY.fault("The cluster has no keys yet.");
   }
 
   public Keystore keystore() {
@@ -67,9 +73,8 @@ public final class UnwrappedKeys implements AutoCloseable {
   }
 
   private static Fault namingKek(Fault fault, KeyRing ring) {
-    return fault.sentinel() == KekError.KEK_MISMATCH && ring.kek().isPresent()
-        ? KekError.KEK_MISMATCH.fault(
-            "%s It needs KEK %s.", fault.detail(), ring.currentKek().orElseThrow())
+    return fault.sentinel() == KekError.KEK_MISMATCH
+        ? KekError.KEK_MISMATCH.fault("%s It needs KEK %s.", fault.detail(), ring.currentKek())
         : fault;
   }
 

@@ -65,9 +65,9 @@ final class ReservedRows {
     return Optional.of(cipher.encryptRow(FIRST_RING, hash(ring)));
   }
 
-  /** Covers only the keys, because releasing a former KEK leaves nothing to erase. */
+  /** Ignores which former KEKs are released, because releasing one leaves nothing to erase. */
   static Bytes hash(KeyRing ring) {
-    Bytes keys = KeyRingCodec.encode(ring.withKek(Optional.empty()));
+    Bytes keys = KeyRingCodec.encode(ring.withKek(ring.kek().withAllReleased()));
     return Bytes.wrap(Hashing.sha256().hashBytes(keys.toArray()).asBytes());
   }
 }

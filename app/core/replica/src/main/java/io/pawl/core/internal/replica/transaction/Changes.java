@@ -6,7 +6,6 @@ import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.commit.Read;
 import io.pawl.domain.commit.Write;
-import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,25 +13,19 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What a run wants to commit, before its values are encrypted.
+ * What a run wants to commit.
  *
- * @param writes the plaintext for each key, or {@code Optional.empty()} to remove the row
+ * @param writes the value for each key, or {@code Optional.empty()} to remove the row
  * @param commitBytes an upper bound on the size of the encoded reads and writes
  * @param readBytes the size of the stored rows that the members load to apply the commit
  */
 public record Changes(
     List<Read> reads, SortedMap<Bytes, Optional<Bytes>> writes, int commitBytes, int readBytes) {
 
-  /** Encrypts the writes. Each call uses new nonces. */
-  public Commit toCommit(Sealer sealer, Optional<Long> claim) {
-    List<Write> encrypted = new ArrayList<>();
-    writes.forEach(
-        (key, plaintext) ->
-            encrypted.add(
-                plaintext.isPresent()
-                    ? Write.put(key, plaintext.get(), sealer)
-                    : Write.remove(key)));
-    return new Commit(reads, encrypted, readBytes, claim);
+  public Commit toCommit(Optional<Long> claim) {
+    List<Write> changed = new ArrayList<>();
+    writes.forEach((key, value) -> changed.add(new Write(key, value)));
+    return new Commit(reads, changed, readBytes, claim);
   }
 
   /** Exactly the keys that the run has read. */

@@ -2,9 +2,9 @@
 package io.pawl.core.internal.replica.transaction;
 
 import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Commit;
-import io.pawl.domain.commit.Write;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -25,12 +26,14 @@ import java.util.stream.IntStream;
  */
 public final class LocalTransactions implements ApplyListener, AutoCloseable {
   private final NodeId node;
+  private final Scheduler scheduler;
   private final RowHistory history;
   private final Triggers triggers = new Triggers();
   private final ClaimQueue claims;
 
   public LocalTransactions(LocalStore store, NodeName name, Scheduler scheduler) {
     this.node = NodeId.of(name);
+    this.scheduler = scheduler;
     this.history = new RowHistory(store);
     this.claims = new ClaimQueue(scheduler);
   }
@@ -44,7 +47,10 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
             .mapToObj(index -> entry.get(index).command())
             .toList();
     List<Commit> commits = ofKind(Commit.class, accepted);
-    NavigableSet<Bytes> changed = changedBy(commits, written);
+    NavigableSet<Bytes> changed =
+        written.stream()
+            .filter(ApplicationRows::includes)
+            .collect(Collectors.toCollection(TreeSet::new));
     history.save(changed);
     commit.run();
     history.advance();
@@ -55,19 +61,6 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
 
   private static <C> List<C> ofKind(Class<C> kind, List<Command> commands) {
     return commands.stream().filter(kind::isInstance).map(kind::cast).toList();
-  }
-
-  /**
-   * Returns the keys of the rows that transactions have written. Re-encryption does not count,
-   * because a reader gets the same plaintext from the new envelope.
-   */
-  private static NavigableSet<Bytes> changedBy(List<Commit> accepted, Set<Bytes> written) {
-    NavigableSet<Bytes> keys = new TreeSet<>();
-    for (Commit commit : accepted) {
-      // The retry of a commit is accepted too, but writes nothing.
-      commit.writes().stream().map(Write::key).filter(written::contains).forEach(keys::add);
-    }
-    return keys;
   }
 
   @Override
@@ -86,6 +79,10 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
 
   public NodeId node() {
     return node;
+  }
+
+  Scheduler scheduler() {
+    return scheduler;
   }
 
   RowHistory history() {

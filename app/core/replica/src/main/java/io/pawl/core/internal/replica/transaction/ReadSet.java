@@ -22,7 +22,7 @@ final class ReadSet implements RunRecord {
   private final RangeSet<Bytes> keys = TreeRangeSet.create();
 
   @Override
-  public void addLookup(Bytes key, Optional<Bytes> envelope) {
+  public void addLookup(Bytes key, Optional<Bytes> row) {
     add(Footprint.rangeOf(key));
   }
 

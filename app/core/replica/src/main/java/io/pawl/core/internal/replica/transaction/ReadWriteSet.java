@@ -60,11 +60,11 @@ final class ReadWriteSet implements RunRecord {
   }
 
   @Override
-  public void addLookup(Bytes key, Optional<Bytes> envelope) {
+  public void addLookup(Bytes key, Optional<Bytes> row) {
     if (!lookups.containsKey(key)) {
-      envelope.ifPresent(it -> addLoaded(key, it.length()));
+      row.ifPresent(it -> addLoaded(key, it.length()));
       grow(sizeOf(key, Bytes.EMPTY), 0);
-      lookups.put(key, Read.Row.of(key, envelope));
+      lookups.put(key, Read.Row.of(key, row));
     }
   }
 
@@ -85,9 +85,9 @@ final class ReadWriteSet implements RunRecord {
   private void scanOneRow(RowHistory.Reader reader, Range<Bytes> gap, Direction direction) {
     Optional<Bytes> key = reader.firstKey(gap, direction);
     // Load the row first. If that overflows the stack, its range must not count as scanned.
-    Optional<Bytes> envelope = key.flatMap(reader::get);
+    Optional<Bytes> row = key.flatMap(reader::get);
     addScanned(key.map(it -> direction.covered(it, gap)).orElse(gap));
-    key.ifPresent(it -> addScannedRow(it, envelope.orElseThrow()));
+    key.ifPresent(it -> addScannedRow(it, row.orElseThrow()));
   }
 
   /** Adds a range that has not been scanned yet. It absorbs the ranges that it touches. */
@@ -100,9 +100,9 @@ final class ReadWriteSet implements RunRecord {
     grow(sizeOf(merged) - absorbed, 0);
   }
 
-  private void addScannedRow(Bytes key, Bytes envelope) {
-    addLoaded(key, envelope.length());
-    scannedRows.put(key, Read.Range.Stamp.of(envelope));
+  private void addScannedRow(Bytes key, Bytes row) {
+    addLoaded(key, row.length());
+    scannedRows.put(key, Read.Range.Stamp.of(row));
     if (!writes.containsKey(key)) {
       knownKeys.add(key);
     }
@@ -122,17 +122,17 @@ final class ReadWriteSet implements RunRecord {
   }
 
   /** Reserves the memory for a value that may be written next. */
-  void expect(Bytes plaintext) {
+  void expect(Bytes value) {
     reservation.growTo(
-        Math.min(commitBytes + plaintext.length(), TransactionLimits.MAX_COMMIT_BYTES), readBytes);
+        Math.min(commitBytes + value.length(), TransactionLimits.MAX_COMMIT_BYTES), readBytes);
   }
 
-  void addWrite(Bytes key, Optional<Bytes> plaintext) {
+  void addWrite(Bytes key, Optional<Bytes> value) {
     Optional<Bytes> earlier = writes.get(key);
     long replaced = earlier == null ? 0 : sizeOf(key, earlier.orElse(Bytes.EMPTY));
-    grow(sizeOf(key, plaintext.orElse(Bytes.EMPTY)) - replaced, 0);
-    writes.put(key, plaintext);
-    if (plaintext.isPresent()) {
+    grow(sizeOf(key, value.orElse(Bytes.EMPTY)) - replaced, 0);
+    writes.put(key, value);
+    if (value.isPresent()) {
       knownKeys.add(key);
     } else {
       knownKeys.remove(key);

@@ -35,7 +35,7 @@ public final class RowHistory {
   /** The most bytes of old versions, for all readers together. */
   public static final int MAX_BYTES = 32 << 20;
 
-  /** What each old version counts toward {@link #MAX_BYTES}, besides its key and its envelope. */
+  /** What each old version counts toward {@link #MAX_BYTES}, besides its key and its row. */
   public static final int OVERHEAD_BYTES = 320;
 
   /** Limits how many rows are being loaded at once, and so the memory that they take. */
@@ -128,8 +128,8 @@ public final class RowHistory {
   }
 
   /**
-   * Reads the envelopes of one state. Its reads throw {@code READ_EXPIRED} once versions that it
-   * may need have been dropped, and {@code NODE_NOT_READY} once the store has been replaced.
+   * Reads the rows of one state. Its reads throw {@code READ_EXPIRED} once versions that it may
+   * need have been dropped, and {@code NODE_NOT_READY} once the store has been replaced.
    */
   final class Reader implements AutoCloseable {
     private final long state;

@@ -8,14 +8,11 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.jobs.Threads;
-import io.pawl.core.internal.replica.keys.StorageCipher;
 import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.commit.Footprint;
-import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.machine.BoundEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.StackReserve;
 import java.util.NavigableMap;
@@ -35,6 +32,13 @@ import org.jspecify.annotations.Nullable;
 public final class Run {
   private static final ThreadLocal<Run> ON_THIS_THREAD = new ThreadLocal<>();
 
+  /**
+   * Reading a cached row never blocks, so hundreds of functions that loop over such reads would
+   * keep the log's threads waiting for a CPU until the member loses its quorum. A run therefore
+   * gives up its CPU after this many operations.
+   */
+  private static final int OPERATIONS_PER_YIELD = 32;
+
   private final Context context;
   private final RunRecord recorded;
 
@@ -42,6 +46,7 @@ public final class Run {
   private RowHistory.@Nullable Reader reader;
 
   private boolean hasReturned;
+  private long operations;
 
   /**
    * Set if a read has failed or could not be recorded, or if memory is short. The run then fails
@@ -68,7 +73,6 @@ public final class Run {
   public record Context(
       Access access,
       LocalTransactions transactions,
-      StorageCipher cipher,
       TransactionMemory.Share memory,
       BooleanSupplier hasCallEnded,
       Optional<CompletableFuture<Void>> trigger) {}
@@ -159,23 +163,23 @@ public final class Run {
     }
   }
 
-  /** Returns the plaintext of a row. */
+  /** Returns the value of a row. */
   public synchronized Optional<Bytes> get(Bytes key) {
     requireActive();
     Optional<Bytes> written = recorded.writes().get(key);
-    return written == null ? lookUp(key).map(it -> decryptAsPage(key, it)) : written;
+    return written == null ? lookUp(key).map(it -> valueAsPage(key, it)) : written;
   }
 
-  private Bytes decryptAsPage(Bytes key, Bytes envelope) {
+  private Bytes valueAsPage(Bytes key, Bytes row) {
     try {
-      reservePage(ReadWriteSet.sizeOf(key, envelope));
-      return decrypt(key, envelope);
+      reservePage(ReadWriteSet.sizeOf(key, row));
+      return ApplicationRows.valueOf(row);
     } finally {
       releasePage();
     }
   }
 
-  /** Returns the first rows of a range with their plaintexts, in the order of the scan. */
+  /** Returns the first rows of a range with their values, in the order of the scan. */
   public synchronized NavigableMap<Bytes, Bytes> scan(
       Range<Bytes> range, Direction direction, int limit) {
     requireActive();
@@ -211,10 +215,10 @@ public final class Run {
     long bytes = 0;
     Optional<Bytes> key = firstKey(range, direction);
     while (key.isPresent()) {
-      Bytes plaintext = plaintextOfScanned(key.get());
-      bytes += ReadWriteSet.sizeOf(key.get(), plaintext);
+      Bytes value = valueOfScanned(key.get());
+      bytes += ReadWriteSet.sizeOf(key.get(), value);
       reservePage(bytes);
-      rows.put(key.get(), plaintext);
+      rows.put(key.get(), value);
       key =
           rows.size() < limit
               ? firstKey(direction.remaining(key.get(), range), direction)
@@ -223,12 +227,14 @@ public final class Run {
     return rows;
   }
 
-  private Bytes plaintextOfScanned(Bytes key) {
+  private Bytes valueOfScanned(Bytes key) {
     Optional<Bytes> written = recorded.writes().get(key);
-    return written == null ? decrypt(key, load(key).orElseThrow()) : written.orElseThrow();
+    return written == null
+        ? ApplicationRows.valueOf(load(key).orElseThrow())
+        : written.orElseThrow();
   }
 
-  /** Counts the rows of a range, without decrypting them. */
+  /** Counts the rows of a range. */
   public synchronized long count(Range<Bytes> range) {
     requireActive();
     Direction direction = Direction.ASCENDING;
@@ -262,16 +268,16 @@ public final class Run {
    *
    * @param check runs once the memory for the row is reserved, and throws to reject the row
    */
-  public synchronized void put(Bytes key, Bytes plaintext, Runnable check) {
+  public synchronized void put(Bytes key, Bytes value, Runnable check) {
     requireActive();
     ReadWriteSet changes = writable();
     if (!changes.hasTouched(key)) {
       // Only the size of the old row matters, so a change to it is no conflict.
       load(key).ifPresent(old -> voidOnFailure(() -> changes.addLoaded(key, old.length())));
     }
-    changes.expect(plaintext);
+    changes.expect(value);
     check.run();
-    changes.addWrite(key, Optional.of(plaintext));
+    changes.addWrite(key, Optional.of(value));
   }
 
   /** Removes a row, and returns whether it existed. */
@@ -320,38 +326,14 @@ public final class Run {
   }
 
   private Optional<Bytes> lookUp(Bytes key) {
-    Optional<Bytes> envelope = load(key);
-    voidOnFailure(() -> recorded.addLookup(key, envelope));
+    Optional<Bytes> row = load(key);
+    voidOnFailure(() -> recorded.addLookup(key, row));
 
-    return envelope;
+    return row;
   }
 
   private Optional<Bytes> load(Bytes key) {
     return read(() -> reader().get(key));
-  }
-
-  private Bytes decrypt(Bytes key, Bytes envelope) {
-    return read(() -> decrypt(ApplicationRows.bind(key, envelope)));
-  }
-
-  /**
-   * Decrypts a row, or fails if its key has not been unwrapped yet. Unwrapping is left to {@code
-   * KeyMaintenance}, so that calls do not queue up behind a slow KEK. The key of an old version may
-   * also have been retired since. In both cases, the function runs again.
-   */
-  private Bytes decrypt(BoundEnvelope stored) {
-    try {
-      return Bytes.wrap(context.cipher().open(stored));
-    } catch (Fault fault) {
-      if (fault.sentinel() != CoreError.KEY_UNKNOWN) {
-        throw fault;
-      }
-      throw context
-          .cipher()
-          .keys()
-          .problem()
-          .orElse(ClusterError.NODE_NOT_READY.fault("Waiting for the KEK to unwrap a new key."));
-    }
   }
 
   private <T> T read(Supplier<T> read) {
@@ -378,6 +360,9 @@ public final class Run {
 
   private synchronized void requireActive() {
     StackReserve.SMALL.require();
+    if (++operations % OPERATIONS_PER_YIELD == 0) {
+      context.transactions().scheduler().yieldCpu();
+    }
     checkState(
         !hasReturned,
         "The transaction's function has returned. Finish all reads and writes inside it, including those of streams and futures.");

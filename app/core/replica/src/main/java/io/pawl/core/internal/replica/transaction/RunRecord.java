@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** What one run of a function has read and written so far. Not thread-safe. */
 sealed interface RunRecord permits ReadSet, ReadWriteSet {
 
-  void addLookup(Bytes key, Optional<Bytes> envelope);
+  void addLookup(Bytes key, Optional<Bytes> row);
 
   /**
    * Returns the key of the first row that a scan of the range visits, and records the part of the
@@ -19,7 +19,7 @@ sealed interface RunRecord permits ReadSet, ReadWriteSet {
    */
   Optional<Bytes> firstKey(RowHistory.Reader reader, Range<Bytes> range, Direction direction);
 
-  /** The plaintext to write for each key, or {@code Optional.empty()} to remove the row. */
+  /** The value to write for each key, or {@code Optional.empty()} to remove the row. */
   Map<Bytes, Optional<Bytes>> writes();
 
   /** Covers at least the keys that have been read. */

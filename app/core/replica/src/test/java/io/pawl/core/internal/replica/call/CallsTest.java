@@ -192,7 +192,7 @@ final class CallsTest {
   @Test
   void a_lost_response_is_settled_without_another_run() {
     List<Run> runs = new ArrayList<>();
-    member.log.loseNextResponse(() -> member.rotate(Purpose.STORAGE));
+    member.log.loseNextResponse(() -> member.rotate(Purpose.RAFT));
 
     member.await(
         calls.transact(
@@ -203,19 +203,6 @@ final class CallsTest {
             }));
 
     assertThat(runs).hasSize(1);
-  }
-
-  @Test
-  void a_commit_is_encrypted_again_after_a_rotation() {
-    member.log.script.add(
-        proposal -> {
-          member.rotate(Purpose.STORAGE);
-          return member.log.commit(proposal);
-        });
-
-    member.await(RawLedger.put(calls, "a", "written"));
-
-    assertThat(member.await(RawLedger.get(calls, "a"))).contains("written");
   }
 
   @Test

@@ -15,10 +15,8 @@ import io.pawl.core.internal.replica.transaction.RowHistory;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.Write;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.rotation.KeyChange;
-import io.pawl.domain.rotation.KeyTable;
 import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,7 +66,7 @@ final class ReadTest {
   }
 
   @Test
-  void reencryption_and_retirement_do_not_restart_it() throws Exception {
+  void rotations_and_retirements_do_not_restart_it() throws Exception {
     rows.set("k0", "first");
     rows.set("k1", "last");
 
@@ -77,12 +75,10 @@ final class ReadTest {
             CallMode.READ,
             run -> {
               var unused = get(run, "k0");
-              DekId old = member.rotate(Purpose.STORAGE);
-              while (KeyTable.ciphertextsUnder(member.state(), old) > 0) {
-                member.runJobs();
+              for (Purpose purpose : Purpose.values()) {
+                member.commit(new KeyChange.Retire(member.rotate(purpose)));
               }
-              member.commit(new KeyChange.Retire(old));
-              member.await(member.replica.keys().maintenance().adoptLatestKeys());
+              member.replica.keys().maintenance().adoptLatestKeys();
               return get(run, "k1");
             });
 

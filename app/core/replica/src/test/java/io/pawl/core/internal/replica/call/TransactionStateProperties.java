@@ -3,10 +3,12 @@ package io.pawl.core.internal.replica.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.core.internal.replica.TestStates;
 import io.pawl.core.internal.replica.transaction.Changes;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.machine.RequestId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -68,7 +70,9 @@ final class TransactionStateProperties {
     CompletableFuture<Integer> result = CompletableFuture.completedFuture(model.runs);
     if (phase instanceof Phase.Running) {
       events.add(new Event.Lost<>(CHANGES));
-      events.add(new Event.Wrote<>(new PendingRun<>(result, CHANGES)));
+      events.add(
+          new Event.Wrote<>(
+              new PendingRun<>(result, CHANGES, TestStates.CLUSTER, new RequestId(0, 0, 0))));
       events.add(new Event.HeldBack<>(WantedKeys.covering(CHANGES)));
       events.add(new Event.Refused<>(storeIsFull));
       events.add(new Event.Returned<>(result, new CompletableFuture<>()));

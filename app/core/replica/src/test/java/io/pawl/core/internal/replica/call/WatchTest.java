@@ -14,7 +14,6 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.rotation.KeyTable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,10 +45,10 @@ final class WatchTest {
     set("pointer", "b");
     set("a", "no longer read");
     member.rotate(Purpose.STORAGE);
+    member.rotate(Purpose.RAFT);
     member.runJobs();
 
     assertThat(events).containsExactly("none", "1", "unread");
-    assertThat(KeyTable.ciphertextsUnderOldKeys(member.state())).isZero();
   }
 
   @Test

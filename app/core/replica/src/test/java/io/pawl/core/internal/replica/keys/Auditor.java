@@ -31,7 +31,7 @@ final class Auditor {
     Bytes before = seen.putIfAbsent(new Use(envelope.dek(), envelope.nonce()), whole);
     if (before != null) {
       throw new AssertionError(
-          "Two values under key %s have the nonce of %s."
+          "Two envelopes under key %s have the nonce of %s."
               .formatted(envelope.dek(), envelope.nonce()));
     }
     return envelope;

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.authentication;
+
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.machine.AppliedEntry;
+import io.pawl.domain.machine.LogPosition;
+import java.nio.ByteBuffer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
+
+/**
+ * Binds an entry to the history before it, once the cluster has its keys (ADR 0087). It is
+ * authenticated with the entry, and stored in a protobuf field unknown to Ratis:
+ *
+ * <pre>
+ * lineage u64 | parent_lineage u64 | parent_digest u64 | parent_term u64 | parent_index u64
+ * </pre>
+ *
+ * <p>Links detect a <em>fork</em>: a second history that a member writes after its disk was rolled
+ * back to a time when it was the only member.
+ *
+ * @param lineage a random number that identifies a history. It changes whenever a member leads
+ *     alone, and therefore at the start of every fork. It is 0 for an entry without a link
+ */
+public record Link(long lineage, Parent parent) {
+  public static final Link NONE = new Link(0, new Parent(0, 0, 0, 0));
+
+  private static final int FIELD = 20_547;
+  private static final int LENGTH = 5 * Long.BYTES;
+
+  /**
+   * The closest preceding entry that contains proposals. Configuration entries are skipped, because
+   * the state has no record of them.
+   *
+   * @param digest the state's digest after the parent, which identifies a parent that has no
+   *     lineage. It is 0 if the parent has a lineage
+   */
+  public record Parent(long lineage, long digest, long term, long index) {}
+
+  public static Link of(LogEntryProto entry) {
+    ByteBuffer in =
+        ByteString.copyFrom(entry.getUnknownFields().getField(FIELD).getLengthDelimitedList())
+            .asReadOnlyByteBuffer();
+    long lineage = in.remaining() == LENGTH ? in.getLong() : 0;
+    return lineage == 0
+        ? NONE
+        : new Link(lineage, new Parent(in.getLong(), in.getLong(), in.getLong(), in.getLong()));
+  }
+
+  /** Returns the link that the entry after this one inherits. */
+  static Link after(LogEntryProto entry) {
+    Link own = of(entry);
+    return own.isAbsent() || entry.hasConfigurationEntry()
+        ? own
+        : new Link(own.lineage, new Parent(own.lineage, 0, entry.getTerm(), entry.getIndex()));
+  }
+
+  /**
+   * Returns the link for the entry that follows a state. If the state has no lineage, the link
+   * {@linkplain #isAbsent is absent}, but still names its parent.
+   */
+  static Link after(AppliedEntry state) {
+    LogPosition position = state.position();
+    long digest = state.lineage() == 0 ? state.digest() : 0;
+    return new Link(
+        state.lineage(), new Parent(state.lineage(), digest, position.term(), position.index()));
+  }
+
+  /** Returns whether an entry is a configuration of one member, which is how every fork starts. */
+  static boolean startsLineage(LogEntryProto entry) {
+    RaftConfigurationProto members = entry.getConfigurationEntry();
+    return members.getPeersCount() == 1
+        && members.getOldPeersList().stream()
+            .allMatch(old -> old.getId().equals(members.getPeers(0).getId()));
+  }
+
+  /** Returns whether an entry was written directly after another. */
+  public static boolean follows(LogEntryProto entry, LogEntryProto previous) {
+    Link link = of(entry);
+    Link inherited = after(previous);
+    if (inherited.isAbsent()) {
+      // The previous entry has no link, so the parent must have no lineage. The parent's digest can
+      // only be checked against the state, when the entry is applied.
+      return link.parent.lineage() == 0;
+    }
+    return startsLineage(entry) ? link.parent.equals(inherited.parent) : link.equals(inherited);
+  }
+
+  /** Returns whether this link's entry was written on top of a state. */
+  public boolean continues(AppliedEntry state) {
+    return isAbsent() ? state.lineage() == 0 : parent.equals(after(state).parent);
+  }
+
+  /**
+   * Throws {@code LOG_ENTRY_ALTERED} if the entry has yet to be applied, and was not written on top
+   * of the given state.
+   */
+  public void checkApplicable(LogPosition entry, AppliedEntry state) {
+    if (entry.isAfter(state.position()) && !continues(state)) {
+      throw LogError.LOG_ENTRY_ALTERED.fault(
+          "Entry %s and this member's state are from different histories.", entry.index());
+    }
+  }
+
+  boolean isAbsent() {
+    return lineage == 0;
+  }
+
+  /** Returns the entry with this link. */
+  public LogEntryProto addTo(LogEntryProto entry) {
+    if (isAbsent()) {
+      return entry;
+    }
+    ByteString field = ByteString.copyFrom(encode());
+    return entry.toBuilder()
+        .mergeUnknownFields(
+            UnknownFieldSet.newBuilder().mergeLengthDelimitedField(FIELD, field).build())
+        .build();
+  }
+
+  /** Returns the stored form, which is empty for an absent link. */
+  public byte[] encode() {
+    return isAbsent()
+        ? new byte[0]
+        : ByteBuffer.allocate(LENGTH)
+            .putLong(lineage)
+            .putLong(parent.lineage())
+            .putLong(parent.digest())
+            .putLong(parent.term())
+            .putLong(parent.index())
+            .array();
+  }
+}

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.adapters.ratis.authentication;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.machine.AppliedEntry;
+import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.ports.log.Applier;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.SnapshotInfo;
+
+/**
+ * Keeps the state and the log of a running member in one history (ADR 0087). It chooses each {@link
+ * Link} on the leader, and checks them on a follower. Thread-safe.
+ */
+public final class LogChain {
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final Applier applier;
+  private final Supplier<RaftServer.Division> division;
+
+  /** The lineage of each configuration that this member has found on its disk, or received. */
+  private final Map<ConfigurationId, Long> lineages = new ConcurrentHashMap<>();
+
+  private volatile Optional<String> problem = Optional.empty();
+
+  /**
+   * Identifies a configuration. Omits the previous members of a joint configuration, because {@code
+   * SoloElectionPatch} may drop them.
+   */
+  private record ConfigurationId(long index, Set<RaftPeer> current) {
+    static ConfigurationId of(RaftConfiguration members) {
+      return new ConfigurationId(members.getLogEntryIndex(), Set.copyOf(members.getCurrentPeers()));
+    }
+  }
+
+  public LogChain(Applier applier, Supplier<RaftServer.Division> division) {
+    this.applier = applier;
+    this.division = division;
+  }
+
+  /** Returns the link that the next entry inherits. */
+  public Link tip() throws IOException {
+    LogEntryProto last = log().get(log().getNextIndex() - 1);
+    return last == null ? Link.after(applier.lastApplied()) : Link.after(last);
+  }
+
+  /** Returns the link for the next entry with proposals. The caller holds the server's lock. */
+  public Link next() throws IOException {
+    Link tip = tip();
+    if (!tip.isAbsent() || applier.clusterVersion().equals(ClusterVersion.INITIAL)) {
+      return tip;
+    }
+    // The first link contains the digest of the state just before its entry. That digest is unknown
+    // while earlier proposals have yet to be applied, so entries get no link until then.
+    AppliedEntry state = applier.lastApplied();
+    for (long index = log().getNextIndex() - 1; index > state.position().index(); index--) {
+      LogEntryProto entry = log().get(index);
+      if (entry == null || !entry.hasConfigurationEntry()) {
+        return Link.NONE;
+      }
+    }
+    return withNewLineage(Link.after(state));
+  }
+
+  /** Adds its link to the next entry, a configuration. The caller holds the server's lock. */
+  public LogEntryProto link(LogEntryProto configuration) throws IOException {
+    // Forget any lineage recorded for this configuration. A former leader may have sent the same
+    // members at the same index, in another lineage.
+    lineages.remove(ConfigurationId.of(LogProtoUtils.toRaftConfiguration(configuration)));
+    Link next = next();
+    boolean isNew = !next.isAbsent() && Link.startsLineage(configuration);
+    return (isNew ? withNewLineage(next) : next).addTo(configuration);
+  }
+
+  private static Link withNewLineage(Link link) {
+    return new Link(RANDOM.nextLong() | 1, link.parent());
+  }
+
+  /**
+   * Refuses a leader's entries if they would join two histories. Ratis compares only terms and
+   * indexes, which a fork can repeat. No other request may change the log meanwhile.
+   */
+  public void checkAppend(AppendEntriesRequestProto request) throws IOException {
+    if (request.getEntriesCount() == 0 || isDeclinedByRatis(request)) {
+      return;
+    }
+    // Check each entry against the one that will precede it in this log. Where the term and index
+    // match, Ratis keeps the existing entry instead of the leader's.
+    LogEntryProto previous = log().get(request.getEntries(0).getIndex() - 1);
+    for (LogEntryProto entry : request.getEntriesList()) {
+      if (previous == null ? contradictsState(entry) : !Link.follows(entry, previous)) {
+        throw refuse(entry.getIndex());
+      }
+      LogEntryProto own = overwrites(TermIndex.valueOf(entry)) ? null : log().get(entry.getIndex());
+      previous = requireNonNullElse(own, entry);
+    }
+    request.getEntriesList().stream()
+        .filter(LogEntryProto::hasConfigurationEntry)
+        .forEach(this::addConfiguration);
+    problem = Optional.empty();
+  }
+
+  /** Returns whether a request is stale, or its leader has yet to find where the logs differ. */
+  private boolean isDeclinedByRatis(AppendEntriesRequestProto request) {
+    return request.getLeaderTerm() < division.get().getInfo().getCurrentTerm()
+        || request.getEntries(0).getIndex() <= log().getLastCommittedIndex()
+        || (request.hasPreviousLog() && isMismatch(TermIndex.valueOf(request.getPreviousLog())));
+  }
+
+  /**
+   * Returns whether the log conflicts with a request's previous entry. Ratis always accepts the
+   * position of the latest snapshot, whatever the log has at that index.
+   */
+  private boolean isMismatch(TermIndex previous) {
+    SnapshotInfo snapshot = division.get().getStateMachine().getLatestSnapshot();
+    return conflicts(previous) && (snapshot == null || !snapshot.getTermIndex().equals(previous));
+  }
+
+  /**
+   * Returns whether an entry was written on top of another state than this member's. Returns false
+   * if the state is not at the preceding index, as while a snapshot is being loaded.
+   */
+  private boolean contradictsState(LogEntryProto entry) {
+    AppliedEntry state = applier.lastApplied();
+    return state.position().index() == entry.getIndex() - 1 && !Link.of(entry).continues(state);
+  }
+
+  /**
+   * Refuses a leader's snapshot if it contradicts an applied entry.
+   *
+   * @return whether it contradicts an uncommitted one
+   */
+  public boolean checkSnapshot(TermIndex last) throws IOException {
+    problem = Optional.empty();
+    return overwrites(last);
+  }
+
+  /**
+   * Returns whether the log has an entry of another term at this index. Throws if that entry has
+   * been applied. Ratis would overwrite it after a restart, having forgotten that it was committed.
+   */
+  private boolean overwrites(TermIndex position) throws IOException {
+    boolean conflicts = conflicts(position);
+    if (conflicts && position.getIndex() <= applier.lastApplied().position().index()) {
+      throw refuse(position.getIndex());
+    }
+    return conflicts;
+  }
+
+  private boolean conflicts(TermIndex position) {
+    TermIndex own = log().getTermIndex(position.getIndex());
+    return own != null && !own.equals(position);
+  }
+
+  /**
+   * Records that the leader has another history, and returns the exception that refuses its
+   * request. This member normally keeps running with its files, because the leader may be the one
+   * that has forked. If this member is alone in its own configuration, it must have forked itself,
+   * so its log fails with {@code LOG_ENTRY_ALTERED}.
+   */
+  private IOException refuse(long index) {
+    String finding =
+        "The leader's entry %s and this member's files are from different histories."
+            .formatted(index);
+    if (division.get().getRaftConf().getAllPeers().size() == 1) {
+      Fault fault = LogError.LOG_ENTRY_ALTERED.fault(finding);
+      division.get().getStateMachine().event().notifyLogFailed(fault, null);
+    }
+    problem =
+        Optional.of(
+            finding
+                + " Keep its data directory for analysis. If a majority is ready, remove this member, and start the node"
+                + " with an empty one.");
+    return new IOException(finding);
+  }
+
+  /** Returns why this member has refused the leader's latest entries, if it has. */
+  public Optional<String> problem() {
+    return problem;
+  }
+
+  /** Records a configuration that this member may adopt. */
+  public void addConfiguration(LogEntryProto entry) {
+    lineages.put(
+        ConfigurationId.of(LogProtoUtils.toRaftConfiguration(entry)), Link.of(entry).lineage());
+  }
+
+  /**
+   * Returns a reason not to request votes if the configuration and the last entry are from
+   * different lineages. This member would otherwise ask the members of one history to elect the log
+   * of another.
+   */
+  public Optional<String> notReadyReason() {
+    long lineage = lineages.getOrDefault(ConfigurationId.of(division.get().getRaftConf()), 0L);
+    try {
+      return lineage == 0 || lineage == tip().lineage()
+          ? Optional.empty()
+          : Optional.of("Its configuration and its last entry are from different lineages.");
+    } catch (IOException e) {
+      return Optional.of("Its last entry cannot be read. " + e.getMessage());
+    }
+  }
+
+  private RaftLog log() {
+    return division.get().getRaftLog();
+  }
+}

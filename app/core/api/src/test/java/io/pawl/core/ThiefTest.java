@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static io.pawl.ports.testkit.Deadline.join;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pawl.core.internal.replica.TestDirectories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The positive controls of the {@link Thief}. Other tests assert that it finds nothing, which means
+ * little unless it can read every kind of file on its own.
+ */
+final class ThiefTest {
+  private static final String CARD = "4111111111111111";
+  private static final String OWNER = "Alice Example";
+
+  /** Pushes the row beyond the first chunk of a backup, whose rows are in order. */
+  private static final String FILLER = "x".repeat(200_000);
+
+  @TempDir Path home;
+
+  @ParameterizedTest
+  @CsvSource({
+    "mvstore, log_.*, false",
+    "mvstore, snapshot\\.[0-9_]+, true",
+    "mvstore, backup, true",
+    "mvstore, rows\\.mv, true",
+    "rocksdb, .*\\.sst, true"
+  })
+  void one_kind_of_file_yields_the_row_and_every_key_but_only_with_the_kek(
+      String engine, String stolenFiles, boolean compacts) throws Exception {
+    Path kek = home.resolve("kek");
+    Path disk = home.resolve("disk");
+    NodeBuilder builder =
+        Node.builder().data(disk.resolve("data")).kek(KekSource.generate(kek)).store(engine);
+    var unused = builder.create();
+    List<Long> keys;
+    try (Node node = builder.start()) {
+      Database database = node.database();
+      for (DataKey.Purpose purpose : DataKey.Purpose.values()) {
+        join(database.keys().rotate(purpose));
+      }
+      join(Ledger.put(database, "0", FILLER));
+      join(Ledger.put(database, CARD, OWNER));
+      keys = join(database.keys().list()).stream().map(DataKey::id).toList();
+      node.backUp(disk.resolve("backup"));
+      if (compacts) {
+        join(database.compact());
+      }
+    }
+    deleteAllExcept(stolenFiles, disk);
+
+    Thief withKek = new Thief(kek).steal(disk);
+    Thief withoutKek = new Thief().steal(disk);
+
+    assertThat(List.of(CARD, OWNER)).allMatch(withKek::hasRead).noneMatch(withoutKek::hasRead);
+    assertThat(withKek.dataKeys()).containsExactlyInAnyOrderElementsOf(keys);
+  }
+
+  private static void deleteAllExcept(String namePattern, Path directory) throws IOException {
+    for (Path file : TestDirectories.listRecursively(directory)) {
+      if (Files.isRegularFile(file) && !file.getFileName().toString().matches(namePattern)) {
+        Files.delete(file);
+      }
+    }
+  }
+}
