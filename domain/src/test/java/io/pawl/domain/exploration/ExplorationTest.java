@@ -26,7 +26,7 @@ class ExplorationTest {
   private static final Map<String, Report> RESULTS = new ConcurrentHashMap<>();
 
   @ParameterizedTest
-  @ValueSource(strings = {"safe", "safe_collision", "safe_forgetting"})
+  @ValueSource(strings = {"safe", "safe_collision", "safe_forgetting", "safe_restore"})
   void no_interleaving_reuses_a_nonce(String configuration) throws IOException {
     Report report = explore(configuration);
 
@@ -44,7 +44,8 @@ class ExplorationTest {
 
   /** Also checks that the README quotes the counterexample exactly. */
   @ParameterizedTest
-  @ValueSource(strings = {"gap_clone", "gap_apply", "gap_forgetting", "limit_memory"})
+  @ValueSource(
+      strings = {"gap_clone", "gap_apply", "gap_forgetting", "gap_restore", "limit_memory"})
   void removing_any_safeguard_leads_to_nonce_reuse(String configuration) throws IOException {
     Violation violation = explore(configuration).violation().orElseThrow();
 
@@ -59,6 +60,7 @@ class ExplorationTest {
     TreeSet<String> steps = new TreeSet<>(explore("safe").steps());
     steps.addAll(explore("safe_collision").steps());
     steps.addAll(explore("safe_forgetting").steps());
+    steps.addAll(explore("safe_restore").steps());
 
     assertThat(steps)
         .containsExactly(
@@ -69,6 +71,8 @@ class ExplorationTest {
             "Inserted",
             "Open",
             "Replayed",
+            "Restore",
+            "Retired",
             "Revert",
             "SlotCollision",
             "Unanswered",

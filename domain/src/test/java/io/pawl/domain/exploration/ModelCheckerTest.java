@@ -31,7 +31,7 @@ class ModelCheckerTest {
 
   @ParameterizedTest
   @Tag("faults")
-  @ValueSource(strings = {"safe", "safe_collision", "safe_forgetting"})
+  @ValueSource(strings = {"safe", "safe_collision", "safe_forgetting", "safe_restore"})
   void tlc_and_the_java_checker_find_the_same_number_of_states(String configuration) {
     Report report = explore(configuration);
 
@@ -44,7 +44,8 @@ class ModelCheckerTest {
 
   @ParameterizedTest
   @Tag("faults")
-  @ValueSource(strings = {"gap_clone", "gap_apply", "gap_forgetting", "limit_memory"})
+  @ValueSource(
+      strings = {"gap_clone", "gap_apply", "gap_forgetting", "gap_restore", "limit_memory"})
   void tlc_and_the_java_checker_find_counterexamples_of_the_same_length(String configuration) {
     int steps = explore(configuration).violation().orElseThrow().steps().size();
 

@@ -50,10 +50,19 @@ record Protocol(Configuration configuration, Decision decision) {
         write(world, process, session, next);
       }
       if (session.phase() == Phase.ASKING) {
-        register(world, process, session, next);
+        if (world.retired()) {
+          registerRetired(world, process, next);
+        } else {
+          register(world, process, session, next);
+        }
       }
     }
-    revert(world, next);
+    if (configuration.isEnabled("Forgetting")) {
+      revert(world, next);
+    }
+    if (configuration.isEnabled("Restores")) {
+      restore(world, next);
+    }
     return next;
   }
 
@@ -110,6 +119,14 @@ record Protocol(Configuration configuration, Decision decision) {
     }
   }
 
+  private void registerRetired(World world, int process, List<Step> next) {
+    next.add(
+        new Step(
+            "Retired",
+            description(process, "cannot register, because the key is retired"),
+            world.with(process, Session.OFF)));
+  }
+
   /** The outcome's name in the TLA+ module. */
   static String name(RegistrationOutcome outcome) {
     return outcome.getClass().getSimpleName();
@@ -162,6 +179,16 @@ record Protocol(Configuration configuration, Decision decision) {
                 () -> "The registry reverts to an earlier state.",
                 world.revertedTo(earlier)));
       }
+    }
+  }
+
+  private void restore(World world, List<Step> next) {
+    for (Optional<WriterRow> backup : world.earlier()) {
+      next.add(
+          new Step(
+              "Restore",
+              () -> "A new cluster is restored from a backup.",
+              world.restoredFrom(backup, configuration.isEnabled("Retirement"))));
     }
   }
 }

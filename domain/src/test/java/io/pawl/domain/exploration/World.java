@@ -13,7 +13,8 @@ import java.util.Optional;
  *
  * @param memory the in-memory state of each process
  * @param row the registry's row for the slot
- * @param earlier the rows that the registry can roll back to if it loses data
+ * @param earlier the rows that a rollback or a restore can bring back
+ * @param retired whether the key has left the key ring
  * @param sessions the number of sessions opened so far
  * @param spent every nonce used so far, with its salt
  * @param reused whether any nonce has been used twice
@@ -22,6 +23,7 @@ record World(
     ImmutableList<Session> memory,
     Optional<WriterRow> row,
     ImmutableSet<Optional<WriterRow>> earlier,
+    boolean retired,
     int sessions,
     ImmutableSet<UsedNonce> spent,
     boolean reused) {
@@ -56,9 +58,10 @@ record World(
     return new World(
         ImmutableList.copyOf(Collections.nCopies(configuration.processes().size(), Session.OFF)),
         Optional.empty(),
-        configuration.isEnabled("Forgetting")
+        configuration.isEnabled("Forgetting") || configuration.isEnabled("Restores")
             ? ImmutableSet.of(Optional.empty())
             : ImmutableSet.of(),
+        false,
         0,
         ImmutableSet.of(),
         false);
@@ -75,7 +78,7 @@ record World(
       after.add(i == process ? session : memory.get(i));
     }
     return new World(
-        after.build(), row, earlier, Math.max(sessions, session.number()), spent, reused);
+        after.build(), row, earlier, retired, Math.max(sessions, session.number()), spent, reused);
   }
 
   World with(WriterRow stored) {
@@ -83,18 +86,23 @@ record World(
         memory,
         Optional.of(stored),
         earlier.isEmpty() ? earlier : and(earlier, Optional.of(stored)),
+        retired,
         sessions,
         spent,
         reused);
   }
 
   World revertedTo(Optional<WriterRow> before) {
-    return new World(memory, before, earlier, sessions, spent, reused);
+    return new World(memory, before, earlier, retired, sessions, spent, reused);
+  }
+
+  World restoredFrom(Optional<WriterRow> backup, boolean retiresKey) {
+    return new World(memory, backup, earlier, retiresKey, sessions, spent, reused);
   }
 
   World with(UsedNonce used) {
     return new World(
-        memory, row, earlier, sessions, and(spent, used), reused || spent.contains(used));
+        memory, row, earlier, retired, sessions, and(spent, used), reused || spent.contains(used));
   }
 
   private static <E> ImmutableSet<E> and(ImmutableSet<E> set, E element) {
