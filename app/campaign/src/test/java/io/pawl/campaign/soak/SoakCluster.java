@@ -32,6 +32,7 @@ final class SoakCluster implements AutoCloseable {
 
   private final Testbed testbed;
   private final List<Footprint> footprints;
+  private int archivedRows;
   private int rounds;
 
   /** Prepares one machine per storage engine in a new directory. The members use TLS. */
@@ -53,6 +54,11 @@ final class SoakCluster implements AutoCloseable {
         machine ->
             SoakProcess.program(testbed, machine, database, snapshotEvery, List.of(overlay)));
     testbed.growToFullSize();
+  }
+
+  void fillArchive(int rows) {
+    post(first(), "/archive", Integer.toString(rows));
+    archivedRows = rows;
   }
 
   /** Runs a round of the {@link SoakLoad} on all members at the same time. */
@@ -121,7 +127,8 @@ final class SoakCluster implements AutoCloseable {
   }
 
   private SoakLoad.Progress progress() {
-    return new SoakLoad.Progress(rounds, testbed.members().stream().map(Machine::name).toList());
+    return new SoakLoad.Progress(
+        archivedRows, rounds, testbed.members().stream().map(Machine::name).toList());
   }
 
   private Machine first() {

@@ -4,6 +4,7 @@ package io.pawl.campaign.soak;
 import static io.pawl.ports.testkit.Deadline.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Lists;
 import io.pawl.core.BlockingDatabase;
 import io.pawl.core.Codec;
 import io.pawl.core.Database;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 
 /**
  * The transactions of the soak test, which run in rounds.
@@ -31,6 +33,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class SoakLoad {
   private static final int VALUES_PER_MEMBER = 10;
   private static final int VALUE_BYTES = 1024;
+  private static final int ARCHIVED_ROWS_PER_COMMIT = 100;
 
   /** Reads are cheap, so a small leak in each one shows much sooner than one in each write. */
   private static final int READS_PER_VALUE = 20;
@@ -38,6 +41,8 @@ final class SoakLoad {
   private static final Table<String, String> VALUES = Table.of("value", Codec.UTF_8, Codec.UTF_8);
   private static final Table<UUID, byte[]> QUEUE = Table.of("queue", Codec.UUID, Codec.BYTES);
   private static final Table<String, Long> COUNTERS = Table.of("counter", Codec.UTF_8, Codec.LONG);
+  private static final Table<Integer, String> ARCHIVE =
+      Table.of("archive", Codec.INTEGER, Codec.UTF_8);
   private static final String COUNTER = "commits";
   private static final int INCREMENTS_PER_VALUE = 2;
 
@@ -48,11 +53,19 @@ final class SoakLoad {
   record Round(int number, String member, int messageBytes) {}
 
   /** The work that has been acknowledged so far. */
-  record Progress(int rounds, List<String> members) {}
+  record Progress(int archivedRows, int rounds, List<String> members) {}
 
   SoakLoad(Database database) {
     this.database = database;
     this.blocking = database.blocking(TIMEOUT);
+  }
+
+  /** Adds rows that no round changes. Each rotation of the storage key rewrites them. */
+  void fillArchive(int rows) {
+    List<Integer> ids = IntStream.range(0, rows).boxed().toList();
+    for (List<Integer> batch : Lists.partition(ids, ARCHIVED_ROWS_PER_COMMIT)) {
+      blocking.run(tx -> batch.forEach(id -> tx.put(ARCHIVE, id, content("archive", id))));
+    }
   }
 
   void run(Round round) {
@@ -110,6 +123,13 @@ final class SoakLoad {
         assertThat(found).as("The value of %s", key).contains(content(key, progress.rounds()));
       }
     }
+    long intact =
+        blocking.read(
+            view ->
+                view.scan(ARCHIVE, KeyRange.all()).stream()
+                    .filter(row -> row.value().equals(content("archive", row.key())))
+                    .count());
+    assertThat(intact).as("The intact rows in the archive").isEqualTo(progress.archivedRows());
     long values = (long) progress.members().size() * VALUES_PER_MEMBER;
     long counter = blocking.read(SoakLoad::counter);
     long messages = blocking.read(view -> view.count(QUEUE, KeyRange.all()));
@@ -123,9 +143,9 @@ final class SoakLoad {
     return member + "/" + slot;
   }
 
-  private static String content(String key, int round) {
+  private static String content(String key, int seed) {
     byte[] bytes = new byte[VALUE_BYTES / 2];
-    new Random(((long) key.hashCode() << 24) + round).nextBytes(bytes);
+    new Random(((long) key.hashCode() << 24) + seed).nextBytes(bytes);
     return HexFormat.of().formatHex(bytes);
   }
 }

@@ -121,6 +121,7 @@ final class SoakProcess {
   private String route(String path, String request) throws IOException {
     switch (path) {
       case "/readyz" -> node.awaitReady(Deadline.TIMEOUT);
+      case "/archive" -> load.fillArchive(Integer.parseInt(request));
       case "/round" -> load.run(Json.read(request, SoakLoad.Round.class));
       case "/check" -> load.assertContents(Json.read(request, SoakLoad.Progress.class));
       case "/rotation" -> join(node.database().keys().rotate(Purpose.valueOf(request)));

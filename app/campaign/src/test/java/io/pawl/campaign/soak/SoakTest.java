@@ -33,6 +33,9 @@ final class SoakTest {
   private static final int MESSAGE_BYTES = 8192;
   private static final int SNAPSHOT_EVERY = 500;
 
+  /** More data than MVStore buffers in memory. With less, it would never write to its file. */
+  private static final int ARCHIVED_ROWS = 5000;
+
   private final RateLimiter pace = RateLimiter.create(ROUNDS_PER_SECOND);
 
   @Test
@@ -41,6 +44,7 @@ final class SoakTest {
     try (SoakCluster cluster =
         new SoakCluster(directory.resolve("cluster"), "rocksdb", "mvstore", "rocksdb")) {
       cluster.start(SNAPSHOT_EVERY);
+      cluster.fillArchive(ARCHIVED_ROWS);
 
       Stopwatch running = Stopwatch.createStarted();
       for (int sample = 1; sample <= SAMPLES; sample++) {
