@@ -28,12 +28,6 @@ def add_options(group):
     group.add_argument("--rows", type=int, nargs="+", default=SIZES, help="default: %(default)s")
     engines = list(ENGINES.values())
     group.add_argument("--engine", nargs="+", choices=engines, default=engines, help="default: both")
-    group.add_argument(
-        "--baseline",
-        type=lambda path: Path(path).resolve(),
-        metavar="CHECKOUT",
-        help="alternate with the Pawl of another checkout. Run `mvn compile -Pjetcd` there first",
-    )
 
 
 class Standalone(embedded.Instances):

@@ -140,8 +140,10 @@ def class_path_on(checkout):
     return f"{CHECKOUT / MODULE / 'target/classes'}:{pawl}"
 
 
-def clusters():
+def clusters(arguments):
     class_path = build()
+    if arguments.baseline:
+        return [OnPawl(class_path), OnPawl(class_path_on(arguments.baseline), "Baseline")]
     return [OnPawl(class_path), OnEtcd(class_path)]
 
 

@@ -20,7 +20,7 @@ STAMPS = 60
 IDLE_WATCHES = 10_000
 
 
-def clusters():
+def clusters(arguments):
     class_path = embedded.build()
     return [embedded.OnPawl(class_path, name, engine) for name, engine in ENGINES.items()]
 
