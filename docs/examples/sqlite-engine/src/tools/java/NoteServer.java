@@ -33,7 +33,7 @@ record NoteServer(BlockingDatabase database) {
             .listen("127.0.0.1:711" + number, "127.0.0.1:811" + number)
             .peers("127.0.0.1:8111", "127.0.0.1:8112", "127.0.0.1:8113")
             // This trial stores nothing of value. A real cluster calls tls(...) instead.
-            .allowAnyLocalUserToReadKeysAndDeleteRows()
+            .allowAnyLocalUserToDestroyData()
             .start();
     Runtime.getRuntime().addShutdownHook(new Thread(node::close));
     node.awaitReady(Duration.ofMinutes(2));

@@ -51,6 +51,6 @@ public final class Main {
         .listen("127.0.0.1:720" + number, "127.0.0.1:721" + number)
         .peers("127.0.0.1:7211", "127.0.0.1:7212", "127.0.0.1:7213")
         // This demonstration stores nothing of value. A real cluster calls tls(...), as Shell does.
-        .allowAnyLocalUserToReadKeysAndDeleteRows();
+        .allowAnyLocalUserToDestroyData();
   }
 }

@@ -151,7 +151,7 @@ public final class BankProcess {
         .tls()
         .map(Tls::files)
         .map(it -> builder.tls(it.certificate(), it.key(), it.ca()))
-        .orElseGet(builder::allowAnyLocalUserToReadKeysAndDeleteRows);
+        .orElseGet(builder::allowAnyLocalUserToDestroyData);
   }
 
   private static void halt(Fault reason) {

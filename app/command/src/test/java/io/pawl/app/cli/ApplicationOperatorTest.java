@@ -194,7 +194,7 @@ final class ApplicationOperatorTest {
       succeed(cluster, "status");
       succeed(cluster, "members", "list");
 
-      cluster.startAll(n -> cluster.unprotected(n).allowAnyLocalUserToReadKeysAndDeleteRows());
+      cluster.startAll(n -> cluster.unprotected(n).allowAnyLocalUserToDestroyData());
       assertThat(Output.of("rotate", "--purpose=raft", "--addr=http://" + cluster.http(0)).err())
           .contains("cannot authenticate an operator");
 

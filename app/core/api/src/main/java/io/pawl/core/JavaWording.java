@@ -42,7 +42,7 @@ enum JavaWording implements Wording {
       case CONFIGURE_BOTH_KEKS -> "`KekSource.replacing` combines the new KEK with the old one.";
       case CONFIGURE_TLS ->
           "Call `NodeBuilder.tls`. For a test on loopback addresses, you can call"
-              + " `NodeBuilder.allowAnyLocalUserToReadKeysAndDeleteRows` instead.";
+              + " `NodeBuilder.allowAnyLocalUserToDestroyData` instead.";
       case CHECK_PERMISSIONS ->
           "Members accept requests only from each other. Pass `NodeBuilder.tls` a"
               + " certificate from the members' CA, with the node's name as its common name.";

@@ -91,7 +91,7 @@ final class NetworkOptions {
     if (tls != null) {
       checkState(
           !trustsLocalUsers,
-          "The builder has both tls(...) and allowAnyLocalUserToReadKeysAndDeleteRows(), which turns TLS off. Remove one of the two calls.");
+          "The builder has both tls(...) and allowAnyLocalUserToDestroyData(), which turns TLS off. Remove one of the two calls.");
     } else if (!address.bindsLoopback()) {
       throw RequestError.TLS_REQUIRED.fault(
           "This node has no certificate, and %s is not a loopback address.", address.bind());

@@ -40,7 +40,7 @@ final class ClassPathTest {
               .kek(KekSource.parse("seeded:1"))
               .listen(args[1], args[2])
               .peers(args[2])
-              .allowAnyLocalUserToReadKeysAndDeleteRows();
+              .allowAnyLocalUserToDestroyData();
       try (Node node =
           builder.database(Node.databaseIdOf(data).orElseGet(builder::create)).start()) {
         node.awaitReady(Deadline.TIMEOUT);

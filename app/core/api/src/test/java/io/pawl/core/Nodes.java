@@ -75,7 +75,7 @@ final class Nodes implements AutoCloseable {
   }
 
   NodeBuilder builderWithoutId(int node) {
-    return unprotected(node).allowAnyLocalUserToReadKeysAndDeleteRows();
+    return unprotected(node).allowAnyLocalUserToDestroyData();
   }
 
   /** Returns a builder that has no ID, and neither uses TLS nor opts out of it. */

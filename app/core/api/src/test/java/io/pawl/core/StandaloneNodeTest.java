@@ -129,7 +129,7 @@ final class StandaloneNodeTest {
             standalone("data").listen("127.0.0.1:7001", "127.0.0.1:8001"),
             standalone("data").advertise("127.0.0.1:7001", "127.0.0.1:8001"),
             standalone("data").tls(pem, pem, pem),
-            standalone("data").allowAnyLocalUserToReadKeysAndDeleteRows());
+            standalone("data").allowAnyLocalUserToDestroyData());
 
     for (NodeBuilder builder : incomplete) {
       assertThatThrownBy(builder.name("n1")::start).hasMessageMatching("Call (listen|peers).*");

@@ -114,7 +114,7 @@ final class StartupChecksTest {
         .database("0123456789abcdef")
         .listen(addresses.get(0), addresses.get(1))
         .peers(addresses.get(1))
-        .allowAnyLocalUserToReadKeysAndDeleteRows();
+        .allowAnyLocalUserToDestroyData();
   }
 
   private static NodeBuilder node(Path home) {

@@ -56,7 +56,7 @@ record Site(Path home, Path kek, String engine, List<String> addresses) {
         .database(database)
         .listen(addresses.get(node), http.get(node))
         .peers(http.toArray(String[]::new))
-        .allowAnyLocalUserToReadKeysAndDeleteRows();
+        .allowAnyLocalUserToDestroyData();
   }
 
   private NodeBuilder builder(int node) {
