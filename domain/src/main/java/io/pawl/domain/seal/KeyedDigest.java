@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.seal;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.wire.ByteWriter;
@@ -21,7 +19,7 @@ import java.util.Optional;
  * The MAC's key is derived from a raft key with HKDF-Extract and the salt {@code pawl.digest.v1}.
  */
 public final class KeyedDigest {
-  private static final byte[] KEY_SALT = "pawl.digest.v1".getBytes(US_ASCII);
+  private static final Bytes KEY_SALT = Bytes.utf8("pawl.digest.v1");
 
   private KeyedDigest() {}
 

@@ -11,6 +11,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.wire.Bytes;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +24,16 @@ public final class Keystore implements AutoCloseable {
   private final Map<DekId, Dek> keys = new ConcurrentSkipListMap<>();
   private volatile boolean closed;
 
-  /** An unwrapped key and its binding. */
-  record Dek(KeyBinding binding, SecretBytes secret) {
+  /**
+   * An unwrapped key and its binding.
+   *
+   * @param macs by label. They are dropped together with the key
+   */
+  record Dek(KeyBinding binding, SecretBytes secret, Map<Bytes, HashFunction> macs) {
+    Dek(KeyBinding binding, SecretBytes secret) {
+      this(binding, secret, new ConcurrentSkipListMap<>());
+    }
+
     /**
      * Returns a copy of the key, which the caller must zero.
      *
@@ -38,15 +47,20 @@ public final class Keystore implements AutoCloseable {
      * Returns HMAC-SHA-256 under a subkey, which HKDF-Extract derives from this key and a label.
      * Each use of a MAC has a label of its own, so that a tag is valid for only one of them.
      */
-    HashFunction mac(byte[] label) {
+    HashFunction deriveMac(Bytes label) {
       byte[] key = toArray();
-      byte[] subkey = Hashing.hmacSha256(label).hashBytes(key).asBytes();
+      byte[] subkey = Hashing.hmacSha256(label.toArray()).hashBytes(key).asBytes();
       try {
         return Hashing.hmacSha256(subkey);
       } finally {
         Arrays.fill(key, (byte) 0);
         Arrays.fill(subkey, (byte) 0);
       }
+    }
+
+    /** Like {@link #deriveMac}, for a constant label. Deriving costs more than a short MAC does. */
+    HashFunction mac(Bytes label) {
+      return macs.computeIfAbsent(label, this::deriveMac);
     }
   }
 
