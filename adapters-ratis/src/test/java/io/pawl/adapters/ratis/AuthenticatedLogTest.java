@@ -11,10 +11,7 @@ import io.pawl.adapters.ratis.patches.RatisPatches;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -27,18 +24,7 @@ final class AuthenticatedLogTest {
 
   private final FakeCipher cipher = new FakeCipher();
   private final AuthenticatedLog log = new AuthenticatedLog(GROUP, cipher, () -> false);
-  private final TransactionContext proposed =
-      TransactionContext.newBuilder()
-          .setStateMachine(new BaseStateMachine())
-          .setClientRequest(
-              RaftClientRequest.newBuilder()
-                  .setClientId(ClientId.randomId())
-                  .setServerId(RaftPeerId.valueOf("n1"))
-                  .setGroupId(GROUP)
-                  .setType(RaftClientRequest.writeRequestType())
-                  .build())
-          .setLogData(DATA)
-          .build();
+  private final TransactionContext proposed = LinkedHistory.proposed(DATA);
   private final TransactionContext appending =
       RatisPatches.storingAs(
           proposed, entry -> log.withMac(entry, Link.NONE, cipher.mac(List.of())));

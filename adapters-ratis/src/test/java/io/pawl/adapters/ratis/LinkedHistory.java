@@ -29,6 +29,21 @@ record LinkedHistory(List<LogEntryProto> entries, long term, Link next) {
   private static final RaftGroupId GROUP = TestCluster.GROUP;
   private static final FakeCipher CIPHER = new FakeCipher();
 
+  /** Returns a client's write as the leader holds it before appending it. */
+  static TransactionContext proposed(ByteString data) {
+    return TransactionContext.newBuilder()
+        .setStateMachine(new BaseStateMachine())
+        .setClientRequest(
+            RaftClientRequest.newBuilder()
+                .setClientId(ClientId.randomId())
+                .setServerId(RaftPeerId.valueOf("n1"))
+                .setGroupId(GROUP)
+                .setType(RaftClientRequest.writeRequestType())
+                .build())
+        .setLogData(data)
+        .build();
+  }
+
   /** Starts a term, with these members. */
   LinkedHistory elect(long newTerm, String... members) {
     RaftConfigurationProto.Builder configuration = RaftConfigurationProto.newBuilder();
@@ -48,18 +63,7 @@ record LinkedHistory(List<LogEntryProto> entries, long term, Link next) {
   LinkedHistory write(long number) {
     List<Proposal> proposals = List.of(TestCluster.proposal(number));
     byte[] data = Proposal.encode(proposals).toArray();
-    TransactionContext transaction =
-        TransactionContext.newBuilder()
-            .setStateMachine(new BaseStateMachine())
-            .setClientRequest(
-                RaftClientRequest.newBuilder()
-                    .setClientId(ClientId.randomId())
-                    .setServerId(RaftPeerId.valueOf("n1"))
-                    .setGroupId(GROUP)
-                    .setType(RaftClientRequest.writeRequestType())
-                    .build())
-            .setLogData(ByteString.copyFrom(data))
-            .build();
+    TransactionContext transaction = proposed(ByteString.copyFrom(data));
     LogEntryProto entry =
         new AuthenticatedLog(GROUP, CIPHER, () -> false)
             .withMac(transaction.initLogEntry(term, entries.size()), next, CIPHER.mac(proposals));
