@@ -82,7 +82,7 @@ final class FileCipher {
    * Returns a stream that decrypts the given one. Every byte that it returns is authentic, but the
    * plaintext is known to be complete only once the end of the stream has been read.
    *
-   * <p>The stream throws {@link IOException} if the ciphertext is not authentic, and passes on any
+   * <p>The stream throws {@link IOException} if the ciphertext is not authentic, and propagates any
    * exception of its source.
    */
   InputStream decrypt(InputStream ciphertext) {
