@@ -59,6 +59,7 @@ final class Pager {
   byte[] read(PageRef ref) {
     byte[] page = cache.getIfPresent(ref);
     if (page == null) {
+      StackReserve.LARGE.require(); // This may be an application's thread.
       page = readFromEngine(ref);
       cache.put(ref, page);
     }
@@ -77,7 +78,6 @@ final class Pager {
    * @throws Fault {@code STORE_CORRUPTED} unless the engine has exactly the page that was written
    */
   byte[] readFromEngine(PageRef ref) {
-    StackReserve.LARGE.require(); // This may be an application's thread.
     Bytes name = nameOf(ref.id());
     byte[] ciphertext = engine.get(name).orElseThrow(() -> corrupt(ref, "is missing")).toArray();
     if (ciphertext.length < PageCipher.TAG_BYTES || !PageRef.to(ref.id(), ciphertext).equals(ref)) {
