@@ -24,6 +24,7 @@ import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.replica.BackgroundTasks;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.cluster.DivergenceCheck;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.commit.ApplicationRows;
@@ -171,8 +172,9 @@ public final class MemberAssembly {
         .start(threads, scrubThread, settings.limits().scrubInterval());
 
     Member self = settings.self(identity.id());
+    DivergenceCheck divergence = new DivergenceCheck(replica.consensus().cluster());
     return new RunningMember(
-        self, replica, served, admission, monitor, backups, failure, resources);
+        self, replica, served, admission, monitor, backups, divergence, failure, resources);
   }
 
   private Replica.Settings replicaSettings(

@@ -5,6 +5,7 @@ import io.pawl.core.internal.node.monitor.MemberMonitor;
 import io.pawl.core.internal.node.peers.ServedMember;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.cluster.ClusterView;
+import io.pawl.core.internal.replica.cluster.DivergenceCheck;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.RunningLog;
@@ -27,6 +28,7 @@ public record RunningMember(
     Admission admission,
     MemberMonitor monitor,
     MemberBackups backups,
+    DivergenceCheck divergence,
     CompletableFuture<Fault> failure,
     ResourceStack resources)
     implements AutoCloseable {
@@ -46,7 +48,7 @@ public record RunningMember(
 
   /** Returns a fault if this member's state has diverged from that of the others. */
   public Optional<Fault> checkDivergence() {
-    return cluster().compareDigests(replica.applier().applied().index()).join();
+    return divergence.compareAfter(replica.applier().applied().index()).join();
   }
 
   private ClusterView cluster() {

@@ -20,9 +20,7 @@ import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Peers;
 import io.pawl.ports.peers.Report;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -174,39 +172,8 @@ public record ClusterView(
     return member;
   }
 
-  /**
-   * Compares the members' digests after a log entry. They can only differ through a fault, such as
-   * a flipped bit in memory.
-   *
-   * @return why this member must halt: it differs from a majority, or every member responded and no
-   *     majority agrees. An unreachable member never causes a halt
-   */
-  public CompletableFuture<Optional<Fault>> compareDigests(long index) {
-    return all(
-            membership.members(),
-            member -> peers.digest(member, index).exceptionally(down -> Optional.empty()))
-        .thenApply(responses -> divergence(index, responses));
-  }
-
-  private Optional<Fault> divergence(long index, List<Optional<Long>> responses) {
-    Map<Long, Long> counts =
-        responses.stream()
-            .flatMap(Optional::stream)
-            .collect(Collectors.groupingBy(digest -> digest, Collectors.counting()));
-    long most = counts.isEmpty() ? 0 : Collections.max(counts.values());
-    boolean diverges =
-        2 * most > responses.size()
-            ? digests.apply(index).filter(own -> counts.getOrDefault(own, most) < most).isPresent()
-            : !responses.isEmpty() && responses.stream().allMatch(Optional::isPresent);
-    String detail =
-        "This member has diverged: after entry %s, the members have %s different states.";
-    return diverges
-        ? Optional.of(ClusterError.HISTORY_DIVERGED.fault(detail.formatted(index, counts.size())))
-        : Optional.empty();
-  }
-
   /** Queries the members in parallel, and returns the responses in the same order. */
-  private static <M, T> CompletableFuture<List<T>> all(
+  static <M, T> CompletableFuture<List<T>> all(
       List<M> members, Function<M, CompletableFuture<T>> query) {
     CompletableFuture<ImmutableList.Builder<T>> all = completedFuture(ImmutableList.builder());
     for (M member : members) {

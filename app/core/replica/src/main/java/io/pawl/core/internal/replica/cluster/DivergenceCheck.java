@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.cluster;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Fault;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * Compares the members' digests after a log entry. They can only differ through a fault, such as a
+ * flipped bit in memory. Thread-safe.
+ */
+public final class DivergenceCheck {
+  private final ClusterView cluster;
+
+  /** The last entry after which all members had the same digest. */
+  private volatile long agreedIndex = -1;
+
+  public DivergenceCheck(ClusterView cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * Asks every member for its digest, unless all have already agreed on this entry. An idle cluster
+   * therefore sends no requests.
+   *
+   * @return why this member must halt: it differs from a majority, or every member responded and no
+   *     majority agrees. An unreachable member never causes a halt
+   */
+  public CompletableFuture<Optional<Fault>> compareAfter(long index) {
+    if (index == agreedIndex) {
+      return completedFuture(Optional.empty());
+    }
+    return ClusterView.all(
+            cluster.membership().members(),
+            member -> cluster.peers().digest(member, index).exceptionally(down -> Optional.empty()))
+        .thenApply(responses -> judge(index, responses));
+  }
+
+  private Optional<Fault> judge(long index, List<Optional<Long>> responses) {
+    Map<Long, Long> counts =
+        responses.stream()
+            .flatMap(Optional::stream)
+            .collect(Collectors.groupingBy(digest -> digest, Collectors.counting()));
+    long most = counts.isEmpty() ? 0 : Collections.max(counts.values());
+    boolean haveAllResponded =
+        !responses.isEmpty() && responses.stream().allMatch(Optional::isPresent);
+    Optional<Long> own = cluster.digests().apply(index);
+    boolean diverges =
+        2 * most > responses.size()
+            ? own.filter(it -> counts.getOrDefault(it, most) < most).isPresent()
+            : haveAllResponded;
+    if (diverges) {
+      return Optional.of(
+          ClusterError.HISTORY_DIVERGED.fault(
+              "This member has diverged: after entry %s, the members have %s different states.",
+              index, counts.size()));
+    }
+    if (haveAllResponded && counts.size() == 1) {
+      agreedIndex = index;
+    }
+    return Optional.empty();
+  }
+}
