@@ -14,6 +14,9 @@ MODULE = "app/bench/embedded"
 JAVA = Path(os.environ["JAVA_HOME"], "bin/java") if "JAVA_HOME" in os.environ else "java"
 JAVA_OPTIONS = ["-Dlogback.configurationFile=pawl-logback.xml", *os.environ.get("PAWL_JAVA_OPTS", "").split()]
 
+# Otherwise, glibc retains more of the native memory that a process has freed.
+ENVIRONMENT = {**os.environ, "MALLOC_ARENA_MAX": "2"}
+
 STANDALONE = MEMBERS[:1]
 
 # YCSB's properties for records with one field of 100 bytes, which are all equally likely to be used.
@@ -69,7 +72,7 @@ class Instances(Cluster):
     def spawn_instance(self, member, command):
         with self.path(member, ".out").open("a") as errors:
             self.processes[member] = subprocess.Popen(
-                command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors, text=True
+                command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors, text=True, env=ENVIRONMENT
             )
 
     def ask(self, member, *command):
@@ -155,6 +158,12 @@ class Pawl(Instances):
             "key": f"certs/{member}.key",
             "ca": MEMBERS_CA,
         }
+
+
+class PawlWithSmallHeap(Pawl):
+    """Its cache is too small for all of YCSB's records."""
+
+    java_options = ["-Xmx320m"]
 
 
 class Library(Instances):

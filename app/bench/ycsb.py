@@ -4,7 +4,7 @@ import os
 import time
 from functools import partial
 
-from application import STANDALONE, Etcd, Ignite, Library, Pawl
+from application import STANDALONE, Etcd, Ignite, Library, Pawl, PawlWithSmallHeap
 from clusters import running
 from report import Table
 from script import progress, seconds_of
@@ -14,6 +14,10 @@ RECORDS = 100_000
 THREADS = 32
 WARM_UP_RUN_SECONDS = 3
 IDLE_SECONDS = 15
+
+# Pawl still deletes the results of its last writes a minute after them, and is idle only then.
+AFTERMATH_SECONDS = 90
+
 CPUS = len(os.sched_getaffinity(0))
 
 # STALE is C with reads that need no quorum. E comes last, because it adds records.
@@ -23,6 +27,7 @@ SCANS = "E"
 # Pawl comes first, so that the ratios are Pawl's.
 THREE_MEMBERS = {
     "pawl": Pawl,
+    "pawl-small-heap": partial(PawlWithSmallHeap, "Pawl, 320 MB"),
     "ignite": partial(Ignite, "Ignite"),
     "ignite-defaults": partial(Ignite, "Ignite, defaults", defaults=True),
     "ignite-sql": partial(Ignite, "Ignite, SQL", sql=True),
@@ -99,6 +104,7 @@ class Comparison:
 
     def measure_idle_cpu(self):
         systems = self.systems_with_costs()
+        time.sleep(AFTERMATH_SECONDS)
         settle(self.systems)
         for _ in range(self.arguments.runs):
             before = [system.cpu_seconds() for system in systems]
