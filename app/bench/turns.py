@@ -4,22 +4,19 @@ import time
 
 from script import progress
 
-# The share of one CPU below which the clusters count as idle, and how long to wait for that.
+# The share of one CPU below which a cluster counts as idle, and how long to wait for that.
 IDLE_CPU = 0.3
 MAX_SETTLE_SECONDS = 60
 
 
 def settle(clusters):
     """Waits for background work, such as a compaction, so that no run pays for another's."""
-
-    def cpu_seconds():
-        return sum(cluster.cpu_seconds() for cluster in clusters)
-
     interval = 0.5
     for _ in range(int(MAX_SETTLE_SECONDS / interval)):
-        before = cpu_seconds()
+        before = [cluster.cpu_seconds() for cluster in clusters]
         time.sleep(interval)
-        if cpu_seconds() - before < IDLE_CPU * interval:
+        used = [cluster.cpu_seconds() - earlier for cluster, earlier in zip(clusters, before)]
+        if max(used) < IDLE_CPU * interval:
             return
     progress("The clusters are still busy. Measuring anyway.")
 
