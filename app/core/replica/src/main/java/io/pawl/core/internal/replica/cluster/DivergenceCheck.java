@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 public final class DivergenceCheck {
   private final ClusterView cluster;
 
-  /** The last entry after which all members had the same digest. */
+  /** The last entry after which every member had the same digest as this one. */
   private volatile long agreedIndex = -1;
 
   public DivergenceCheck(ClusterView cluster) {
@@ -62,7 +62,7 @@ public final class DivergenceCheck {
               "This member has diverged: after entry %s, the members have %s different states.",
               index, counts.size()));
     }
-    if (haveAllResponded && counts.size() == 1) {
+    if (haveAllResponded && responses.stream().allMatch(own::equals)) {
       agreedIndex = index;
     }
     return Optional.empty();

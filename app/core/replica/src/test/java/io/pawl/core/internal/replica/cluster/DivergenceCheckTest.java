@@ -49,6 +49,21 @@ final class DivergenceCheckTest {
     assertThat(check.compareAfter(1).join()).isPresent();
   }
 
+  /** A node that is still joining is not among the members that it asks. */
+  @Test
+  void an_entry_is_compared_again_if_only_the_others_have_agreed() {
+    DivergenceCheck joining =
+        new DivergenceCheck(
+            new ClusterView(
+                member.log, member.log, peers, peers.n1::status, any -> Optional.of(2L)));
+    setDigests(1L, 1L, 1L);
+    assertThat(joining.compareAfter(1).join()).isEmpty();
+
+    setDigests(2L, 1L, 1L);
+
+    assertThat(joining.compareAfter(1).join()).isPresent();
+  }
+
   @Test
   void once_all_members_agree_they_are_asked_only_about_a_later_entry() {
     setDigests(1L, 1L, 1L);
