@@ -41,7 +41,6 @@ public final class Application {
     this.bulk = pawl.map(Bulk::new);
   }
 
-  @SuppressWarnings("CatchAndPrintStackTrace") // The script shows the standard error.
   public static void main(String[] args) {
     PrintWriter out = new PrintWriter(System.out, /* autoFlush= */ true, UTF_8);
     System.setOut(System.err); // Ignite logs there.
@@ -55,9 +54,14 @@ public final class Application {
       }
       System.exit(0);
     } catch (Exception | Error e) {
-      e.printStackTrace();
-      System.exit(1);
+      exit(e);
     }
+  }
+
+  /** Ends the process, even if the store hangs. The script shows the standard error. */
+  static void exit(Throwable failure) {
+    failure.printStackTrace();
+    Runtime.getRuntime().halt(1);
   }
 
   static Store open(String system, Settings settings) throws Exception {

@@ -27,7 +27,10 @@ final class H2Store implements Store {
   H2Store(Settings settings) throws IOException {
     Path file = Files.createDirectories(settings.path("data")).resolve("records.mv");
     MVStore.Builder builder =
-        new MVStore.Builder().fileName(file.toString()).encryptionKey("benchmark".toCharArray());
+        new MVStore.Builder()
+            .fileName(file.toString())
+            .encryptionKey("benchmark".toCharArray())
+            .backgroundExceptionHandler((thread, failure) -> Application.exit(failure));
     store = (settings.keepsDefaults() ? builder : builder.cacheSize(Settings.CACHE_MB)).open();
     records =
         store.openMap(
