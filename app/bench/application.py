@@ -54,10 +54,11 @@ class Result(NamedTuple):
 class Instances(Cluster):
     """Runs an instance of the application for each member, and calls that member through it."""
 
-    java_options = ["-Xmx512m"]
+    java_options = []
 
-    def __init__(self, name, members=MEMBERS, checkout=CHECKOUT, **settings):
+    def __init__(self, name, members=MEMBERS, checkout=CHECKOUT, heap_mb=512, **settings):
         super().__init__(name, members)
+        self.heap_mb = heap_mb
         self.class_path = class_path_on(checkout)
         self.settings = settings
         self.records = 0
@@ -65,7 +66,8 @@ class Instances(Cluster):
 
     def command(self, argument, member, **settings):
         settings = {"name": member, "data": self.path(member), **self.settings, **settings}
-        command = [JAVA, *self.java_options, *JAVA_OPTIONS, f"-Djava.io.tmpdir={self.directory}"]
+        command = [JAVA, f"-Xmx{self.heap_mb}m", *self.java_options, *JAVA_OPTIONS]
+        command += [f"-Djava.io.tmpdir={self.directory}"]
         command += [f"-D{key}={value}" for key, value in settings.items()]
         return [*command, "-cp", self.class_path, "io.pawl.app.bench.embedded.Application", argument]
 
@@ -160,12 +162,6 @@ class Pawl(Instances):
         }
 
 
-class PawlWithSmallHeap(Pawl):
-    """Its cache is too small for all of YCSB's records."""
-
-    java_options = ["-Xmx320m"]
-
-
 class Library(Instances):
     """H2 or SQLCipher, in one process."""
 
@@ -198,11 +194,13 @@ class Ignite(Instances):
     PASSWORD = "benchmark"
 
     java_options = [
-        "-Xmx256m",
         "-Djava.net.preferIPv4Stack=true",
         "-DIGNITE_UPDATE_NOTIFIER=false",
         *(f"--add-opens={package}=ALL-UNNAMED" for package in OPENED_PACKAGES),
     ]
+
+    def __init__(self, name, **settings):
+        super().__init__(name, heap_mb=256, **settings)
 
     def start(self):
         require("openssl", "Install OpenSSL 3.")

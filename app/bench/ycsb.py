@@ -4,7 +4,7 @@ import os
 import time
 from functools import partial
 
-from application import STANDALONE, Etcd, Ignite, Library, Pawl, PawlWithSmallHeap
+from application import STANDALONE, Etcd, Ignite, Library, Pawl
 from clusters import running
 from report import Table
 from script import progress, seconds_of
@@ -27,7 +27,7 @@ SCANS = "E"
 # Pawl comes first, so that the ratios are Pawl's.
 THREE_MEMBERS = {
     "pawl": Pawl,
-    "pawl-small-heap": partial(PawlWithSmallHeap, "Pawl, 320 MB"),
+    "pawl-small-heap": partial(Pawl, "Pawl, 320 MB", heap_mb=320),
     "ignite": partial(Ignite, "Ignite"),
     "ignite-defaults": partial(Ignite, "Ignite, defaults", defaults=True),
     "ignite-sql": partial(Ignite, "Ignite, SQL", sql=True),
@@ -40,7 +40,8 @@ ONE_NODE = {
     "sqlcipher-readers": partial(Library, "SQLCipher, readers", "sqlcipher", readers=CPUS),
     "sqlcipher-defaults": partial(Library, "SQLCipher, defaults", "sqlcipher", defaults=True),
     "h2": partial(Library, "H2", "h2"),
-    "h2-defaults": partial(Library, "H2, defaults", "h2", defaults=True),
+    # With 512 MB, the changes that it has yet to save exhaust its heap.
+    "h2-defaults": partial(Library, "H2, defaults", "h2", defaults=True, heap_mb=2048),
 }
 SYSTEMS = list({**THREE_MEMBERS, **ONE_NODE})
 
