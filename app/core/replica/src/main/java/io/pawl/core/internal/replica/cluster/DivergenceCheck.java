@@ -27,8 +27,8 @@ public final class DivergenceCheck {
   }
 
   /**
-   * Asks every member for its digest, unless all have already agreed on this entry. An idle cluster
-   * therefore sends no requests.
+   * Asks every member for its digest, unless all have already agreed on this entry. That spares an
+   * idle cluster the requests.
    *
    * @return why this member must halt: it differs from a majority, or every member responded and no
    *     majority agrees. An unreachable member never causes a halt
