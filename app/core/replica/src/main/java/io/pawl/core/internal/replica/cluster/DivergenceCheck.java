@@ -13,8 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Compares the members' digests after a log entry. They can only differ through a fault, such as a
- * flipped bit in memory. Thread-safe.
+ * Finds out whether this member's state differs from that of the others. Thread-safe.
+ *
+ * <p>Each member keeps a <em>digest</em>, a keyed hash that stands for its state after a log entry.
+ * All members apply the same entries, so their digests can only differ through a fault, such as a
+ * flipped bit in memory.
  */
 public final class DivergenceCheck {
   private final ClusterView cluster;
