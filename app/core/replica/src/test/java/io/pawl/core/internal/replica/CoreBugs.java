@@ -25,9 +25,13 @@ public final class CoreBugs {
   public static final Patch ACCEPTED_CLONE =
       Patch.of("WriterRegistry", "new Cloned(row)", "new Replayed(row)");
 
-  /** A function reads the current version of each row, instead of the one in its state. */
+  /** A lookup reads the current version of its row, instead of the one in its function's state. */
   public static final Patch MIXED_STATES =
       Patch.of("Readers", "read(() -> view.find(key))", "read(() -> store.view().find(key))");
+
+  /** Each scan reads the current rows, instead of those in its function's state. */
+  public static final Patch MIXED_SCANS =
+      Patch.of("Readers", "view.rows(range, direction)", "store.view().rows(range, direction)");
 
   /** A commit does not check its reads, so transactions overwrite each other's updates. */
   public static final Patch LOST_UPDATES = Patch.of("Commit", "read.holdsIn(tx)", "true");

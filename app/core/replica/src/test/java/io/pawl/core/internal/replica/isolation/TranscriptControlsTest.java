@@ -75,11 +75,7 @@ final class TranscriptControlsTest {
             "read-skew.txt"),
         argumentSet(
             "a scan finds rows that are newer than its state",
-            CoreBugs.MIXED_STATES.and(
-                Patch.of(
-                    "Readers",
-                    "view.rows(range, direction)",
-                    "store.view().rows(range, direction)")),
+            CoreBugs.MIXED_SCANS,
             "phantom-read.txt"),
         argumentSet(
             "a transaction skips its read barrier",
