@@ -251,7 +251,8 @@ final class MvStore implements WriterRegistryStore {
 
   /** Translates an exception. {@code action} completes the sentence "MVStore could not ...". */
   static Fault fault(String action, MVStoreException e) {
-    if (Throwables.getRootCause(e) instanceof ChecksummedFile.MismatchException mismatch) {
+    Throwable root = Throwables.getRootCause(e);
+    if (root instanceof ChecksummedFile.MismatchException mismatch) {
       return StoreError.STORE_CORRUPTED.fault(
           e, "MVStore could not %s: %s", action, mismatch.getMessage());
     }
@@ -265,6 +266,8 @@ final class MvStore implements WriterRegistryStore {
           case DataUtils.ERROR_UNSUPPORTED_FORMAT -> StoreError.STORE_UNSUPPORTED;
           default -> StoreError.STORE_CORRUPTED;
         };
-    return new Fault(sentinel, "MVStore could not " + action + ": " + e.getMessage(), e);
+    // MVStore's own message lacks the operating system's reason, such as a full disk.
+    String reason = root instanceof IOException ? ": " + root : "";
+    return sentinel.fault(e, "MVStore could not %s: %s%s", action, e.getMessage(), reason);
   }
 }
