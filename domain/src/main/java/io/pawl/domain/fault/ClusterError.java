@@ -10,9 +10,9 @@ public enum ClusterError implements Sentinel {
   NOT_INITIALIZED(
       Kind.NOT_SERVING,
       "This node does not belong to a cluster yet.",
-      "If the node has had data, check the path and the volume of its data directory. Create"
-          + " a database only if there is none yet. To do that, run `pawl database create` or call"
-          + " `NodeBuilder.create`, on one node."),
+      "If the node has had data, check the path and the volume of its data directory. If a"
+          + " restore was interrupted, repeat it. Create a database only if there is none yet. To"
+          + " do that, run `pawl database create` or call `NodeBuilder.create`, on one node."),
   ALREADY_INITIALIZED(
       Kind.CONFLICT,
       "The cluster is already initialized.",

@@ -8,7 +8,11 @@ import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.settings.Dependencies;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Faults;
+import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.kek.Kek;
@@ -37,8 +41,16 @@ public record NewDatabase(Dependencies dependencies, NodeSettings settings) {
 
   public DatabaseId restore(Path backup) {
     Path file = readableFile(backup);
-
-    return write(members -> members.fromBackup(file));
+    try {
+      return write(members -> members.fromBackup(file));
+    } catch (Fault fault) {
+      // The usual remedy is to restart the node, which would find no database.
+      throw fault.sentinel().isAnyOf(StoreError.STORE_UNAVAILABLE, LogError.LOG_FAILED)
+          ? Faults.withRemedy(
+              fault,
+              "Check the disk, its free space and the file permissions, then repeat the restore.")
+          : fault;
+    }
   }
 
   /** Resolves links, because backups are opened without following them. */
