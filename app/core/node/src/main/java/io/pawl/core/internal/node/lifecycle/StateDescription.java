@@ -68,7 +68,7 @@ record StateDescription(NodeState state, Repairs repairs) {
 
   private String progressOf(MemberIdentity self, Fault refusal) {
     return refusal.sentinel() == LogError.MEMBERS_CHANGING
-        ? "Waiting for the leader to add this node. If this node receives no data, check that the members can reach its Raft address, %s, and whether the leader's log shows that it is stuck adding another node."
+        ? "Waiting for the leader to add this node. If this node receives no data, check that the members can reach its Raft address, %s. Also check the leader's log, because the leader may be stuck adding another node."
             .formatted(self.listen())
         : requireNonNull(refusal.getMessage());
   }
