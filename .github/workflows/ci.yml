@@ -17,10 +17,6 @@ jobs:
   verify:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 25]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -28,20 +24,22 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - run: app/pawl demo
       - run: mvn -B -ntp verify
 
   all:
-    # The image includes Maven.
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
         # The default steps, and those that a release also requires, except deployment.
-        arguments: ["", long_tests, getting_started cards runbook upgrade javadoc property engine kills release jdk_25]
+        arguments: ["", long_tests, getting_started cards runbook upgrade javadoc property engine kills release]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -51,7 +49,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
