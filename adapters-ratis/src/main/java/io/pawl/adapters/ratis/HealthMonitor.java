@@ -80,7 +80,7 @@ final class HealthMonitor implements AutoCloseable {
             stateMachine.notifyLogFailed(e, /* failedEntry= */ null);
           }
         };
-    var unused = threads.repeat(thread, interval, interval, guarded);
+    var _ = threads.repeat(thread, interval, interval, guarded);
   }
 
   /** Returns why this member can neither serve nor lead, if its disk is slow. */
@@ -152,7 +152,7 @@ final class HealthMonitor implements AutoCloseable {
       LOG.warn(
           "Transferring leadership, because these members cannot connect to this one: {}. Check the firewall and the advertised address.",
           partitioned);
-      var unused = local.transferLeadership(partitioned);
+      var _ = local.transferLeadership(partitioned);
     }
   }
 

@@ -84,7 +84,7 @@ final class ReadBarrier {
       CompletableFuture<Boolean> sent = round;
       CompletableFuture<Long> index = Requests.start(readIndex);
       if (!index.isDone()) {
-        var unused =
+        var _ =
             index.whenComplete(
                 (value, failure) -> {
                   // Serve this round first. Its callers often read again at once, and can then

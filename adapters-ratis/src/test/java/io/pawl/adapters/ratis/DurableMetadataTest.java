@@ -88,7 +88,6 @@ final class DurableMetadataTest {
     }
   }
 
-  /** Ratis' candidate can be overtaken between choosing its term and writing it. */
   /** Ratis stores a configuration when it delivers the entry, which a restart skips. */
   @Test
   void a_member_that_has_lost_its_configuration_file_writes_it_at_startup() throws IOException {
@@ -165,10 +164,10 @@ final class DurableMetadataTest {
       StoredLog log =
           new StoredLog(follower.division().getRaftStorage().getStorageDir().getRoot().toPath());
 
-      var unused = leader.install(chunkWithConfiguration(/* isLast= */ false));
+      var _ = leader.install(chunkWithConfiguration(/* isLast= */ false));
       assertThat(log.readConfiguration()).isEmpty();
 
-      unused = leader.install(chunkWithConfiguration(/* isLast= */ true));
+      var _ = leader.install(chunkWithConfiguration(/* isLast= */ true));
       assertThat(log.readConfiguration()).isPresent();
       assertThat(follower.division().getRaftConf().getCurrentPeers()).hasSize(3);
     }
@@ -181,7 +180,7 @@ final class DurableMetadataTest {
       leaders.send(entries(NEW_TERM, 0, 0));
       leaders.acknowledgement();
 
-      var unused = leaders.install(chunkWithConfiguration(/* isLast= */ true));
+      var _ = leaders.install(chunkWithConfiguration(/* isLast= */ true));
 
       assertThat(follower.division().getRaftConf().getCurrentPeers()).isEmpty();
     }

@@ -47,8 +47,7 @@ final class ElectionsTest {
           };
       await(
           () -> {
-            var unused =
-                first.join(new Applicant(cluster.member("n2"), ClusterVersion.INITIAL, false));
+            var _ = first.join(new Applicant(cluster.member("n2"), ClusterVersion.INITIAL, false));
             return first.members().size() == 2;
           });
       await(() -> hasFinalConfiguration(first) && first.status().role() != MemberRole.LEADER);

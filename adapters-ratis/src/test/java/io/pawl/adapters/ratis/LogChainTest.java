@@ -82,7 +82,7 @@ final class LogChainTest {
     cluster.start("n1");
     cluster.append(1);
     Command upgrade = new Upgrade(ClusterVersion.SUPPORTED, List.of(cluster.member("n1").id()));
-    var unused = cluster.log("n1").propose(new Proposal(new RequestId(0, 0, 2), upgrade)).join();
+    var _ = cluster.log("n1").propose(new Proposal(new RequestId(0, 0, 2), upgrade)).join();
     assertThat(lastLink("n1")).isEqualTo(Link.NONE);
 
     cluster.append(3);
@@ -168,7 +168,7 @@ final class LogChainTest {
     try (LeaderConnection leader = connect()) {
       var chunks = snapshotChunks(LEADER_TERM, TermIndex.valueOf(200, 5));
       leader.installAll(chunks.subList(0, chunks.size() - 1));
-      leader.sendChunk(chunks.get(chunks.size() - 1));
+      leader.sendChunk(chunks.getLast());
       assertThat(leader.failure()).hasMessageContaining("different histories");
     }
 

@@ -65,7 +65,7 @@ final class LogLimitTest {
     SnapshotDirectory snapshots = new SnapshotDirectory(StoredLog.of(settings.files()).directory());
     Files.createDirectories(snapshots.path());
     MemoryApplier applier = new MemoryApplier();
-    var unused = applier.apply(new Applier.Entry(new LogPosition(1, 5), List.of()));
+    var _ = applier.apply(new Applier.Entry(new LogPosition(1, 5), List.of()));
     try (Snapshotter snapshotter = new Snapshotter(settings, applier, snapshots, recently -> 0)) {
       long written = snapshotter.write().index();
 

@@ -135,10 +135,9 @@ final class ReadBarrierTest {
     CompletableFuture<Boolean> read = new CompletableFuture<>();
     follower.appliedIndex().completeAt(7, read);
     MemoryApplier ahead = new MemoryApplier();
-    var unused =
-        ahead.apply(new Applier.Entry(new LogPosition(1, 7), List.of(TestCluster.proposal(1))));
+    var _ = ahead.apply(new Applier.Entry(new LogPosition(1, 7), List.of(TestCluster.proposal(1))));
     Files.createDirectories(directory.resolve("n1"));
-    var unusedPosition = machine(directory, ahead).snapshotter().write();
+    var _ = machine(directory, ahead).snapshotter().write();
     assertThat(read).isNotDone();
 
     follower.getStateMachineStorage().open();

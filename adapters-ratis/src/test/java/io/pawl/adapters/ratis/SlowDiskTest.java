@@ -74,7 +74,7 @@ final class SlowDiskTest {
       List<Member> followers = cluster.awaitFollowers().stream().map(cluster::member).toList();
       try (SlowSyncs syncs = new SlowSyncs(Deadline.TIMEOUT)) {
         followers.stream().skip(1).forEach(syncs::add);
-        var unused = leader.propose(proposal(2));
+        var _ = leader.propose(proposal(2));
 
         await(
             () -> {
@@ -105,7 +105,7 @@ final class SlowDiskTest {
       String stalled = cluster.awaitLeader();
       RatisLog log = cluster.log(stalled);
       cluster.applier(stalled).block();
-      var unused = log.propose(proposal(1));
+      var _ = log.propose(proposal(1));
 
       await(() -> log.problem().isPresent());
       cluster.append(2);
@@ -140,14 +140,14 @@ final class SlowDiskTest {
         cluster.append(2);
         assertThat(log.status().role()).isNotEqualTo(MemberRole.LEADER);
       } finally {
-        var unused = Files.readAllBytes(pipe);
+        var _ = Files.readAllBytes(pipe);
       }
     }
   }
 
   /** Proposes without waiting for the result, and returns whether the member has a problem. */
   private static boolean hasProblemUnderLoad(RatisLog log) {
-    var unused = log.propose(proposal(1));
+    var _ = log.propose(proposal(1));
     return log.problem().isPresent();
   }
 }

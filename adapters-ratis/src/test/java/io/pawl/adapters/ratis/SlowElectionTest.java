@@ -102,7 +102,7 @@ final class SlowElectionTest {
       }
       Deadline.await(
           () -> {
-            var unused = cluster.log(remaining).remove(member.id());
+            var _ = cluster.log(remaining).remove(member.id());
             return cluster.log(remaining).leader().isPresent()
                 && cluster.log(remaining).members().size() == 1;
           });

@@ -51,7 +51,7 @@ final class SlowSyncs extends TurboFilter implements AutoCloseable {
     Integer syncs = SYNCS.get(format);
     if (syncs != null
         && members.stream().anyMatch(it -> arguments[0].toString().startsWith(it.id()))) {
-      var unused = Uninterruptibles.awaitUninterruptibly(closed, delay.multipliedBy(syncs));
+      var _ = Uninterruptibles.awaitUninterruptibly(closed, delay.multipliedBy(syncs));
     }
     return FilterReply.NEUTRAL;
   }

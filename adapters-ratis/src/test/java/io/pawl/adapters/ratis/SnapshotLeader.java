@@ -66,7 +66,7 @@ final class SnapshotLeader implements AutoCloseable {
   void takeSnapshot() {
     RaftServer.Division division = leader.division();
     long last = machine().snapshotter().take().join().index();
-    var unused =
+    var _ =
         division
             .getRaftServer()
             .snapshotManagementAsync(

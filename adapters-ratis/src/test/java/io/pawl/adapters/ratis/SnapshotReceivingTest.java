@@ -120,7 +120,7 @@ final class SnapshotReceivingTest {
   void a_transfer_that_fails_is_deleted_at_once() throws Exception {
     List<InstallSnapshotRequestProto> chunks = snapshotChunks(OLD_TERM, FIRST);
     send(chunks.subList(0, chunks.size() - 1));
-    InstallSnapshotRequestProto.Builder corrupt = chunks.get(chunks.size() - 1).toBuilder();
+    InstallSnapshotRequestProto.Builder corrupt = chunks.getLast().toBuilder();
     corrupt.getSnapshotChunkBuilder().getFileChunksBuilder(0).setData(ByteString.copyFromUtf8("x"));
 
     leader.sendChunk(corrupt.build());

@@ -232,7 +232,7 @@ final class StockRatisTest {
       GrpcLogAppender appender =
           new GrpcLogAppender(stopped.getServer(), stopped.getLeaderState(), stopped.getFollower());
 
-      var unused = leader.append();
+      var _ = leader.append();
       await(appender::hasAppendEntries);
 
       assertThat(appender.hasPendingDataRequests()).isFalse();
@@ -363,7 +363,7 @@ final class StockRatisTest {
       long snapshot = cluster.log("n1").takeSnapshot().join().index();
       RaftLog log = cluster.log("n1").division().getRaftLog();
 
-      var unused = log.purge(snapshot).join();
+      var _ = log.purge(snapshot).join();
 
       assertThat(log.getStartIndex()).isZero();
     }

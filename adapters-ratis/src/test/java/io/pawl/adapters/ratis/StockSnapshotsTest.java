@@ -53,7 +53,7 @@ final class StockSnapshotsTest {
       FakeSnapshotService joiner = leader.joiner().snapshots();
       joiner.ignore(chunk -> true);
 
-      var unused = leader.startJoin();
+      var _ = leader.startJoin();
       await(() -> !joiner.chunks().isEmpty());
       leader.awaitHeartbeats(10);
 
@@ -67,7 +67,7 @@ final class StockSnapshotsTest {
     try (SnapshotLeader leader = new SnapshotLeader(directory, rpc::install)) {
       FakeSnapshotService joiner = leader.joiner().snapshots();
       joiner.ignore(chunk -> true);
-      var unused = leader.startJoin();
+      var _ = leader.startJoin();
       await(() -> joiner.chunks().size() == SnapshotLeader.WINDOW);
 
       joiner.reset();
@@ -90,7 +90,7 @@ final class StockSnapshotsTest {
             })) {
       FakeSnapshotService joiner = leader.joiner().snapshots();
       joiner.ignore(SnapshotChunkProto::getDone);
-      var unused = leader.startJoin();
+      var _ = leader.startJoin();
       await(joiner::hasLastChunk);
 
       leader.awaitHeartbeats(60);
@@ -118,7 +118,7 @@ final class StockSnapshotsTest {
       FakeSnapshotService joiner = leader.joiner().snapshots();
       joiner.replyWith(InstallSnapshotResult.SNAPSHOT_EXPIRED);
 
-      var unused = leader.startJoin();
+      var _ = leader.startJoin();
 
       await(() -> joiner.chunks().size() > SnapshotLeader.WINDOW && joiner.hasLastChunk());
     }
@@ -131,7 +131,7 @@ final class StockSnapshotsTest {
       Path file = leader.snapshot().getFiles().get(0).getPath();
       Files.write(file, new byte[(int) Files.size(file)]);
 
-      var unused = leader.startJoin();
+      var _ = leader.startJoin();
 
       await(leader.joiner().snapshots()::hasLastChunk);
     }

@@ -105,7 +105,7 @@ final class TestLeader implements AutoCloseable {
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachine(
                     new LogStateMachine(
-                        settings, applier, new FakeCipher(), patches.followers(), ignored -> {}))
+                        settings, applier, new FakeCipher(), patches.followers(), _ -> {}))
                 .setGroup(RaftGroup.valueOf(TestCluster.GROUP, members))
                 .build();
     server = newServer.get();

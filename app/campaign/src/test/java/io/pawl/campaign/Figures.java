@@ -82,7 +82,7 @@ final class Figures {
     return "median %s, maximum %s, %s of %s above %s"
         .formatted(
             seconds(sorted.get(sorted.size() / 2)),
-            seconds(sorted.get(sorted.size() - 1)),
+            seconds(sorted.getLast()),
             sorted.stream().filter(time -> time.compareTo(RECOVERY_GOAL) > 0).count(),
             sorted.size(),
             seconds(RECOVERY_GOAL));

@@ -99,7 +99,7 @@ final class Trial {
     verifyIdentities();
     List<Machine> members = new ArrayList<>(cluster.members());
     Collections.rotate(members, -cluster.leader().index());
-    return members;
+    return List.copyOf(members);
   }
 
   private void verify() {
@@ -109,7 +109,7 @@ final class Trial {
       workload.verify(cluster.clients());
     }
     nonces.check(cluster.members());
-    var unused = new Backup(cluster, cluster.leader()).download(); // Also verifies it.
+    var _ = new Backup(cluster, cluster.leader()).download(); // Also verifies it.
     verifyIdentities();
     cluster.members().forEach(member -> DataFiles.awaitNoLeftovers(member.data()));
   }

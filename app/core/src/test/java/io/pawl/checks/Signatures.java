@@ -64,7 +64,7 @@ final class Signatures {
       Stream<M> members, Function<M, String> renderer) {
     return members
         .filter(member -> isExposed(member.getModifiers()) && !member.isSynthetic())
-        .sorted(comparing(M::getName).thenComparing(renderer))
+        .sorted(comparing((M member) -> member.getName()).thenComparing(renderer))
         .map(renderer);
   }
 

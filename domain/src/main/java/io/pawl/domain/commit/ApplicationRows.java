@@ -69,7 +69,7 @@ public final class ApplicationRows {
     return Rows.parse(
         row,
         in -> {
-          var unused = in.u64("revision");
+          var _ = in.u64("revision");
           return in.bytes(in.remaining(), "value");
         });
   }

@@ -73,7 +73,7 @@ final class WriteBuffer implements OrderedBytes {
         to,
         (key, row) ->
             merge.visitWritesBefore(key) && (writes.containsKey(key) || merge.visit(key, row)));
-    var unused = merge.visitWritesBefore(to);
+    var _ = merge.visitWritesBefore(to);
   }
 
   /** Interleaves written rows with those of a scan. Its methods return whether to continue. */

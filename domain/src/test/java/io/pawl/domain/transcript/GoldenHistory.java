@@ -82,7 +82,7 @@ public final class GoldenHistory {
 
   /** The results of the last {@code apply}. */
   List<Result> lastResults() {
-    return steps.get(steps.size() - 1).results();
+    return steps.getLast().results();
   }
 
   /** Runs a command of a transcript, and returns its response. */

@@ -176,7 +176,7 @@ public final class LogInspection {
 
   /** Returns the index up to which the member has every entry, or its effects. */
   long last() {
-    return usable.isEmpty() ? held : usable.get(usable.size() - 1).last();
+    return usable.isEmpty() ? held : usable.getLast().last();
   }
 
   /** Returns the highest index that any evidence shows to have been synced. */

@@ -60,7 +60,7 @@ public record LogScrub(
    */
   private void verifyConfiguration() throws IOException {
     try {
-      var unused =
+      var _ =
           log.readConfiguration()
               .filter(entry -> entry.requiredKey().map(cipher::accepts).orElse(true))
               .flatMap(entry -> entry.verify(log.group(), cipher));

@@ -268,7 +268,7 @@ final class MembershipChanges {
   }
 
   private static void await(CompletableFuture<?> change, Duration timeout) {
-    var unused =
+    var _ =
         Timers.completeOnTimeout(change, null, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
   }
 
@@ -444,12 +444,12 @@ final class MembershipChanges {
     return members
         .filter(this::isReachable)
         .map(RaftPeer::getId)
-        .max(Comparator.comparing(followers::matchIndex));
+        .max(Comparator.comparingLong(followers::matchIndex));
   }
 
   /** Gives up the leadership without choosing a successor. */
   void stepDown() {
-    var unused = startTransfer(null);
+    var _ = startTransfer(null);
   }
 
   private CompletableFuture<?> startTransfer(@Nullable RaftPeerId next) {

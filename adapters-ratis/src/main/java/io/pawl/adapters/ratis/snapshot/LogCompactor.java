@@ -47,7 +47,7 @@ public record LogCompactor(
       long last = closeSegment.get();
       // A snapshot can only end at a proposal, but the segment may end with a configuration.
       // Appending a proposal lets the snapshot cover the whole segment, and keeps the log nonempty.
-      var unused = log.propose(NOOP).join();
+      var _ = log.propose(NOOP).join();
       if (!log.readBarrier().join() || takeSnapshot().join().index() <= last) {
         throw LogError.NO_LEADER.fault("No entry could be committed after entry %s.", last);
       }
@@ -73,8 +73,8 @@ public record LogCompactor(
    */
   private CompletableFuture<LogPosition> takeAfterNoop() {
     return log.propose(NOOP)
-        .thenCompose(ignored -> log.readBarrier())
-        .thenCompose(ignored -> snapshotter.needsEntryToPurge())
+        .thenCompose(_ -> log.readBarrier())
+        .thenCompose(_ -> snapshotter.needsEntryToPurge())
         .thenCompose(
             stillNeeded ->
                 stillNeeded
@@ -88,7 +88,7 @@ public record LogCompactor(
    * purged.
    */
   private void requestPurge() {
-    var unused =
+    var _ =
         division
             .getRaftServer()
             .snapshotManagementAsync(

@@ -291,7 +291,7 @@ public final class Snapshotter implements AutoCloseable {
 
   private synchronized void startUnlessRecentlyFailed() {
     if (System.nanoTime() - notBefore >= 0) {
-      var unused = startIfIdle();
+      var _ = startIfIdle();
     }
   }
 

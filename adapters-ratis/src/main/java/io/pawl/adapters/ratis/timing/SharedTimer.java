@@ -23,7 +23,7 @@ public final class SharedTimer {
 
   private record Pending(ThreadOwner threads, Executor timeouts) {
     void schedule(Runnable task, Duration delay, Executor executor) {
-      var unused =
+      var _ =
           threads
               .after(delay)
               .whenComplete(

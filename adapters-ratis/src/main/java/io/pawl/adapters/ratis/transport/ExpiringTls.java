@@ -72,11 +72,10 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
         Channel channel = context.channel();
         InetAddress source = sourceOf(channel);
         handshakes.add(source, channel).ifPresent(Channel::close);
-        var unused =
-            channel.closeFuture().addListener(closed -> handshakes.remove(source, channel));
+        var _ = channel.closeFuture().addListener(closed -> handshakes.remove(source, channel));
       }
 
-      /** gRPC has installed its TLS handler by the time the first bytes arrive. */
+      // gRPC has installed its TLS handler by the time the first bytes arrive.
       @Override
       public void channelRead(ChannelHandlerContext context, Object message) {
         ChannelPipeline pipeline = context.pipeline();
@@ -84,8 +83,7 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
         pipeline.addAfter(
             pipeline.context(sslHandler).name(), null, new ExpiryCheck(sslHandler.engine()));
         InetAddress peer = sourceOf(context.channel());
-        var unused =
-            sslHandler.handshakeFuture().addListener(done -> logRefusal(peer, done.cause()));
+        var _ = sslHandler.handshakeFuture().addListener(done -> logRefusal(peer, done.cause()));
         pipeline.remove(this);
         context.fireChannelRead(message);
       }
@@ -133,7 +131,7 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
             context.channel().remoteAddress(),
             expiry);
       }
-      var unused = context.close();
+      var _ = context.close();
     }
 
     private Instant earliestExpiry() {

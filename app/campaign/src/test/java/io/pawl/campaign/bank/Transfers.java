@@ -58,6 +58,7 @@ public final class Transfers implements Workload {
    * overlap a commit.
    */
   @Override
+  @SuppressWarnings("DistinctVarargsChecker") // Each call starts another transfer.
   public void step(MemberClient member) {
     Duration delay = Duration.ofNanos(ThreadLocalRandom.current().nextLong(READ_TIME.toNanos()));
     CompletableFuture<Void> transfers =

@@ -233,7 +233,7 @@ final class EverySubcommandTest {
 
   private void recordSuccess(String... arguments) {
     List<CommandLine> path = Pawl.commandLine(arguments).parseArgs(arguments).asCommandLineList();
-    succeeded.add(path.get(path.size() - 1).getCommandSpec().qualifiedName());
+    succeeded.add(path.getLast().getCommandSpec().qualifiedName());
   }
 
   private static Stream<String> leavesOf(CommandLine command) {

@@ -73,7 +73,7 @@ public final class BlockingDatabase {
   /** Like {@link #transact}, for a function without a result. */
   @SuppressWarnings("NullAway") // Null is the only value of Void.
   public <X extends Exception> void run(Action<X> action) throws X {
-    var unused =
+    var _ =
         this.<Void, X>transact(
             tx -> {
               action.run(tx);
@@ -109,12 +109,12 @@ public final class BlockingDatabase {
 
   /** Like {@link Keys#retire}, but waits until the key is in no member's files. */
   public void retire(long id) {
-    var unused = calls.await(() -> keys.retire(id));
+    var _ = calls.await(() -> keys.retire(id));
   }
 
   /** Like {@link Keys#rekey()}, but waits until every member has erased its files. */
   public void rekey() {
-    var unused = calls.await(keys::rekey);
+    var _ = calls.await(keys::rekey);
   }
 
   @SuppressWarnings("unchecked") // A checked exception can only be the function's.

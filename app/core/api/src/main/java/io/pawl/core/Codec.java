@@ -184,7 +184,7 @@ public sealed class Codec<T> permits PairCodec {
    * Rejects an unpaired surrogate, which {@link String#getBytes} would turn into a question mark.
    */
   private static byte[] encodeUtf8(String string) {
-    var unused = Utf8.encodedLength(string);
+    var _ = Utf8.encodedLength(string);
     return string.getBytes(StandardCharsets.UTF_8);
   }
 

@@ -11,7 +11,7 @@ final class Conversions {
   /** Like {@code thenApply}, but canceling the returned future also stops the call's retries. */
   static <T, R> CompletableFuture<R> map(CompletableFuture<T> call, Function<T, R> conversion) {
     CompletableFuture<R> converted = call.thenApply(conversion);
-    var unused = converted.whenComplete((value, thrown) -> call.cancel(false));
+    var _ = converted.whenComplete((value, thrown) -> call.cancel(false));
     return converted;
   }
 

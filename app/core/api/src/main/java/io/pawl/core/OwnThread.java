@@ -21,7 +21,7 @@ final class OwnThread {
 
   /** Like {@link #call}. */
   static void run(Runnable task) {
-    var unused =
+    var _ =
         call(
             () -> {
               task.run();

@@ -74,7 +74,7 @@ final class EncryptedLogTest {
       cluster.stop(victim);
       Path log = cluster.node(victim).memberDirectory().resolve("log");
       List<LogEntryProto> entries = LogFiles.read(log);
-      long term = entries.get(entries.size() - 1).getTerm();
+      long term = entries.getLast().getTerm();
       entries.add(LogFiles.plantedRemoval("a", term, entries.size()));
       LogFiles.write(log, entries.stream().map(LogEntryProto::toByteArray).toList(), 0);
 

@@ -25,7 +25,7 @@ final class GoldenCoreFilesRecorderTest {
     new KekLocation.InFile(golden.kek()).generate();
     Path data = directory.resolve("data");
 
-    var unused = golden.nodeIn(data).create();
+    var _ = golden.nodeIn(data).create();
     try (Node node = golden.nodeIn(data).start()) {
       GoldenCoreFiles.writeRows(node.database());
       for (DataKey.Purpose purpose : DataKey.Purpose.values()) {

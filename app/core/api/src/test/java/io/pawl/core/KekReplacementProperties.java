@@ -41,14 +41,14 @@ import net.jqwik.api.sessions.JqwikSession;
 final class KekReplacementProperties {
   private static final int NO_CRASH = Integer.MAX_VALUE;
 
-  private enum Keks {
+  enum Keks {
     OLD,
     NEW,
     BOTH,
     SWAPPED
   }
 
-  private enum Kind {
+  enum Kind {
     RESTART,
     RESTART_ALL_WITH_BOTH,
     ROTATE_STORAGE,
@@ -64,7 +64,7 @@ final class KekReplacementProperties {
    * @param crashAfter the number of writes after which the next node crashes, during a rotation or
    *     a rewrap
    */
-  private record Action(Kind kind, int node, Keks keks, int crashAfter) {}
+  record Action(Kind kind, int node, Keks keks, int crashAfter) {}
 
   /** Not shrunk, because each try takes seconds. */
   @Tag("long")
@@ -266,7 +266,7 @@ final class KekReplacementProperties {
 
       NodeBuilder restored =
           Node.builder().data(directory.resolve("data")).store("mvstore").kek(current);
-      var unused = restored.restore(directory.resolve("file"));
+      var _ = restored.restore(directory.resolve("file"));
       try (Node copy = restored.start()) {
         assertHasEveryWrite(copy.database());
       }

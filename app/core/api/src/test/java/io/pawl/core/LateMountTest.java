@@ -66,7 +66,7 @@ final class LateMountTest {
       assertThatThrownBy(builder::start).hasMessageStartingWith("NOT_INITIALIZED");
       assertThat(data).isEmptyDirectory();
 
-      var unused = builder.create();
+      var _ = builder.create();
       nodes.start(0, builder.onHalt(halted::complete));
       mountVolumeOn(data);
       assertThat(join(halted).sentinel()).isEqualTo(StoreError.DIRECTORY_REPLACED);

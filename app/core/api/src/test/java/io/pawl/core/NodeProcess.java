@@ -53,7 +53,7 @@ final class NodeProcess {
     builder.environment().putAll(environment);
     NodeProcess child = new NodeProcess(builder.start());
     try {
-      var unused = child.exchange(config);
+      var _ = child.exchange(config);
       return child;
     } catch (RuntimeException e) {
       child.kill();

@@ -84,7 +84,7 @@ final class PeerWithoutKekTest {
 
   private static Proposal lastCommitOf(Nodes nodes, int node) throws IOException {
     List<Proposal> commits = LogFiles.sealedProposals(nodes.data(node));
-    return commits.get(commits.size() - 1);
+    return commits.getLast();
   }
 
   private record Forgery(RequestId id, Bytes command) {

@@ -213,13 +213,13 @@ final class ProgrammerMistakesTest {
     try {
       CompletableFuture<Void> callbacksAdded = new CompletableFuture<>();
       for (int i = 0; i < BLOCKED_CALLS; i++) {
-        var unusedCallback = database.run(TIMEOUT, tx -> join(callbacksAdded)).thenRun(block);
-        var unusedFunction =
+        var _ = database.run(TIMEOUT, tx -> join(callbacksAdded)).thenRun(block);
+        var _ =
             database
                 .run(
                     Duration.ofDays(1),
                     tx -> {
-                      var unused = tx.scan(CARDS, KeyRange.all());
+                      var _ = tx.scan(CARDS, KeyRange.all());
                       block.run();
                     })
                 .whenComplete((done, aborted) -> block.run());
@@ -253,7 +253,7 @@ final class ProgrammerMistakesTest {
         database.read(
             TIMEOUT,
             view -> {
-              var unused = view.get(CARDS, 1);
+              var _ = view.get(CARDS, 1);
               hasRead.complete(null);
               join(mayReturn);
               return view.count(CARDS, KeyRange.all());
@@ -279,7 +279,7 @@ final class ProgrammerMistakesTest {
     join(database.run(tx -> tx.put(CARDS, 0, NUMBER)));
     AtomicInteger reading = new AtomicInteger();
     for (int i = 0; i < BLOCKED_CALLS; i++) {
-      var unused =
+      var _ =
           database.run(
               Duration.ofDays(1),
               tx -> {

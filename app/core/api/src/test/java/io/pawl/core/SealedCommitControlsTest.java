@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Plants bugs that the tests of sealed commits on real nodes must catch. Each runs in a JVM of its
  * own, because a second copy of the MVStore adapter would replace the first.
  */
+@SuppressWarnings("JUnitMethodInvoked") // A control runs another test on a planted bug.
 final class SealedCommitControlsTest {
   /** A bug, the test that catches it, and a part of that test's failure. */
   enum Bug {

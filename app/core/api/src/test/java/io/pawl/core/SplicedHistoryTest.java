@@ -110,8 +110,7 @@ final class SplicedHistoryTest {
     cluster.stop(0);
 
     List<LogEntryProto> fork = LogFiles.read(first.data());
-    List<LogEntryProto> top =
-        genuine.subList((int) fork.get(fork.size() - 1).getIndex() + 1, genuine.size());
+    List<LogEntryProto> top = genuine.subList((int) fork.getLast().getIndex() + 1, genuine.size());
     LogFiles.write(
         first.data(),
         switch (splice) {

@@ -94,7 +94,7 @@ final class StackOverflowTest {
 
   /** Links and loads the read's code first, which takes more stack than running it. */
   private static void atEndOfStack(Supplier<?> read) {
-    var unused = read.get();
+    var _ = read.get();
     join(
         CompletableFuture.runAsync(
             () -> recurse(read),
@@ -107,7 +107,7 @@ final class StackOverflowTest {
     try {
       recurse(read);
     } catch (StackOverflowError e) {
-      var unused = read.get();
+      var _ = read.get();
     }
   }
 }

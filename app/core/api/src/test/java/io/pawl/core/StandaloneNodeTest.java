@@ -96,7 +96,7 @@ final class StandaloneNodeTest {
         .hasMessageContainingAll(
             "no other member to repair it from", "`NodeBuilder.forceRecovery`");
 
-    var unused = standalone("data").forceRecovery();
+    var _ = standalone("data").forceRecovery();
     try (Node node = standalone("data").start()) {
       assertHasEntry(node);
     }

@@ -137,7 +137,7 @@ final class TestNode {
   }
 
   void run(Action action) {
-    var unused =
+    var _ =
         query(
             it -> {
               action.run(it);

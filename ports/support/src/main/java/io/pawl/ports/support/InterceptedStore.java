@@ -25,7 +25,7 @@ public abstract class InterceptedStore implements WriterRegistryStore {
 
   /** Like {@link #intercept(Supplier)}, for an operation without a result. */
   protected final void intercept(Runnable operation) {
-    var unused =
+    var _ =
         intercept(
             () -> {
               operation.run();

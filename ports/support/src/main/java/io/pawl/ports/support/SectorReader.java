@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.support;
 
-import static com.sun.nio.file.ExtendedOpenOption.DIRECT;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
@@ -21,6 +20,7 @@ import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -205,11 +205,19 @@ public final class SectorReader extends InputStream {
   /** Bypasses the page cache if possible, because it would serve a read that the disk cannot. */
   private static FileChannel createUncached(Path probe) throws IOException {
     try {
-      return FileChannel.open(probe, CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE, DIRECT);
-    } catch (IOException | UnsupportedOperationException noDirectIo) {
+      return FileChannel.open(probe, CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE, directIo());
+    } catch (IOException
+        | ReflectiveOperationException
+        | UnsupportedOperationException noDirectIo) {
       // Linux creates the file before it refuses direct I/O.
       return FileChannel.open(probe, CREATE, READ, WRITE, DELETE_ON_CLOSE);
     }
+  }
+
+  /** Uses reflection, because the compiler's warning about this API cannot be suppressed. */
+  private static OpenOption directIo() throws ReflectiveOperationException {
+    return (OpenOption)
+        Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
   }
 
   private static long sectorAt(long offset) {

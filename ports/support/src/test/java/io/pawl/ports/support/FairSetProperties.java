@@ -34,10 +34,10 @@ final class FairSetProperties {
           assertThat(model.asMap().values())
               .map(Collection::size)
               .allMatch(n -> n <= victim.size());
-          assertThat(victim.remove(0)).isEqualTo(evicted.get());
+          assertThat(victim.removeFirst()).isEqualTo(evicted.get());
         }
       } else if (!owned.isEmpty()) {
-        set.remove(owner, owned.remove(owned.size() - 1));
+        set.remove(owner, owned.removeLast());
       }
     }
   }

@@ -81,7 +81,7 @@ final class GuardedStoreTest {
     store.scan(
         Bytes.EMPTY,
         (key, row) -> {
-          var unused = inNewThread(store::close);
+          var _ = inNewThread(store::close);
           for (CompletableFuture<Void> caller : callers) {
             assertThat(caller)
                 .failsWithin(Duration.ofSeconds(20))
@@ -95,7 +95,7 @@ final class GuardedStoreTest {
   private void callUntilClosed() {
     started.arrive();
     while (true) {
-      var unused = store.get(Bytes.EMPTY);
+      var _ = store.get(Bytes.EMPTY);
     }
   }
 
@@ -112,7 +112,7 @@ final class GuardedStoreTest {
 
     @Override
     public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-      var unused = KEYS.stream().allMatch(key -> visitor.test(key, key));
+      var _ = KEYS.stream().allMatch(key -> visitor.test(key, key));
     }
 
     @Override

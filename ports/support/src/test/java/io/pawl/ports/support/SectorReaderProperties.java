@@ -29,7 +29,7 @@ import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.AfterProperty;
 
 final class SectorReaderProperties {
-  private static final int LAST_SECTOR = 5;
+  static final int LAST_SECTOR = 5;
 
   private final byte[] content = new byte[LAST_SECTOR * SECTOR_BYTES + 100];
   private final Path directory;

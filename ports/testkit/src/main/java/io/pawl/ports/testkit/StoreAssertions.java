@@ -58,7 +58,7 @@ final class StoreAssertions {
   }
 
   static void assertSentinel(Sentinel expected, String action, Throwable thrown) {
-    if (!(thrown instanceof Fault fault && fault.sentinel() == expected)) {
+    if (!(thrown instanceof Fault fault && fault.sentinel().equals(expected))) {
       fail(
           "%s should throw a Fault with %s, but threw %s".formatted(action, expected, thrown),
           thrown);

@@ -124,12 +124,12 @@ abstract class StoreFilesContract extends EngineFixture {
       }
       synced = process.isAlive() ? process.kill() : process.awaitSuccess();
     }
-    var unused = verifyRecovery(directory, Workload.LARGE, "a kill during compaction", synced);
+    var _ = verifyRecovery(directory, Workload.LARGE, "a kill during compaction", synced);
   }
 
   @Rule("A small commit can touch gigabytes of rows, and would exhaust every member's heap.")
   void a_small_commit_needs_little_memory() throws IOException {
-    var unused = runInProcess(StoreScenario.LOW_MEMORY);
+    var _ = runInProcess(StoreScenario.LOW_MEMORY);
   }
 
   @Rule("The member would skip an entry, or purge the log of one that is not on disk.")
@@ -140,7 +140,7 @@ abstract class StoreFilesContract extends EngineFixture {
     }
     long synced = runInProcess(StoreScenario.FAILING_WRITES);
 
-    var unused = verifyRecovery(directory, Workload.LARGE, "a failed write", synced);
+    var _ = verifyRecovery(directory, Workload.LARGE, "a failed write", synced);
     if (synced == StoreScenario.COMMITS_TO_FILL_DISK) {
       abort("No write failed, although files were limited to 1 MB.");
     }

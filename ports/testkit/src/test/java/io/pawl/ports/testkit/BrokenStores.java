@@ -265,7 +265,7 @@ final class BrokenStores {
     @Override
     WriterRegistryStore broken(WriterRegistryStore correct, Path file) {
       return new ForwardingStore(correct) {
-        /** Syncs nothing, but still fails once the store is closed. */
+        // Syncs nothing, but still fails once the store is closed.
         @Override
         public void sync() {
           scan(Bytes.EMPTY, (key, row) -> false);
@@ -345,7 +345,7 @@ final class BrokenStores {
   }
 
   private static WriterRegistryStore emptyStoreIf(Sentinel ignored, Fault fault) {
-    if (fault.sentinel() == ignored) {
+    if (fault.sentinel().equals(ignored)) {
       return new InMemoryStore();
     }
     throw fault;

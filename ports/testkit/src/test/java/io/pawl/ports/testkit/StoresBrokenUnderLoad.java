@@ -193,7 +193,7 @@ final class StoresBrokenUnderLoad {
           }
         }
 
-        /** Writes one byte, far into a file that it then deletes. */
+        // Writes one byte, far into a file that it then deletes.
         private boolean canWriteJournal() {
           try (FileChannel journal =
               FileChannel.open(file.resolveSibling("journal"), CREATE, WRITE, DELETE_ON_CLOSE)) {

@@ -64,6 +64,7 @@ final class Leadership {
     this.state = state;
   }
 
+  @SuppressWarnings("ReferenceEquality") // Ratis creates a state for each term that it leads.
   boolean belongsTo(LeaderState other) {
     return state == other;
   }
@@ -163,7 +164,7 @@ final class Leadership {
     }
     targets.forEach(LogAppender::triggerHeartbeat);
     Timers.schedule(() -> onSlowRound(round), FAN_OUT_DELAY_MILLIS, TimeUnit.MILLISECONDS);
-    var unused = round.result.thenAccept(confirmed -> finishRound(round, confirmed));
+    var _ = round.result.thenAccept(confirmed -> finishRound(round, confirmed));
 
     if (round.firstCallIds.isEmpty()) {
       round.result.complete(false);

@@ -17,7 +17,7 @@ public final class WrongClassLoaderPatch {
     ClassLoader original = thread.getContextClassLoader();
     thread.setContextClassLoader(WrongClassLoaderPatch.class.getClassLoader());
     try {
-      var unused = ReflectionUtils.getClassByNameOrNull(ReflectionUtils.class.getName());
+      var _ = ReflectionUtils.getClassByNameOrNull(ReflectionUtils.class.getName());
     } finally {
       thread.setContextClassLoader(original);
     }

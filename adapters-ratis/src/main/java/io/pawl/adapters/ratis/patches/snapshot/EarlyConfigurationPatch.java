@@ -70,7 +70,7 @@ public final class EarlyConfigurationPatch {
    */
   private static void commitIfLogIsLonger(RaftLog log, TermIndex last) throws IOException {
     if (log.contains(last) && log.getNextIndex() > last.getIndex() + 1) {
-      var unused = log.updateCommitIndex(last.getIndex(), last.getTerm(), /* isLeader= */ false);
+      var _ = log.updateCommitIndex(last.getIndex(), last.getTerm(), /* isLeader= */ false);
       if (log.getLastCommittedIndex() < last.getIndex()) {
         throw new IOException("The log has entry %s, but has not synced it yet.".formatted(last));
       }
@@ -89,7 +89,7 @@ public final class EarlyConfigurationPatch {
       new RaftState(division).follow(leaderTerm);
       truncated = division.getRaftLog().truncate(index);
     }
-    var unused =
+    var _ =
         IOUtils.getFromFuture(
             truncated,
             () -> "truncation",

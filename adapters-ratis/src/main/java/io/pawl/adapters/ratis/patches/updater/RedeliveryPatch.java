@@ -22,7 +22,7 @@ public final class RedeliveryPatch {
         division,
         updater -> {
           long applied = division.getStateMachine().getLastAppliedTermIndex().getIndex();
-          var unused = indexIn(updater).updateToMax(applied, message -> {});
+          var _ = indexIn(updater).updateToMax(applied, message -> {});
         });
   }
 

@@ -42,7 +42,7 @@ final class ApplicationObserver implements CallObserver {
       return Runs.UNOBSERVED;
     }
     Activity call = world.timeline().startCall(node, mode, world.caller());
-    var unused = outcome.whenComplete((value, thrown) -> onEnd(call, value, thrown));
+    var _ = outcome.whenComplete((value, thrown) -> onEnd(call, value, thrown));
     return new Reruns(call, world.nextCallReruns());
   }
 

@@ -72,7 +72,7 @@ final class Incidents {
     CompletableFuture<Optional<SimulatedNode>> writer =
         world.time().after(MAX_WAIT_FOR_COMMIT).thenApply(elapsed -> Optional.empty());
     for (SimulatedNode node : nodes.all()) {
-      var unused = node.commits().next().thenRun(() -> writer.complete(Optional.of(node)));
+      var _ = node.commits().next().thenRun(() -> writer.complete(Optional.of(node)));
     }
     return writer;
   }
@@ -205,7 +205,7 @@ final class Incidents {
   }
 
   private void encryptOnce(SimulatedNode node) {
-    var unused =
+    var _ =
         node.database()
             .keys()
             .active(Purpose.RAFT)

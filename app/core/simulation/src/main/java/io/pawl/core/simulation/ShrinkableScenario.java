@@ -52,7 +52,8 @@ record ShrinkableScenario<A>(Seed seed, List<Step<A>> steps) implements Shrinkab
       boolean isCalm = random.nextBoolean();
       List<Step<A>> steps = new ArrayList<>();
       // Prefer long scenarios, because starting and checking a cluster costs as much as many steps.
-      int length = 1 + Math.max(random.nextInt(MAX_STEPS), random.nextInt(MAX_STEPS));
+      int firstDraw = random.nextInt(MAX_STEPS);
+      int length = 1 + Math.max(firstDraw, random.nextInt(MAX_STEPS));
       while (steps.size() < length) {
         boolean isSpared = isCalm && random.nextInt(CALM_INTERVAL) > 0;
         int count = isSpared ? 0 : random.nextInt(MAX_INCIDENTS_PER_STEP + 1);

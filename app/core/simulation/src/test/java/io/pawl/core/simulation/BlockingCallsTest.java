@@ -73,7 +73,7 @@ final class BlockingCallsTest {
     Scenarios.drive(
         simulation,
         cluster -> {
-          var unused =
+          var _ =
               cluster
                   .database()
                   .watch(
@@ -156,7 +156,7 @@ final class BlockingCallsTest {
   }
 
   private static void retryForever(Database database) {
-    var unused =
+    var _ =
         Ledger.put(database, "key", "value").whenComplete((done, thrown) -> retryForever(database));
   }
 

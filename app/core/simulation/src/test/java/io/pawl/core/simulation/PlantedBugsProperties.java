@@ -107,7 +107,7 @@ final class PlantedBugsProperties {
     }
   }
 
-  private abstract static class FailsInFewSteps implements PerProperty.Lifecycle {
+  abstract static class FailsInFewSteps implements PerProperty.Lifecycle {
     private final String message;
 
     FailsInFewSteps(String message) {
@@ -151,7 +151,7 @@ final class PlantedBugsProperties {
     assertFinds(
         "A watch has ended with",
         cluster -> {
-          var unused = cluster.database().watch(view -> true, result -> fail("A bug."));
+          var _ = cluster.database().watch(view -> true, result -> fail("A bug."));
         });
   }
 

@@ -70,7 +70,7 @@ final class TimelineTest {
         Simulation.of(3).onceSettled(cluster -> timeline.addAll(cluster.timeline())),
         cluster -> {
           for (String name : List.of("first", "second")) {
-            var unused =
+            var _ =
                 cluster.start(
                     name,
                     db ->

@@ -81,7 +81,7 @@ final class Binding extends DB {
 
   void flush() {
     if (!batch.isEmpty()) {
-      var unused = perform(() -> store.put(batch));
+      var _ = perform(() -> store.put(batch));
       inserts += batch.size();
       batch.clear();
     }

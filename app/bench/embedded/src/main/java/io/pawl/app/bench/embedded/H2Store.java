@@ -63,7 +63,7 @@ final class H2Store implements Store {
           List<byte[]> found = new ArrayList<>();
           Cursor<String, byte[]> cursor = records.cursor(from);
           while (found.size() < limit && cursor.hasNext()) {
-            var unused = cursor.next();
+            var _ = cursor.next();
             found.add(cursor.getValue());
           }
           return found;

@@ -230,7 +230,7 @@ final class Progress {
   }
 
   private List<?> listen() {
-    var unused =
+    var _ =
         database.watch(
             view -> view.get(COUNTS, "stamp"),
             stamp -> stamp.ifPresent(it -> heard.putIfAbsent(it, micros())));

@@ -82,7 +82,7 @@ final class YcsbTest {
     }
     Settings settings = new Settings(properties);
     if (system.equals("pawl")) {
-      var unused = PawlStore.create(settings);
+      var _ = PawlStore.create(settings);
     }
     return Application.open(system, settings);
   }

@@ -47,7 +47,7 @@ public final class CloseableHttpClient implements AutoCloseable {
     CompletableFuture<HttpResponse<T>> response = new CompletableFuture<>();
     pending.add(response);
     FutureTask<HttpResponse<T>> exchange = new FutureTask<>(() -> client.send(request, body));
-    var unused =
+    var _ =
         response.whenComplete(
             (value, failure) -> {
               pending.remove(response);

@@ -40,7 +40,7 @@ public final class TestLocation implements StoreLocation {
 
   /** Like {@link #engineRows}, for a generation that may still be unfinished. */
   public WriterRegistryStore newestEngineRows() {
-    return generations.get(generations.size() - 1).rows;
+    return generations.getLast().rows;
   }
 
   public int generations() {
@@ -81,7 +81,7 @@ public final class TestLocation implements StoreLocation {
   @Override
   public void switchToNext() {
     beforeOperation.accept("switchToNext");
-    current = Optional.of(generations.get(generations.size() - 1));
+    current = Optional.of(generations.getLast());
     beforeOperation.accept("syncSwitch");
   }
 

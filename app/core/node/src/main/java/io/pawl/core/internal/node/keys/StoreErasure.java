@@ -161,7 +161,7 @@ public final class StoreErasure implements StoreEraser {
   }
 
   private void rewriteInBackground(LogMaintenance log, BooleanSupplier isDue) {
-    var unused =
+    var _ =
         background.run(
             () ->
                 scheduler

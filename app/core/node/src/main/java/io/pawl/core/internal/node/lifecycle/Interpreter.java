@@ -47,10 +47,9 @@ public final class Interpreter {
   public void step() {
     Effect effect = pending.remove();
     try {
-      if (effect instanceof Effect.Query query) {
-        apply(query.perform(platform));
-      } else {
-        ((Effect.Action) effect).perform(platform);
+      switch (effect) {
+        case Effect.Query query -> apply(query.perform(platform));
+        case Effect.Action action -> action.perform(platform);
       }
     } catch (RuntimeException e) {
       apply(new Event.Failed(asFault(e)));

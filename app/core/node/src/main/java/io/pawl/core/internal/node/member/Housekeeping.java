@@ -54,7 +54,7 @@ final class Housekeeping {
    */
   private void clearKekCache() {
     if (!kek.isEmpty()) {
-      var unused =
+      var _ =
           replica
               .consensus()
               .log()

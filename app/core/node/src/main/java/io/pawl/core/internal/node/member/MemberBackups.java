@@ -58,7 +58,7 @@ public record MemberBackups(NodeSettings settings, Kek kek, Replica replica)
     } catch (IOException e) {
       throw DiskFaults.unavailable(file, e);
     } finally {
-      var unused = partial.toFile().delete();
+      var _ = partial.toFile().delete();
     }
   }
 }

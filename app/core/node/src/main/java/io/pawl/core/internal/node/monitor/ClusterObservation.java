@@ -200,7 +200,7 @@ public record ClusterObservation(
   private static Stream<RingKey> missingFrom(KeyRing ring, KeyRing source) {
     return source.keys().stream()
         .filter(key -> ring.find(key.id()).isEmpty())
-        .sorted(Comparator.comparing(RingKey::revision));
+        .sorted(Comparator.comparingLong(RingKey::revision));
   }
 
   @FormatMethod

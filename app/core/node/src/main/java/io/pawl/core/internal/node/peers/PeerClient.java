@@ -143,7 +143,7 @@ public final class PeerClient implements Peers {
     Runnable probe =
         () -> {
           if (!response.isDone()) {
-            var unused =
+            var _ =
                 status(member.httpAddress(), SLOW_NODE_TIMEOUT)
                     .whenComplete(
                         (status, failure) -> {

@@ -178,7 +178,7 @@ final class PeerListener implements AutoCloseable {
     Thread thread = loop.submit(Thread::currentThread).syncUninterruptibly().getNow();
     resources.add(
         () -> {
-          var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+          var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
           Uninterruptibles.joinUninterruptibly(thread);
         });
     return loop;
@@ -235,8 +235,8 @@ final class PeerListener implements AutoCloseable {
 
     @Override
     protected void handleOversizedMessage(ChannelHandlerContext channel, HttpMessage request) {
-      var unusedSender = authenticate(channel, request, address);
-      var unused = channel.writeAndFlush(problem(handler.unknownRoute()));
+      var _ = authenticate(channel, request, address);
+      var _ = channel.writeAndFlush(problem(handler.unknownRoute()));
     }
   }
 
@@ -274,7 +274,7 @@ final class PeerListener implements AutoCloseable {
               reason ->
                   LOG.warn("A TLS handshake from {} on {} failed: {}.", source, address, reason));
       LOG.debug("Closing the connection from {}.", channel.channel().remoteAddress(), cause);
-      var unused = channel.close();
+      var _ = channel.close();
     }
   }
 

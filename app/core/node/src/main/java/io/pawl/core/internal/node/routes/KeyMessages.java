@@ -56,7 +56,7 @@ public final class KeyMessages {
             .toList();
     boolean isFull = page.size() == WRITERS_PER_PAGE;
     return new KeyApi.WriterList(
-        page, isFull ? Optional.of(page.get(page.size() - 1).slot()) : Optional.empty());
+        page, isFull ? Optional.of(page.getLast().slot()) : Optional.empty());
   }
 
   private static KeyApi.Writer describeWriter(StoredRow stored) {

@@ -399,7 +399,7 @@ public final class Supervisor implements Standby, AutoCloseable {
       }
       RunningMember started = memberAssembly.start(member, Supervisor.this::lifecycle);
       runningMember = Optional.of(started);
-      var unused = started.failure().thenApply(fault -> submit(() -> onFailure(started, fault)));
+      var _ = started.failure().thenApply(fault -> submit(() -> onFailure(started, fault)));
     }
 
     @Override

@@ -52,7 +52,7 @@ final class SimulatedLog {
   Optional<Sentinel> damage = Optional.empty();
 
   Entry last() {
-    return entries.isEmpty() ? NONE : entries.get(entries.size() - 1);
+    return entries.isEmpty() ? NONE : entries.getLast();
   }
 
   LogPosition end() {

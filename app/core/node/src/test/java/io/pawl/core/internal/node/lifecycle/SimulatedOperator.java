@@ -77,7 +77,7 @@ final class SimulatedOperator {
   }
 
   void createIfEmpty(SimulatedNode node) {
-    var unused = node.createIfEmpty();
+    var _ = node.createIfEmpty();
     node.restart();
   }
 

@@ -134,7 +134,7 @@ final class JsonReader {
   private String string() throws IOException {
     String string = parser.getText();
     try {
-      var unused = Utf8.encodedLength(string);
+      var _ = Utf8.encodedLength(string);
       return string;
     } catch (IllegalArgumentException e) {
       throw malformedHere("Unpaired surrogate");

@@ -174,7 +174,7 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
   /** Rejects an unpaired surrogate, which UTF-8 would turn into a question mark. */
   String print(@Nullable Object value) {
     String text = printer.apply(Binding.expect(Object.class, value));
-    var unused = Utf8.encodedLength(text);
+    var _ = Utf8.encodedLength(text);
     return text;
   }
 

@@ -227,7 +227,7 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
 
   /** The issuing CA's certificates. During a renewal, there may be both an old and a new one. */
   private Stream<X509Certificate> issuers() {
-    X500Principal issuer = chain.get(chain.size() - 1).getIssuerX500Principal();
+    X500Principal issuer = chain.getLast().getIssuerX500Principal();
     return authorities().stream().filter(ca -> ca.getSubjectX500Principal().equals(issuer));
   }
 

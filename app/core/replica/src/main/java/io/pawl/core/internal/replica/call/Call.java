@@ -129,7 +129,7 @@ final class Call<T> implements Threads {
       // Without a grace period, the deadline has passed, and the call reports that instead.
       fail(policy.grace().isZero() ? timedOut() : failure);
     } else if (!hasEnded) {
-      var unused = host.scheduler().after(nextDelay()).thenRun(nextAttempt);
+      var _ = host.scheduler().after(nextDelay()).thenRun(nextAttempt);
     }
   }
 
@@ -187,7 +187,7 @@ final class Call<T> implements Threads {
    */
   private static boolean isFinal(Sentinel refusal) {
     return refusal.kind().retry() == Kind.Retry.NEVER
-        && Stream.of(RefusalCode.values()).anyMatch(it -> it.sentinel() == refusal);
+        && Stream.of(RefusalCode.values()).anyMatch(it -> it.sentinel().equals(refusal));
   }
 
   synchronized Optional<RequestId> proposalInDoubt() {
@@ -239,7 +239,7 @@ final class Call<T> implements Threads {
     }
     CompletableFuture<Void> timer = host.scheduler().after(left);
     onEnd(() -> timer.complete(null));
-    var unused = timer.thenRun(this::enforceDeadline);
+    var _ = timer.thenRun(this::enforceDeadline);
   }
 
   void restartTimeout() {
@@ -320,7 +320,7 @@ final class Call<T> implements Threads {
   /** Runs an action that does not block, once the call has ended. */
   void onEnd(Runnable action) {
     // With whenComplete, each action would wrap a failure in an exception of its own.
-    var unused =
+    var _ =
         outcome.handle(
             (value, thrown) -> {
               action.run();
@@ -355,7 +355,7 @@ final class Call<T> implements Threads {
   }
 
   private void execute(Runnable task) {
-    var unused =
+    var _ =
         blocking(
             () -> {
               task.run();

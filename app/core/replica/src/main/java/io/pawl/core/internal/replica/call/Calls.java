@@ -356,7 +356,7 @@ public final class Calls {
     CompletableFuture<T> result =
         call.outcome().whenCompleteAsync((value, thrown) -> {}, callbackThreads);
     // A caller who cancels the future stops the retries.
-    var unused =
+    var _ =
         result.whenComplete((value, thrown) -> Optional.ofNullable(thrown).ifPresent(call::fail));
 
     running.add(call);
@@ -373,13 +373,13 @@ public final class Calls {
     CompletableFuture<Void> end = new CompletableFuture<>();
     CompletableFuture<R> result =
         canceledAt(end, first).thenCompose(value -> canceledAt(end, second.apply(value)));
-    var unused = result.whenComplete((value, thrown) -> end.complete(null));
+    var _ = result.whenComplete((value, thrown) -> end.complete(null));
     return result;
   }
 
   private static <T> CompletableFuture<T> canceledAt(
       CompletableFuture<?> end, CompletableFuture<T> call) {
-    var unused = end.thenRun(() -> call.cancel(false));
+    var _ = end.thenRun(() -> call.cancel(false));
     return call;
   }
 

@@ -109,7 +109,7 @@ final class Claimant {
     claimId = Optional.empty();
     CompletableFuture<OpenClaim> granted = place.getAndSet(null);
     if (granted != null && !granted.cancel(false)) {
-      var unused = granted.thenAccept(OpenClaim::release);
+      var _ = granted.thenAccept(OpenClaim::release);
     }
   }
 }

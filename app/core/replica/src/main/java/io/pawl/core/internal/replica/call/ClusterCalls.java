@@ -79,7 +79,7 @@ public record ClusterCalls(Calls calls, Supplier<CompletableFuture<List<Report>>
                 Throwables.getCausalChain(failure).stream().anyMatch(ClusterCalls::isRemoval)
                     ? completedFuture(null)
                     : failedFuture(failure));
-    var unused = result.whenComplete((done, failure) -> removal.cancel(false));
+    var _ = result.whenComplete((done, failure) -> removal.cancel(false));
     return result;
   }
 

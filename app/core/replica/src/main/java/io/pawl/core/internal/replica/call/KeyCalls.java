@@ -112,13 +112,13 @@ public record KeyCalls(Calls calls) {
     /** Canceling the result stops the retries of the current step, and prevents any further one. */
     CompletableFuture<Void> start() {
       continueAfter(calls.run((replica, proposer) -> replica.keys().rekey().begin(proposer)));
-      var unused = result.whenComplete((done, failure) -> running.cancel(false));
+      var _ = result.whenComplete((done, failure) -> running.cancel(false));
       return result;
     }
 
     private void continueAfter(CompletableFuture<Rekey.Progress> step) {
       running = step;
-      var unused =
+      var _ =
           step.thenAccept(this::report)
               .whenComplete(
                   (reported, failure) -> {

@@ -30,7 +30,7 @@ record ManagementCall<T>(Call<T> call, Optional<RequestId> requestId, Body<T> bo
 
   /** The body starts on the thread that completes the barrier, which must not block. */
   void attemptUntilDone() {
-    var unused =
+    var _ =
         call.onServingReplica(this::attempt)
             .whenComplete(
                 (value, failure) -> {

@@ -120,7 +120,7 @@ final class OpenClaim {
    * release waits for the claim's response, because it could otherwise overtake the claim.
    */
   void release() {
-    var unused =
+    var _ =
         response.handle(
             (result, thrown) -> proposeInBackground(Commit.releasing(id()), replica, scheduler));
   }

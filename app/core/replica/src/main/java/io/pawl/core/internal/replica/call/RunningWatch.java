@@ -76,7 +76,7 @@ public final class RunningWatch<T> {
   }
 
   void start() {
-    var unused = end.thenRun(this::cleanUp);
+    var _ = end.thenRun(this::cleanUp);
     await(completedFuture(true), threads, started -> read());
   }
 
@@ -137,7 +137,7 @@ public final class RunningWatch<T> {
     if (end.isDone()) {
       cleanUp();
     }
-    var unused =
+    var _ =
         future.whenComplete(
             (value, failure) -> {
               if (failure == null) {

@@ -149,7 +149,7 @@ final class TransactionCall<T> {
   // The retry loop.
 
   private void attemptUntilDone(boolean isRetry) {
-    var unused =
+    var _ =
         call.onServingReplica(replica -> attempt(replica, isRetry))
             .whenComplete(
                 (value, failure) -> {

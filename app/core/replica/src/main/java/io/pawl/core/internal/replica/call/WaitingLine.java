@@ -106,7 +106,7 @@ final class WaitingLine {
   CompletableFuture<OpenClaim> enter(Request request) {
     Waiter waiter = new Waiter(arrivals.getAndIncrement(), request);
     inOrder.execute(() -> add(waiter));
-    var unused = waiter.turn.whenComplete((claim, thrown) -> inOrder.execute(() -> remove(waiter)));
+    var _ = waiter.turn.whenComplete((claim, thrown) -> inOrder.execute(() -> remove(waiter)));
     return waiter.turn;
   }
 
@@ -156,7 +156,7 @@ final class WaitingLine {
   private void proposeClaim(Waiter waiter) {
     OpenClaim claim = waiter.request.newClaim().get();
     claims.put(waiter, claim);
-    var unused = claim.turn().whenComplete((begun, thrown) -> inOrder.execute(() -> grant(claim)));
+    var _ = claim.turn().whenComplete((begun, thrown) -> inOrder.execute(() -> grant(claim)));
   }
 
   private void grant(OpenClaim claim) {

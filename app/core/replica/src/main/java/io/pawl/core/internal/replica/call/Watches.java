@@ -120,7 +120,7 @@ public final class Watches {
   private synchronized void scheduleProbe() {
     isProbing = !open.isEmpty();
     if (isProbing) {
-      var unused =
+      var _ =
           scheduler
               .after(PROBE_INTERVAL)
               .thenCompose(elapsed -> reads.probe(PROBE_TIMEOUT))
@@ -161,7 +161,7 @@ public final class Watches {
   synchronized void rememberFailure(Throwable failure, CompletableFuture<Void> closed) {
     String cause = nameOf(failure);
     failures.add(cause);
-    var unused = closed.thenRun(() -> forgetFailure(cause));
+    var _ = closed.thenRun(() -> forgetFailure(cause));
   }
 
   private synchronized void forgetFailure(String cause) {

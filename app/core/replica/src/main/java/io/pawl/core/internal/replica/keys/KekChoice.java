@@ -52,7 +52,7 @@ public record KekChoice(Kek configured, ClusterId cluster) {
   /** The KEK that is being replaced, or the only one. */
   Kek oldKek() {
     List<Kek> all = configured.all();
-    return all.get(all.size() - 1);
+    return all.getLast();
   }
 
   /**

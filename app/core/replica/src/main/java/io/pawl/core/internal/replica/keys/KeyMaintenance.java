@@ -55,7 +55,7 @@ public final class KeyMaintenance {
    * #adoptLatestKeys adopts the latest ones}.
    */
   public void run() {
-    var unused =
+    var _ =
         running.run(
             () ->
                 Threads.DIRECT

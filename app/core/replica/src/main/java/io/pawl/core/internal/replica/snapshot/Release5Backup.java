@@ -230,7 +230,7 @@ final class Release5Backup implements Backup {
 
   private KekHistory historyOfOldestNeededKek() {
     List<Kek> needed = neededKeks(kek);
-    return KekHistory.startingWith(KekId.parse(needed.get(needed.size() - 1).id()));
+    return KekHistory.startingWith(KekId.parse(needed.getLast().id()));
   }
 
   @Override

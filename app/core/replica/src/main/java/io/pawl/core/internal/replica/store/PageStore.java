@@ -455,7 +455,7 @@ final class PageStore {
   }
 
   private void runWithFlushLock(Runnable step) {
-    var unused =
+    var _ =
         withFlushLock(
             () -> {
               step.run();

@@ -49,7 +49,7 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
       return source.read(ref);
     } catch (Fault fault) {
       // Another thread may have closed this view, and a missing page is then no sign of corruption.
-      var unused = version();
+      var _ = version();
       throw store.report(fault);
     }
   }

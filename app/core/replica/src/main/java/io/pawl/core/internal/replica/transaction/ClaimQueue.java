@@ -89,7 +89,7 @@ public final class ClaimQueue {
     if (place.predecessor.isEmpty()) {
       Duration turn = Comparators.min(Duration.ofMillis(place.claim.turnMillis()), MAX_TURN);
       place.expiry = Optional.of(scheduler.after(turn));
-      var unused = place.expiry.get().thenRun(() -> expire(place));
+      var _ = place.expiry.get().thenRun(() -> expire(place));
       place.turn.complete(null);
     }
   }

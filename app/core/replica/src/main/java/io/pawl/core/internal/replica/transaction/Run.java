@@ -135,7 +135,7 @@ public final class Run {
    */
   private static Throwable printable(Throwable thrown) {
     try {
-      var unused = Threads.causeOf(thrown).toString();
+      var _ = Threads.causeOf(thrown).toString();
       return thrown;
     } catch (RuntimeException | Error broken) {
       return new IllegalStateException(

@@ -139,7 +139,7 @@ final class CallsRaceTest {
   }
 
   private static void watch(Calls calls, Recorder listener) {
-    var unused = calls.watch(run -> count(run, ROW), listener);
+    var _ = calls.watch(run -> count(run, ROW), listener);
   }
 
   private int stored() {

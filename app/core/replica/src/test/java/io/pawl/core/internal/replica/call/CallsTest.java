@@ -99,7 +99,7 @@ final class CallsTest {
             calls.transact(
                 Calls.TIMEOUT,
                 run -> {
-                  var unused = catchThrowable(() -> run.put(KEY, KEY, () -> fail("Rejected.")));
+                  var _ = catchThrowable(() -> run.put(KEY, KEY, () -> fail("Rejected.")));
                   return List.of(get(run, "a"), run.remove(KEY), run.remove(KEY));
                 }));
 

@@ -188,7 +188,7 @@ final class ClaimantTest {
     return rows.calls.transact(
         Duration.ofMinutes(5),
         run -> {
-          var unused = get(run, "a");
+          var _ = get(run, "a");
           work.accept(run);
           if (runs.incrementAndGet() <= losses) {
             rows.set("a", "changed");

@@ -74,7 +74,7 @@ final class ReadTest {
         call(
             CallMode.READ,
             run -> {
-              var unused = get(run, "k0");
+              var _ = get(run, "k0");
               for (Purpose purpose : Purpose.values()) {
                 member.commit(new KeyChange.Retire(member.rotate(purpose)));
               }
@@ -91,7 +91,7 @@ final class ReadTest {
   void beyond_the_limit_a_read_fails_and_a_transaction_runs_again() throws Exception {
     Run.Function<String> outlastsLimit =
         run -> {
-          var unused = get(run, "a");
+          var _ = get(run, "a");
           for (int i = 0; runs.get() == 1 && i <= Readers.MAX_BYTES >> 20; i++) {
             rows.set("large", MEBIBYTE);
           }
@@ -129,7 +129,7 @@ final class ReadTest {
         call(
             mode,
             run -> {
-              var unused = get(run, "a");
+              var _ = get(run, "a");
               if (runs.get() == 1) {
                 rows.repair();
               } else if (runs.get() == 2) {
@@ -148,7 +148,7 @@ final class ReadTest {
     int count = 2000;
     IntStream.range(0, count).forEach(key -> rows.set("k" + key, ""));
 
-    var unused =
+    var _ =
         call(
             CallMode.TRANSACT,
             run -> {
@@ -177,7 +177,7 @@ final class ReadTest {
     rows.set("b", "");
     rows.set("d", "");
 
-    var unused =
+    var _ =
         call(
             CallMode.TRANSACT,
             run -> {

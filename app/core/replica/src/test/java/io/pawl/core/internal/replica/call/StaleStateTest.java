@@ -105,7 +105,7 @@ final class StaleStateTest {
         transactAfterRead(
             run -> {
               for (int i = 0; get(run, "a").equals("old"); i++) {
-                var unused = get(run, "x".repeat(100_000) + i);
+                var _ = get(run, "x".repeat(100_000) + i);
               }
             });
 

@@ -43,7 +43,7 @@ final class WaitingLineTest {
             1000,
             proposal -> {
               proposed.add(proposal.command());
-              CompletableFuture<Void> unused =
+              CompletableFuture<Void> _ =
                   member.time.after(Duration.ZERO).thenRun(member.log::catchUp);
               return member.log.commit(proposal);
             }));

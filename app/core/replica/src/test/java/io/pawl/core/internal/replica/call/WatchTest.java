@@ -38,7 +38,7 @@ final class WatchTest {
   @Test
   void it_starts_with_every_acknowledged_write_and_reruns_only_for_what_it_has_read() {
     member.log.commitElsewhere(rows.put("pointer", "a"));
-    var unused = watch(run -> get(run, get(run, "pointer")));
+    var _ = watch(run -> get(run, get(run, "pointer")));
 
     set("b", "unread");
     set("a", "1");
@@ -53,7 +53,7 @@ final class WatchTest {
 
   @Test
   void it_notices_a_new_row_in_a_range() {
-    var unused = watch(run -> scan(run, DESCENDING, 1).toString());
+    var _ = watch(run -> scan(run, DESCENDING, 1).toString());
 
     set("b", "first");
     set("a", "below the page");
@@ -72,7 +72,7 @@ final class WatchTest {
           }
         };
 
-    var unused =
+    var _ =
         watch(
             run -> {
               String value = get(run, "a");
@@ -87,7 +87,7 @@ final class WatchTest {
 
   @Test
   void it_survives_a_snapshot_and_a_repair(@TempDir Path directory) {
-    var unused = watch(run -> get(run, "a"));
+    var _ = watch(run -> get(run, "a"));
 
     member.log.commitElsewhere(rows.put("a", "in a snapshot"));
     rows.installSnapshot(directory);
@@ -101,7 +101,7 @@ final class WatchTest {
 
   @Test
   void an_outage_is_reported_once_and_ends_with_a_result() {
-    var unused = watch(run -> get(run, "a"));
+    var _ = watch(run -> get(run, "a"));
 
     for (int outage = 0; outage < 2; outage++) {
       member.log.hasQuorum = false;
@@ -120,7 +120,7 @@ final class WatchTest {
   @Test
   void a_function_that_is_stuck_makes_it_stale_and_does_not_run_twice_at_once() {
     AtomicInteger runs = new AtomicInteger();
-    var unused =
+    var _ =
         watch(
             run -> {
               if (runs.incrementAndGet() == 1) {
@@ -170,7 +170,7 @@ final class WatchTest {
             run -> {
               throw thrown;
             });
-    var unused = watch(run -> get(run, "a"));
+    var _ = watch(run -> get(run, "a"));
 
     set("a", "1");
 
@@ -199,7 +199,7 @@ final class WatchTest {
   @Test
   void each_result_is_delivered_before_its_thread_computes_another() {
     for (String name : List.of("first", "second")) {
-      var unused =
+      var _ =
           watch(
               run -> {
                 events.add("runs");

@@ -71,7 +71,7 @@ class PeriodicSurveyTest {
 
   /** Completes the latest survey, and counts those of the next four intervals. */
   private int surveysAfter(Report report) {
-    started.get(started.size() - 1).complete(List.of(report));
+    started.getLast().complete(List.of(report));
     started.clear();
     run(4);
     return started.size();

@@ -63,7 +63,7 @@ final class SteppedTransaction implements AutoCloseable {
   void start(Follower member) {
     // After a pause, a transaction starts with a read barrier, and a stale run cannot interfere.
     time.await(time.after(Duration.ofSeconds(1)));
-    var unused =
+    var _ =
         member
             .calls(this::runOnNewThread)
             .transact(Calls.TIMEOUT, this::function)

@@ -31,7 +31,7 @@ final class DiskLocationTest {
 
         @Override
         public WriterRegistryStore open(Path directory) {
-          var unused = directory.resolve("data").toFile().mkdir();
+          var _ = directory.resolve("data").toFile().mkdir();
           return new InMemoryStore();
         }
       };

@@ -33,7 +33,7 @@ final class GenerationProperties {
           }
         };
 
-    var unused = catchThrowableOfType(Fault.class, () -> replace(model, replacement, seed));
+    var _ = catchThrowableOfType(Fault.class, () -> replace(model, replacement, seed));
 
     model.crash(new Random(seed));
   }
@@ -51,7 +51,7 @@ final class GenerationProperties {
           }
         };
 
-    var unused = catchThrowableOfType(Fault.class, () -> replace(model, Replacement.REWRITE, seed));
+    var _ = catchThrowableOfType(Fault.class, () -> replace(model, Replacement.REWRITE, seed));
     model.disk.beforeOperation = operation -> {};
     if (!model.failures.isEmpty()) {
       model.restart();

@@ -71,7 +71,7 @@ final class PageStoreTest {
     filled(SIZES).close();
     operations.clear();
 
-    var unused = open(SIZES);
+    var _ = open(SIZES);
 
     assertThat(operations.count("get")).isEqualTo(2);
     assertThat(operations).doesNotContain("commit");
