@@ -134,11 +134,7 @@ public final class RatisPatches {
 
   /** Closes the division's server, whether or not it has started. */
   public void close(RaftServer.Division division) throws IOException {
-    try {
-      IncompleteShutdownPatch.close(division);
-    } finally {
-      threads.unwatch();
-    }
+    IncompleteShutdownPatch.close(division);
   }
 
   // For the state machine.

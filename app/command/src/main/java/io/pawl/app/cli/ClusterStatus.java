@@ -11,6 +11,7 @@ import io.pawl.operator.SurveyedCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import picocli.CommandLine.IExitCodeGenerator;
 
 /**
  * The state of a cluster, as its members report it.
@@ -26,7 +27,7 @@ record ClusterStatus(
     List<String> problems,
     Optional<String> writesRefused,
     List<String> warnings)
-    implements ExitCode.Source {
+    implements IExitCodeGenerator {
 
   static ClusterStatus of(SurveyedCluster cluster, ClusterSurvey survey) {
     List<MemberApi.MemberReport> members = cluster.list().members();

@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Parameters;
 
 /** Commands that manage a cluster's members. */
@@ -133,7 +134,7 @@ final class MemberCommands {
         List<Member> members,
         List<String> warnings,
         List<String> problems)
-        implements ExitCode.Source {
+        implements IExitCodeGenerator {
 
       static ClusterStatus of(MemberApi.MemberList survey, List<String> problems) {
         Optional<String> leader = survey.leader();

@@ -82,7 +82,7 @@ final class RecordCodecTest {
     assertRejected(() -> reread(new Precise(0.5), Whole.class), "Whole.amount");
   }
 
-  /** JDK 17 prints these numbers as 1.9999999999999998E23 and 2.14748365E9, unlike JDK 19. */
+  /** JDK 17 prints these numbers as 1.9999999999999998E23 and 2.14748365E9, unlike later ones. */
   @Test
   void a_number_is_stored_alike_on_every_jdk() {
     assertThat(table(Precise.class).encodeValue(new Precise(Double.parseDouble("2e23"))))

@@ -14,10 +14,6 @@ import org.jspecify.annotations.Nullable;
  * look alive, but never commit or stand for election again. This group fails its log instead.
  */
 public final class DeadThreadPatch extends ThreadGroup {
-  /**
-   * Null once the division has closed, because Java 17 keeps a thread group for as long as its
-   * parent.
-   */
   private volatile RaftServer.@Nullable Division division;
 
   public DeadThreadPatch(String name) {
@@ -60,10 +56,5 @@ public final class DeadThreadPatch extends ThreadGroup {
     Object role = RatisField.ROLE.get(division);
     Object leader = ((AtomicReference<?>) RatisField.LEADER_STATE.get(role)).get();
     return leader != null && thread.equals(RatisField.LEADER_THREAD.get(leader));
-  }
-
-  /** Must be called once the division has closed. */
-  public void unwatch() {
-    division = null;
   }
 }

@@ -24,8 +24,7 @@ public record Console(OutputStream out, OutputStream err, boolean isErrTerminal)
 
   /**
    * Returns the streams of this process. It asks the launcher about the terminal, because {@link
-   * System#console()} does not tell the streams apart, and on Java 22 to 24 exists even without
-   * one.
+   * System#console()} does not tell the streams apart.
    */
   public static Console system() {
     return new Console(

@@ -63,17 +63,6 @@ public enum ExitCode {
   /** The code that a shell reports for a process killed by SIGPIPE: 128 plus the signal number. */
   CLOSED_PIPE(141);
 
-  /**
-   * A command's result that determines the exit code.
-   *
-   * <p>This replaces picocli's equivalent. JDK 17 omits a class from the launcher's class data
-   * archive if it implements an interface of picocli, and then crashes on an archived lambda in one
-   * of that class's nested classes.
-   */
-  public interface Source {
-    int getExitCode();
-  }
-
   private final int code;
   private final ImmutableSet<Sentinel> causes;
 

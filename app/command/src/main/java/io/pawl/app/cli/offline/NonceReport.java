@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import picocli.CommandLine.IExitCodeGenerator;
 
 /**
  * The result of scanning files for distinct ciphertexts that share a key and a nonce, whatever
@@ -44,7 +45,7 @@ public record NonceReport(
     int repeatedKeystreams,
     List<Repetition> repetitions,
     List<Defect> problems)
-    implements ExitCode.Source {
+    implements IExitCodeGenerator {
   private static final int MAX_REPETITIONS = 5;
 
   /** The number of envelopes encrypted under one key. */

@@ -17,8 +17,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 
 /**
- * An {@link HttpClient} that ends its threads when it is closed. In Java 17, a client keeps them
- * until it is garbage collected. Thread-safe.
+ * An {@link HttpClient} that responds on the given threads, and closes without waiting for its
+ * requests. Thread-safe.
  */
 public final class CloseableHttpClient implements AutoCloseable {
   private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
@@ -85,18 +85,6 @@ public final class CloseableHttpClient implements AutoCloseable {
   public void close() {
     isClosed = true;
     pending.forEach(response -> response.completeExceptionally(closedException()));
-    stopSelector();
-  }
-
-  /**
-   * Interrupts the client's selector thread, which then shuts the client down. The JDK does not
-   * expose that thread, so it is found by its name, which contains the id at the end of the
-   * client's {@code toString()}.
-   */
-  private void stopSelector() {
-    String name = client.toString().replaceFirst(".*\\((\\d+)\\)", "HttpClient-$1-SelectorManager");
-    Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> thread.getName().equals(name))
-        .forEach(Thread::interrupt);
+    client.shutdownNow();
   }
 }

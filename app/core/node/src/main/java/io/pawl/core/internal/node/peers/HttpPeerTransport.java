@@ -60,10 +60,7 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
     return scheme + "://" + address;
   }
 
-  /**
-   * Java 17 measures the request's timeout on the wall clock, so it is enforced again on the
-   * monotonic one.
-   */
+  /** The JDK's timeout ends once the headers have arrived, so a second one covers the body. */
   @Override
   public <T extends Record> CompletableFuture<T> send(
       String address, PeerRequest request, Duration timeout, Class<T> type) {

@@ -3,7 +3,6 @@ package io.pawl.core.internal.protocol.json;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.fasterxml.jackson.core.io.NumberOutput;
 import com.google.common.base.Utf8;
 import com.google.common.primitives.Primitives;
 import io.pawl.domain.wire.Bytes;
@@ -38,12 +37,6 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
   /** JSON has no number for the first three, and many parsers drop the sign of a zero. */
   private static final Set<String> SPECIAL_FLOATS = Set.of("NaN", "Infinity", "-Infinity", "-0.0");
 
-  /**
-   * Selects Jackson's own algorithm for printing a float. The JDK's has changed in JDK 19, so one
-   * member would take another member's digits for a number that needs rounding.
-   */
-  private static final boolean SHORTEST_DIGITS = true;
-
   /** The time to parse a number grows with the square of its length. */
   private static final int MAX_NUMBER_LENGTH = 10_000;
 
@@ -69,8 +62,8 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
       case "short" -> number(text -> new BigDecimal(text).shortValueExact());
       case "int" -> number(text -> new BigDecimal(text).intValueExact());
       case "long" -> number(text -> new BigDecimal(text).longValueExact());
-      case "float" -> floatingPoint(ScalarBinding::printFloat, Float::valueOf);
-      case "double" -> floatingPoint(ScalarBinding::printDouble, Double::valueOf);
+      case "float" -> floatingPoint(Float::valueOf);
+      case "double" -> floatingPoint(Double::valueOf);
       case "char" -> string(ScalarBinding::parseCharacter);
       case "java.lang.String" -> string(text -> text);
       case "java.math.BigDecimal" -> longNumber(BigDecimal::new);
@@ -99,27 +92,16 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
   }
 
   /** Rejects a number that the type would round, because the next write would make that final. */
-  private static ScalarBinding floatingPoint(
-      Function<Object, String> printer, Function<String, ?> parser) {
-    return new ScalarBinding(
-        Token.NUMBER,
-        printer,
+  private static ScalarBinding floatingPoint(Function<String, ?> parser) {
+    return number(
         text -> {
           Object number = parser.apply(text);
           checkArgument(
               SPECIAL_FLOATS.contains(text)
-                  || new BigDecimal(text).compareTo(new BigDecimal(printer.apply(number))) == 0,
+                  || new BigDecimal(text).compareTo(new BigDecimal(number.toString())) == 0,
               "Rounded.");
           return number;
         });
-  }
-
-  private static String printFloat(Object number) {
-    return NumberOutput.toString((float) number, SHORTEST_DIGITS);
-  }
-
-  private static String printDouble(Object number) {
-    return NumberOutput.toString((double) number, SHORTEST_DIGITS);
   }
 
   /** Binds a number to a string, because many parsers would round it. */
