@@ -16,9 +16,8 @@ class VocabularyTest {
     try (Stream<Path> files = Files.walk(Path.of("src", "main"))) {
       assertThat(files.filter(Files::isRegularFile))
           .isNotEmpty()
-          .allSatisfy(
-              file ->
-                  assertThat(Files.readString(file)).doesNotContainIgnoringCase("vault", "http"));
+          .allSatisfy(file ->
+              assertThat(Files.readString(file)).doesNotContainIgnoringCase("vault", "http"));
     }
   }
 }

@@ -121,15 +121,14 @@ final class MvStore implements WriterRegistryStore {
 
   @Override
   public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-    read(
-        root -> {
-          Cursor<byte[], byte[]> in = rows.cursor(root, from.toArray(), null, false);
-          boolean more = true;
-          while (more && in.hasNext()) {
-            more = visitor.test(Bytes.wrap(in.next()), Bytes.wrap(in.getValue()));
-          }
-          return root;
-        });
+    read(root -> {
+      Cursor<byte[], byte[]> in = rows.cursor(root, from.toArray(), null, false);
+      boolean more = true;
+      while (more && in.hasNext()) {
+        more = visitor.test(Bytes.wrap(in.next()), Bytes.wrap(in.getValue()));
+      }
+      return root;
+    });
   }
 
   private <R> R read(Function<RootReference<byte[], byte[]>, R> reader) {

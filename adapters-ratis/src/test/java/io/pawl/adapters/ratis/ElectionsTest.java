@@ -45,11 +45,10 @@ final class ElectionsTest {
               cluster.stop("n2");
             }
           };
-      await(
-          () -> {
-            var _ = first.join(new Applicant(cluster.member("n2"), ClusterVersion.INITIAL, false));
-            return first.members().size() == 2;
-          });
+      await(() -> {
+        var _ = first.join(new Applicant(cluster.member("n2"), ClusterVersion.INITIAL, false));
+        return first.members().size() == 2;
+      });
       await(() -> hasFinalConfiguration(first) && first.status().role() != MemberRole.LEADER);
 
       cluster.start("n2");

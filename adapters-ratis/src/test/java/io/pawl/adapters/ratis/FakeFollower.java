@@ -264,11 +264,10 @@ final class FakeFollower implements AutoCloseable {
     @Override
     public StreamObserver<AppendEntriesRequestProto> appendEntries(
         StreamObserver<AppendEntriesReplyProto> replies) {
-      return new RequestObserver(
-          request ->
-              failures
-                  .apply(request)
-                  .ifPresentOrElse(replies::onError, () -> handle(request, replies)));
+      return new RequestObserver(request ->
+          failures
+              .apply(request)
+              .ifPresentOrElse(replies::onError, () -> handle(request, replies)));
     }
 
     @Override

@@ -42,15 +42,14 @@ final class MembershipChangesTest {
   }
 
   private static void remove(TestCluster cluster, Member member) {
-    await(
-        () -> {
-          try {
-            outcome(cluster.log(cluster.awaitLeader()).remove(member.id()));
-            return true;
-          } catch (Fault notYet) {
-            return false;
-          }
-        });
+    await(() -> {
+      try {
+        outcome(cluster.log(cluster.awaitLeader()).remove(member.id()));
+        return true;
+      } catch (Fault notYet) {
+        return false;
+      }
+    });
   }
 
   @Test
@@ -61,10 +60,9 @@ final class MembershipChangesTest {
       cluster.stop("n3");
       cluster.wipe("n3");
       cluster.start("n3");
-      await(
-          () ->
-              refusal(cluster.log("n1"), cluster.member("n3"), false).sentinel()
-                  == LogError.MEMBER_DATA_MISSING);
+      await(() ->
+          refusal(cluster.log("n1"), cluster.member("n3"), false).sentinel()
+              == LogError.MEMBER_DATA_MISSING);
       assertThat(cluster.log(cluster.awaitLeader()).members()).contains(old);
       remove(cluster, old);
       cluster.join("n3");
@@ -105,10 +103,9 @@ final class MembershipChangesTest {
       remove(cluster, removed);
 
       assertThat(names(cluster)).hasSize(2).doesNotContain(leader);
-      await(
-          () ->
-              refusal(cluster.log(cluster.awaitLeader()), removed, true).sentinel()
-                  == LogError.MEMBER_REMOVED);
+      await(() ->
+          refusal(cluster.log(cluster.awaitLeader()), removed, true).sentinel()
+              == LogError.MEMBER_REMOVED);
       cluster.append(1);
     }
   }
@@ -220,17 +217,16 @@ final class MembershipChangesTest {
    * it gives the members time to respond, and a busy machine can cause an election.
    */
   private static void awaitRefusal(Supplier<CompletableFuture<?>> change) {
-    await(
-        () -> {
-          try {
-            outcome(change.get());
-            throw new AssertionError("The membership change should have been refused.");
-          } catch (Fault refusal) {
-            assertThat(refusal.sentinel())
-                .isIn(LogError.MEMBERS_CHANGING, LogError.MEMBERS_MISSING, LogError.NO_LEADER);
-            return refusal.sentinel() == LogError.MEMBERS_MISSING;
-          }
-        });
+    await(() -> {
+      try {
+        outcome(change.get());
+        throw new AssertionError("The membership change should have been refused.");
+      } catch (Fault refusal) {
+        assertThat(refusal.sentinel())
+            .isIn(LogError.MEMBERS_CHANGING, LogError.MEMBERS_MISSING, LogError.NO_LEADER);
+        return refusal.sentinel() == LogError.MEMBERS_MISSING;
+      }
+    });
   }
 
   private static Fault refusal(RatisLog member, Member node, boolean wasMember) {

@@ -73,11 +73,10 @@ final class NetworkThreadsTest {
 
   private void recordErrors() {
     grpcLog.setLevel(Level.SEVERE);
-    grpcLog.setFilter(
-        record -> {
-          logged.add(record.getThrown());
-          return false;
-        });
+    grpcLog.setFilter(record -> {
+      logged.add(record.getThrown());
+      return false;
+    });
   }
 
   @AfterEach

@@ -115,13 +115,12 @@ final class RaftRequests {
     ByteString content =
         ByteString.copyFromUtf8(lineage == 0 ? position : position + " " + lineage);
     return IntStream.range(0, content.size())
-        .mapToObj(
-            index ->
-                InstallSnapshotRequestProto.newBuilder()
-                    .setServerRequest(header())
-                    .setLeaderTerm(leaderTerm)
-                    .setSnapshotChunk(chunk(last, content, index).setRequestId(transfer))
-                    .build())
+        .mapToObj(index ->
+            InstallSnapshotRequestProto.newBuilder()
+                .setServerRequest(header())
+                .setLeaderTerm(leaderTerm)
+                .setSnapshotChunk(chunk(last, content, index).setRequestId(transfer))
+                .build())
         .toList();
   }
 

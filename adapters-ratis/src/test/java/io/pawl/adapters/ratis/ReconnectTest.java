@@ -84,14 +84,13 @@ final class ReconnectTest {
 
   private static void handOver(TestCluster cluster, String successor) {
     Set<String> candidates = Set.of(cluster.member(successor).id());
-    Deadline.await(
-        () -> {
-          String leader = cluster.awaitLeader();
-          if (!leader.equals(successor)) {
-            Deadline.join(cluster.log(leader).transferLeadership(candidates));
-          }
-          return leader.equals(successor);
-        });
+    Deadline.await(() -> {
+      String leader = cluster.awaitLeader();
+      if (!leader.equals(successor)) {
+        Deadline.join(cluster.log(leader).transferLeadership(candidates));
+      }
+      return leader.equals(successor);
+    });
     awaitReplication(cluster);
   }
 

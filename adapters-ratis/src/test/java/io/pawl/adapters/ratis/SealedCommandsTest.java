@@ -114,11 +114,10 @@ final class SealedCommandsTest {
 
       lackTheActiveKeyBriefly(log, cipher);
       Stopwatch refusing = Stopwatch.createStarted();
-      await(
-          () -> {
-            assertRefused(log.propose(underOldKey), CoreError.KEY_REPLACED);
-            return refusing.elapsed().compareTo(BEYOND_STEP_DOWN_TIMEOUT) > 0;
-          });
+      await(() -> {
+        assertRefused(log.propose(underOldKey), CoreError.KEY_REPLACED);
+        return refusing.elapsed().compareTo(BEYOND_STEP_DOWN_TIMEOUT) > 0;
+      });
       lackTheActiveKeyBriefly(log, cipher);
 
       cluster.append(2);

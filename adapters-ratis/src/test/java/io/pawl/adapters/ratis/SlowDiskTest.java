@@ -76,18 +76,17 @@ final class SlowDiskTest {
         followers.stream().skip(1).forEach(syncs::add);
         var _ = leader.propose(proposal(2));
 
-        await(
-            () -> {
-              long acknowledged =
-                  Deadline.join(
-                      leader
-                          .join(
-                              new Applicant(
-                                  followers.get(0), ClusterVersion.INITIAL, /* wasMember= */ true))
-                          .exceptionally(refused -> 0L));
-              assertThat(acknowledged).isLessThanOrEqualTo(highestCommit(cluster));
-              return leader.problem().isPresent() || leader.status().role() != MemberRole.LEADER;
-            });
+        await(() -> {
+          long acknowledged =
+              Deadline.join(
+                  leader
+                      .join(
+                          new Applicant(
+                              followers.get(0), ClusterVersion.INITIAL, /* wasMember= */ true))
+                      .exceptionally(refused -> 0L));
+          assertThat(acknowledged).isLessThanOrEqualTo(highestCommit(cluster));
+          return leader.problem().isPresent() || leader.status().role() != MemberRole.LEADER;
+        });
       }
     }
   }

@@ -100,12 +100,11 @@ final class SlowElectionTest {
           Deadline.join(cluster.log(remaining).transferLeadership(Set.of(member.id())));
         }
       }
-      Deadline.await(
-          () -> {
-            var _ = cluster.log(remaining).remove(member.id());
-            return cluster.log(remaining).leader().isPresent()
-                && cluster.log(remaining).members().size() == 1;
-          });
+      Deadline.await(() -> {
+        var _ = cluster.log(remaining).remove(member.id());
+        return cluster.log(remaining).leader().isPresent()
+            && cluster.log(remaining).members().size() == 1;
+      });
       Deadline.await(cluster.log(removed).division().getInfo()::isCandidate);
 
       assertThat(grantsPreVote(member, cluster.member(remaining))).isTrue();

@@ -22,13 +22,12 @@ final class SlowLink implements AutoCloseable {
   SlowLink(int port, int targetPort, int bytesPerSecond) throws IOException {
     this.listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
     this.bandwidth = RateLimiter.create(bytesPerSecond);
-    start(
-        () -> {
-          while (true) {
-            Socket client = listener.accept();
-            start(() -> serve(client, targetPort));
-          }
-        });
+    start(() -> {
+      while (true) {
+        Socket client = listener.accept();
+        start(() -> serve(client, targetPort));
+      }
+    });
   }
 
   /** Returns the number of bytes that have reached the target. */
@@ -62,14 +61,13 @@ final class SlowLink implements AutoCloseable {
   }
 
   private void start(CheckedRunnable<IOException> task) {
-    threads.execute(
-        () -> {
-          try {
-            task.run();
-          } catch (IOException closed) {
-            // One side closed its socket, which also closes the other side.
-          }
-        });
+    threads.execute(() -> {
+      try {
+        task.run();
+      } catch (IOException closed) {
+        // One side closed its socket, which also closes the other side.
+      }
+    });
   }
 
   /** Stops accepting connections. The open ones end when the members close them. */

@@ -104,11 +104,10 @@ final class SnapshotLeader implements AutoCloseable {
   }
 
   void appendUntil(BooleanSupplier condition) {
-    await(
-        () -> {
-          append();
-          return condition.getAsBoolean();
-        });
+    await(() -> {
+      append();
+      return condition.getAsBoolean();
+    });
   }
 
   FakeFollower joiner() {

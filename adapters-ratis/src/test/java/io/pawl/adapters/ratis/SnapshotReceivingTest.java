@@ -169,10 +169,9 @@ final class SnapshotReceivingTest {
 
   private void awaitLoaded(TermIndex snapshot) {
     RatisLog log = cluster.log("n2");
-    await(
-        () ->
-            log.status().applied() == snapshot.getIndex()
-                && !LostReloadPatch.isPending(log.division()));
+    await(() ->
+        log.status().applied() == snapshot.getIndex()
+            && !LostReloadPatch.isPending(log.division()));
   }
 
   /** Returns the complete and partial snapshots on the follower's disk. */

@@ -146,11 +146,10 @@ final class StockSnapshotsTest {
       WeakReference<?> garbage = new WeakReference<>(snapshot());
 
       // The JVM ignores the request while another test is in a JNI critical section.
-      await(
-          () -> {
-            System.gc();
-            return garbage.get() == null;
-          });
+      await(() -> {
+        System.gc();
+        return garbage.get() == null;
+      });
 
       assertThat(chunk.get()).isNotNull();
     }

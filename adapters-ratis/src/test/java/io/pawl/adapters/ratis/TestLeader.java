@@ -143,22 +143,19 @@ final class TestLeader implements AutoCloseable {
       division = server.getDivision(group);
       server.start();
     }
-    Deadline.await(
-        () ->
-            division.getInfo().isLeader()
-                && division.getInfo().isLeaderReady()
-                && followers.stream()
-                    .allMatch(
-                        follower ->
-                            follower.acknowledged() == division.getRaftLog().getNextIndex() - 1));
+    Deadline.await(() ->
+        division.getInfo().isLeader()
+            && division.getInfo().isLeaderReady()
+            && followers.stream()
+                .allMatch(follower ->
+                    follower.acknowledged() == division.getRaftLog().getNextIndex() - 1));
   }
 
   private boolean winsFirstElection() {
     Stopwatch elapsed = Stopwatch.createStarted();
-    Deadline.await(
-        () ->
-            division.getInfo().isLeader()
-                || (division.getInfo().isFollower() && elapsed.elapsed().toSeconds() >= 3));
+    Deadline.await(() ->
+        division.getInfo().isLeader()
+            || (division.getInfo().isFollower() && elapsed.elapsed().toSeconds() >= 3));
     return division.getInfo().isLeader();
   }
 

@@ -54,12 +54,11 @@ final class TlsTest {
       cluster.start("n1", pinned.context("n1", names));
       cluster.start("n2", pinned.context("stranger", names));
       cluster.awaitLeader();
-      assertThatThrownBy(
-              () ->
-                  cluster
-                      .log("n1")
-                      .join(new Applicant(cluster.member("n2"), ClusterVersion.INITIAL, false))
-                      .join())
+      assertThatThrownBy(() ->
+              cluster
+                  .log("n1")
+                  .join(new Applicant(cluster.member("n2"), ClusterVersion.INITIAL, false))
+                  .join())
           .hasMessageContaining("MEMBERS_CHANGING");
       await(() -> cluster.hasFailedToJoin("n2"));
       assertThat(cluster.log("n1").members()).hasSize(1);

@@ -165,10 +165,9 @@ final class TornLogTest {
     Files.move(open, open.resolveSibling("log_0-" + (ends.size() - 1)));
     Files.write(open.resolveSibling("log_inprogress_" + (ends.size() + 5)), new byte[0]);
 
-    assertThatThrownBy(
-            () ->
-                new OfflineLog(cluster.directory("n1"), TestCluster.CLUSTER)
-                    .replay(store, cluster.cipher("n1")))
+    assertThatThrownBy(() ->
+            new OfflineLog(cluster.directory("n1"), TestCluster.CLUSTER)
+                .replay(store, cluster.cipher("n1")))
         .hasMessageContaining("Entry " + ends.size() + " is corrupt or missing");
   }
 

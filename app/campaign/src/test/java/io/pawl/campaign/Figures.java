@@ -43,16 +43,16 @@ final class Figures {
     List<Round> rounds = results.stream().map(Result::round).toList();
     List<Recovery> recoveries = results.stream().map(Result::recovery).toList();
     return """
-        Rounds passed: %s
-        Clusters by size: %s
-        Rounds by transition: %s
-        Faults by kind: %s
-        Client operations: %s
-        Processes that exited and were restarted: %s
-        First write during a tolerated fault: %s
-        First write after a fault: %s
-        All members ready after a fault: %s
-        """
+    Rounds passed: %s
+    Clusters by size: %s
+    Rounds by transition: %s
+    Faults by kind: %s
+    Client operations: %s
+    Processes that exited and were restarted: %s
+    First write during a tolerated fault: %s
+    First write after a fault: %s
+    All members ready after a fault: %s
+    """
         .formatted(
             rounds.size(),
             count(sizes.stream()),

@@ -62,11 +62,10 @@ final class ApiTest {
   void an_example_uses_only_the_api(String directory, Audience audience) {
     assertThat(CoreSources.javaFilesIn(ROOT.resolve(directory)))
         .isNotEmpty()
-        .allSatisfy(
-            file ->
-                assertThat(CORE.forbiddenNamesIn(CoreSources.read(file), audience))
-                    .as("Names that are not API for %s", audience)
-                    .isEmpty());
+        .allSatisfy(file ->
+            assertThat(CORE.forbiddenNamesIn(CoreSources.read(file), audience))
+                .as("Names that are not API for %s", audience)
+                .isEmpty());
   }
 
   @ParameterizedTest

@@ -88,17 +88,15 @@ final class DeclaredApi {
 
   private Stream<String> leaksOf(Class<?> type, Audience audience) {
     return Signatures.of(type).stream()
-        .flatMap(
-            signature ->
-                QUALIFIED_NAME
-                    .matcher(signature)
-                    .results()
-                    .map(MatchResult::group)
-                    .filter(name -> !isAvailable(name, audience))
-                    .map(
-                        name ->
-                            "%s exposes %s in: %s"
-                                .formatted(type.getName(), name, withSimpleNames(signature))));
+        .flatMap(signature ->
+            QUALIFIED_NAME
+                .matcher(signature)
+                .results()
+                .map(MatchResult::group)
+                .filter(name -> !isAvailable(name, audience))
+                .map(name ->
+                    "%s exposes %s in: %s"
+                        .formatted(type.getName(), name, withSimpleNames(signature))));
   }
 
   private boolean isAvailable(String className, Audience audience) {
@@ -113,10 +111,8 @@ final class DeclaredApi {
         .matcher(source)
         .results()
         .map(name -> name.group().replaceAll("\\s", ""))
-        .filter(
-            name ->
-                availableTo(audience)
-                    .noneMatch(type -> (name + ".").startsWith(type.getName() + ".")));
+        .filter(name ->
+            availableTo(audience).noneMatch(type -> (name + ".").startsWith(type.getName() + ".")));
   }
 
   private Stream<Class<?>> availableTo(Audience user) {

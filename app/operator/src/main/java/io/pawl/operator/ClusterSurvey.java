@@ -59,10 +59,8 @@ public final class ClusterSurvey {
     if (!first.listsMembers()) {
       throw first
           .failure()
-          .orElseGet(
-              () ->
-                  ClusterError.NODE_NOT_READY.fault(
-                      "%s does not know its members yet.", first.url()));
+          .orElseGet(() ->
+              ClusterError.NODE_NOT_READY.fault("%s does not know its members yet.", first.url()));
     }
     return clusters.get(0);
   }

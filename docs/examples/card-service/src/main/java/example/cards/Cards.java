@@ -49,92 +49,85 @@ record Cards(Database database, int batchSize) {
       Table.of("card-by-expiry", Codec.pair(Codec.INSTANT, Codec.UUID), Codec.UUID);
 
   CompletableFuture<Void> addMerchant(UUID merchant) {
-    return database.run(
-        tx -> {
-          boolean isBeingDeleted = tx.get(DELETED, merchant).isPresent();
-          require(!isBeingDeleted, CONFLICT, "The merchant is still being deleted. Retry later.");
-          tx.put(MERCHANTS, merchant, "");
-        });
+    return database.run(tx -> {
+      boolean isBeingDeleted = tx.get(DELETED, merchant).isPresent();
+      require(!isBeingDeleted, CONFLICT, "The merchant is still being deleted. Retry later.");
+      tx.put(MERCHANTS, merchant, "");
+    });
   }
 
   /** Returns the merchant's card with this number, and adds it if there is none. */
   CompletableFuture<Card> tokenize(
       UUID merchant, CardNumber number, Instant expiresAt, UUID newToken) {
-    return database.transact(
-        tx -> {
-          require(number.digits().matches("[0-9]{12,19}"), INVALID, "Send 12 to 19 digits.");
-          requireMerchant(tx, merchant);
-          Optional<UUID> token = tx.get(BY_NUMBER, Pair.of(merchant, number));
-          if (token.isPresent()) {
-            return find(tx, merchant, token.get());
-          }
-          Card card = Card.create(newToken, number, expiresAt);
-          put(tx, merchant, card);
-          return card;
-        });
+    return database.transact(tx -> {
+      require(number.digits().matches("[0-9]{12,19}"), INVALID, "Send 12 to 19 digits.");
+      requireMerchant(tx, merchant);
+      Optional<UUID> token = tx.get(BY_NUMBER, Pair.of(merchant, number));
+      if (token.isPresent()) {
+        return find(tx, merchant, token.get());
+      }
+      Card card = Card.create(newToken, number, expiresAt);
+      put(tx, merchant, card);
+      return card;
+    });
   }
 
   CompletableFuture<Card> get(UUID merchant, UUID token) {
-    return database.transact(
-        tx -> {
-          requireMerchant(tx, merchant);
-          return find(tx, merchant, token);
-        });
+    return database.transact(tx -> {
+      requireMerchant(tx, merchant);
+      return find(tx, merchant, token);
+    });
   }
 
   /** Returns a page of the merchant's cards, in the order of their tokens. */
   CompletableFuture<List<Card>> list(UUID merchant, Optional<UUID> after, int limit) {
     KeyRange<UUID> all = KeyRange.all();
     KeyRange<UUID> tokens = after.map(all::after).orElse(all);
-    return database.transact(
-        tx -> {
-          require(limit >= 1 && limit <= 1000, INVALID, "Set a limit from 1 to 1000.");
-          requireMerchant(tx, merchant);
-          Page<?, Card> page = tx.scan(CARDS, KeyRange.withFirst(merchant, tokens), limit);
-          return page.rows().stream().map(Row::value).toList();
-        });
+    return database.transact(tx -> {
+      require(limit >= 1 && limit <= 1000, INVALID, "Set a limit from 1 to 1000.");
+      requireMerchant(tx, merchant);
+      Page<?, Card> page = tx.scan(CARDS, KeyRange.withFirst(merchant, tokens), limit);
+      return page.rows().stream().map(Row::value).toList();
+    });
   }
 
   /** Changes a card's expiry, if the card is still at the version that the caller has seen. */
   CompletableFuture<Card> renew(UUID merchant, UUID token, long version, Instant expiresAt) {
-    return database.transact(
-        tx -> {
-          requireMerchant(tx, merchant);
-          Card card = find(tx, merchant, token);
-          require(card.version() == version, CONFLICT, "The card has changed. Read it again.");
-          Card renewed = card.renewedUntil(expiresAt);
-          remove(tx, merchant, card);
-          put(tx, merchant, renewed);
-          return renewed;
-        });
+    return database.transact(tx -> {
+      requireMerchant(tx, merchant);
+      Card card = find(tx, merchant, token);
+      require(card.version() == version, CONFLICT, "The card has changed. Read it again.");
+      Card renewed = card.renewedUntil(expiresAt);
+      remove(tx, merchant, card);
+      put(tx, merchant, renewed);
+      return renewed;
+    });
   }
 
   /** Makes the merchant's cards inaccessible at once. {@link #purgeBatch} then removes them. */
   CompletableFuture<Void> deleteMerchant(UUID merchant) {
-    return database.run(
-        tx -> {
-          if (tx.remove(MERCHANTS, merchant)) {
-            tx.put(DELETED, merchant, "");
-          }
-        });
+    return database.run(tx -> {
+      if (tx.remove(MERCHANTS, merchant)) {
+        tx.put(DELETED, merchant, "");
+      }
+    });
   }
 
   /** Removes some cards of a deleted merchant, and returns whether there may be more. */
   CompletableFuture<Boolean> purgeBatch() {
-    return database.transact(
-        tx -> {
-          List<Row<UUID, String>> deleted = tx.scan(DELETED, KeyRange.all(), 1).rows();
-          if (deleted.isEmpty()) {
-            return false;
-          }
-          UUID merchant = deleted.get(0).key();
-          Page<?, Card> page = tx.scan(CARDS, KeyRange.withFirst(merchant), batchSize);
-          page.rows().forEach(row -> remove(tx, merchant, row.value()));
-          if (page.next().isEmpty()) {
-            tx.remove(DELETED, merchant);
-          }
-          return true;
-        });
+    return database.transact(tx -> {
+      List<Row<UUID, String>> deleted = tx.scan(DELETED, KeyRange.all(), 1).rows();
+      if (deleted.isEmpty()) {
+        return false;
+      }
+      UUID merchant = deleted.get(0).key();
+      Page<?, Card> page = tx.scan(CARDS, KeyRange.withFirst(merchant), batchSize);
+      page.rows().forEach(row -> remove(tx, merchant, row.value()));
+      if (page.next().isEmpty()) {
+        tx.remove(DELETED, merchant);
+      }
+      return true;
+    });
   }
 
   /** Removes some expired cards, and returns whether there may be more. */
@@ -142,15 +135,14 @@ record Cards(Database database, int batchSize) {
     Pair<Instant, UUID> firstUnexpired = Pair.of(now, new UUID(0, 0));
     KeyRange<Pair<Instant, UUID>> expired =
         KeyRange.<Pair<Instant, UUID>>all().before(firstUnexpired);
-    return database.transact(
-        tx -> {
-          Page<Pair<Instant, UUID>, UUID> page = tx.scan(BY_EXPIRY, expired, batchSize);
-          for (Row<Pair<Instant, UUID>, UUID> row : page.rows()) {
-            UUID merchant = row.value();
-            remove(tx, merchant, find(tx, merchant, row.key().second()));
-          }
-          return page.next().isPresent();
-        });
+    return database.transact(tx -> {
+      Page<Pair<Instant, UUID>, UUID> page = tx.scan(BY_EXPIRY, expired, batchSize);
+      for (Row<Pair<Instant, UUID>, UUID> row : page.rows()) {
+        UUID merchant = row.value();
+        remove(tx, merchant, find(tx, merchant, row.key().second()));
+      }
+      return page.next().isPresent();
+    });
   }
 
   /** This read also makes the transaction conflict with a concurrent deletion of the merchant. */

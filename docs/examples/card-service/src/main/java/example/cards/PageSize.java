@@ -37,11 +37,10 @@ final class PageSize implements AutoCloseable {
   }
 
   CompletableFuture<Void> set(int size) {
-    return database.run(
-        tx -> {
-          require(size >= 1 && size <= 1000, INVALID, "Set a size from 1 to 1000.");
-          tx.put(SETTINGS, NAME, size);
-        });
+    return database.run(tx -> {
+      require(size >= 1 && size <= 1000, INVALID, "Set a size from 1 to 1000.");
+      tx.put(SETTINGS, NAME, size);
+    });
   }
 
   @Override

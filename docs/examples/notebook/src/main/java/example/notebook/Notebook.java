@@ -24,10 +24,9 @@ record Notebook(Database database) {
 
   /** Fails with {@link NoteChanged} unless the note still has the expected content. */
   CompletableFuture<Void> compareAndSet(String title, String expected, String content) {
-    return database.run(
-        tx -> {
-          tx.get(NOTES, title).filter(expected::equals).orElseThrow(NoteChanged::new);
-          tx.put(NOTES, title, content);
-        });
+    return database.run(tx -> {
+      tx.get(NOTES, title).filter(expected::equals).orElseThrow(NoteChanged::new);
+      tx.put(NOTES, title, content);
+    });
   }
 }

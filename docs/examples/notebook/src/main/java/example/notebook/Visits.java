@@ -16,12 +16,11 @@ public final class Visits {
   static long visit(Database database, String page) {
     return database
         .blocking()
-        .transact(
-            tx -> {
-              long count = tx.get(VISITS, page).orElse(0L) + 1;
-              tx.put(VISITS, page, count);
-              return count;
-            });
+        .transact(tx -> {
+          long count = tx.get(VISITS, page).orElse(0L) + 1;
+          tx.put(VISITS, page, count);
+          return count;
+        });
   }
 
   public static void main(String[] args) {

@@ -62,12 +62,11 @@ final class WriteBuffer implements OrderedBytes {
   @Override
   public void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
     Merge merge = new Merge(visitor);
-    writes.forEach(
-        (key, row) -> {
-          if (row.isPresent() && key.compareTo(from) >= 0 && key.compareTo(to) < 0) {
-            merge.unvisited.put(key, row.get());
-          }
-        });
+    writes.forEach((key, row) -> {
+      if (row.isPresent() && key.compareTo(from) >= 0 && key.compareTo(to) < 0) {
+        merge.unvisited.put(key, row.get());
+      }
+    });
     base.scanRange(
         from,
         to,

@@ -45,9 +45,8 @@ public sealed interface Decoded<T> {
    * @throws Fault if the bytes are malformed
    */
   default T orElseThrow() {
-    return orElse(
-        malformed -> {
-          throw new Fault(malformed.sentinel(), malformed.detail());
-        });
+    return orElse(malformed -> {
+      throw new Fault(malformed.sentinel(), malformed.detail());
+    });
   }
 }

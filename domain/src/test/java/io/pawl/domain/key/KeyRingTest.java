@@ -73,10 +73,9 @@ class KeyRingTest {
     assertThatIllegalArgumentException().isThrownBy(() -> key(1, wrapped(4097)));
     assertThatIllegalArgumentException().isThrownBy(() -> key(1, wrapped(0)));
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                new RingKey(
-                    new WrappedKey(RAFT.id(), RAFT.wrapped()), Purpose.RAFT, new CreatedAt(1), -1));
+        .isThrownBy(() ->
+            new RingKey(
+                new WrappedKey(RAFT.id(), RAFT.wrapped()), Purpose.RAFT, new CreatedAt(1), -1));
   }
 
   @Test

@@ -37,13 +37,12 @@ class StateMachineTest {
 
   /** Writes before it checks, so a refusal must undo the write. */
   private static Command add(int amount) {
-    return new Edit(
-        tx -> {
-          tx.add(TOTAL, amount);
-          if (tx.counter(TOTAL) > 100) {
-            tx.refuse(Refusal.of(RefusalCode.READS_CHANGED));
-          }
-        });
+    return new Edit(tx -> {
+      tx.add(TOTAL, amount);
+      if (tx.counter(TOTAL) > 100) {
+        tx.refuse(Refusal.of(RefusalCode.READS_CHANGED));
+      }
+    });
   }
 
   @Property

@@ -78,10 +78,9 @@ class WriteLimitsTest {
   @Test
   void another_fault_of_a_command_is_not_taken_for_a_refusal() {
     Command failing =
-        new Edit(
-            tx -> {
-              throw CoreError.STORED_VALUE_MALFORMED.fault("");
-            });
+        new Edit(tx -> {
+          throw CoreError.STORED_VALUE_MALFORMED.fault("");
+        });
 
     assertThatThrownBy(() -> new InMemoryMachine().execute(failing))
         .hasMessageStartingWith("STORED_VALUE_MALFORMED");

@@ -72,9 +72,8 @@ public record Page(Path path, String text) {
     return BLOCK
         .matcher(text)
         .results()
-        .map(
-            it ->
-                new Block(it.group(1), unindent(it.group(2)), requireNonNullElse(it.group(3), "")))
+        .map(it ->
+            new Block(it.group(1), unindent(it.group(2)), requireNonNullElse(it.group(3), "")))
         .toList();
   }
 
@@ -105,11 +104,10 @@ public record Page(Path path, String text) {
   public List<Link> links() {
     return inProse(LINK)
         .map(target -> target.split("#", 2))
-        .map(
-            parts ->
-                new Link(
-                    parts[0].isEmpty() ? path : path.resolveSibling(parts[0]).normalize(),
-                    parts.length == 2 ? parts[1] : ""))
+        .map(parts ->
+            new Link(
+                parts[0].isEmpty() ? path : path.resolveSibling(parts[0]).normalize(),
+                parts.length == 2 ? parts[1] : ""))
         .toList();
   }
 
@@ -118,13 +116,12 @@ public record Page(Path path, String text) {
     return links().stream()
         .filter(link -> link.target().toString().endsWith(".java"))
         .flatMap(link -> LISTING.matcher(read(link.target()).text()).results())
-        .map(
-            listing ->
-                listing
-                    .group(1)
-                    .replaceAll("(?m)^ *\\* ?", "")
-                    .replaceAll(",? see \\{@link \\w+}", "")
-                    .replaceAll("(?m) +$", ""))
+        .map(listing ->
+            listing
+                .group(1)
+                .replaceAll("(?m)^ *\\* ?", "")
+                .replaceAll(",? see \\{@link \\w+}", "")
+                .replaceAll("(?m) +$", ""))
         .toList();
   }
 

@@ -154,10 +154,8 @@ class KeyChangeTest {
   @Test
   void a_rotation_needs_a_wrapped_key() {
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                new Rotate(
-                    TIME, Purpose.RAFT, EMPTY_RAFT, Optional.of(registration(RAFT, 1)), KEK));
+        .isThrownBy(() ->
+            new Rotate(TIME, Purpose.RAFT, EMPTY_RAFT, Optional.of(registration(RAFT, 1)), KEK));
   }
 
   @Test

@@ -54,11 +54,10 @@ class SecretBytesTest {
     List<byte[]> buffers = new ArrayList<>();
 
     SecretBytes secret =
-        SecretBytes.filledBy(
-            bytes -> {
-              Arrays.fill(bytes, (byte) 7);
-              buffers.add(bytes);
-            });
+        SecretBytes.filledBy(bytes -> {
+          Arrays.fill(bytes, (byte) 7);
+          buffers.add(bytes);
+        });
 
     assertThat(secret.toArray(ACCESS)).containsOnly(7);
     assertThat(buffers).containsExactly(new byte[SecretBytes.LENGTH]);
@@ -69,14 +68,12 @@ class SecretBytesTest {
     List<byte[]> buffers = new ArrayList<>();
 
     assertThatIllegalStateException()
-        .isThrownBy(
-            () ->
-                SecretBytes.filledBy(
-                    bytes -> {
-                      bytes[0] = 7;
-                      buffers.add(bytes);
-                      throw new IllegalStateException("no entropy");
-                    }));
+        .isThrownBy(() ->
+            SecretBytes.filledBy(bytes -> {
+              bytes[0] = 7;
+              buffers.add(bytes);
+              throw new IllegalStateException("no entropy");
+            }));
     assertThat(buffers).containsExactly(new byte[SecretBytes.LENGTH]);
   }
 

@@ -74,11 +74,10 @@ public final class SyncMarkWriter implements Closeable {
    * raise it again.
    */
   public void beforeTruncation(long index) {
-    attempt(
-        () -> {
-          addCeiling(index - 1);
-          file().getFD().sync();
-        });
+    attempt(() -> {
+      addCeiling(index - 1);
+      file().getFD().sync();
+    });
   }
 
   /** Lifts the cap, once the entries from {@code index} on are gone. */

@@ -67,15 +67,14 @@ final class RelayChannel implements AutoCloseable {
   CompletableFuture<Bytes> send(MethodDescriptor<Bytes, Bytes> method, Bytes request) {
     RelayCall call = acquire(method);
     return Timers.orTimeout(call.send(request), Timeouts.RELAY.toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete(
-            (response, failure) -> {
-              if (failure == null) {
-                release(method, call);
-              } else {
-                // A late response must not be mistaken for that of the next request.
-                call.cancel();
-              }
-            });
+        .whenComplete((response, failure) -> {
+          if (failure == null) {
+            release(method, call);
+          } else {
+            // A late response must not be mistaken for that of the next request.
+            call.cancel();
+          }
+        });
   }
 
   private RelayCall acquire(MethodDescriptor<Bytes, Bytes> method) {

@@ -75,12 +75,11 @@ public record LogCompactor(
     return log.propose(NOOP)
         .thenCompose(_ -> log.readBarrier())
         .thenCompose(_ -> snapshotter.needsEntryToPurge())
-        .thenCompose(
-            stillNeeded ->
-                stillNeeded
-                    ? CompletableFuture.failedFuture(
-                        LogError.NO_LEADER.fault("Purging the log requires a new entry."))
-                    : snapshotter.take());
+        .thenCompose(stillNeeded ->
+            stillNeeded
+                ? CompletableFuture.failedFuture(
+                    LogError.NO_LEADER.fault("Purging the log requires a new entry."))
+                : snapshotter.take());
   }
 
   /**

@@ -209,16 +209,12 @@ public final class Snapshotter implements AutoCloseable {
     // not be left using an older one.
     requestedIndex.accumulateAndGet(index, Math::max);
     return startIfIdle()
-        .thenCompose(
-            written ->
-                written.index() < index
-                    ? startIfIdle()
-                    : CompletableFuture.completedFuture(written))
-        .thenApply(
-            written -> {
-              requestedIndex.accumulateAndGet(written.index(), Math::max);
-              return written;
-            });
+        .thenCompose(written ->
+            written.index() < index ? startIfIdle() : CompletableFuture.completedFuture(written))
+        .thenApply(written -> {
+          requestedIndex.accumulateAndGet(written.index(), Math::max);
+          return written;
+        });
   }
 
   /**

@@ -26,14 +26,13 @@ public final class SharedTimer {
       var _ =
           threads
               .after(delay)
-              .whenComplete(
-                  (elapsed, drained) -> {
-                    if (drained == null) {
-                      executor.execute(task);
-                    } else {
-                      task.run();
-                    }
-                  });
+              .whenComplete((elapsed, drained) -> {
+                if (drained == null) {
+                  executor.execute(task);
+                } else {
+                  task.run();
+                }
+              });
     }
   }
 

@@ -96,24 +96,18 @@ final class PatchedServerTest {
     RaftRpcRequestProto misaddressed =
         RaftRpcRequestProto.newBuilder().setReplyId(ByteString.copyFromUtf8("n1-1")).build();
 
-    assertThatThrownBy(
-            () ->
-                new PatchedServer(server)
-                    .proxy()
-                    .requestVote(
-                        RequestVoteRequestProto.newBuilder()
-                            .setServerRequest(misaddressed)
-                            .build()))
+    assertThatThrownBy(() ->
+            new PatchedServer(server)
+                .proxy()
+                .requestVote(
+                    RequestVoteRequestProto.newBuilder().setServerRequest(misaddressed).build()))
         .isInstanceOf(IOException.class)
         .hasMessage("Request for member n1-1 reached member n1-2.");
-    assertThatThrownBy(
-            () ->
-                new PatchedServer(server)
-                    .proxy()
-                    .appendEntriesAsync(
-                        AppendEntriesRequestProto.newBuilder()
-                            .setServerRequest(misaddressed)
-                            .build()))
+    assertThatThrownBy(() ->
+            new PatchedServer(server)
+                .proxy()
+                .appendEntriesAsync(
+                    AppendEntriesRequestProto.newBuilder().setServerRequest(misaddressed).build()))
         .hasMessage("Request for member n1-1 reached member n1-2.");
   }
 

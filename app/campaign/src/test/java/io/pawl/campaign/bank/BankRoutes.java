@@ -118,13 +118,11 @@ public final class BankRoutes {
   private CompletableFuture<MemberApi.MemberReport> status() {
     return peers
         .statuses(List.of(peerAddress))
-        .thenApply(
-            found ->
-                found.stream()
-                    .map(MemberApi.MemberReport::of)
-                    .findFirst()
-                    .orElseThrow(
-                        () -> LogError.NO_LEADER.fault("This node has reported no status.")));
+        .thenApply(found ->
+            found.stream()
+                .map(MemberApi.MemberReport::of)
+                .findFirst()
+                .orElseThrow(() -> LogError.NO_LEADER.fault("This node has reported no status.")));
   }
 
   private static CompletableFuture<Void> inThisThread(Runnable action) {

@@ -61,12 +61,11 @@ public record Recovery(Duration writable, Duration ready) {
                 .http()
                 .withTimeout(Duration.ofSeconds(5))
                 .attemptAsync("PUT", "/v1/values/probe", "")
-                .thenAccept(
-                    response -> {
-                      if (response.isSuccess()) {
-                        acknowledged.complete(elapsed.elapsed());
-                      }
-                    });
+                .thenAccept(response -> {
+                  if (response.isSuccess()) {
+                    acknowledged.complete(elapsed.elapsed());
+                  }
+                });
           }
           return acknowledged.isDone();
         });

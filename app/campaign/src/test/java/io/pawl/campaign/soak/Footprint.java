@@ -129,9 +129,8 @@ final class Footprint {
   private double sizeOfFiles(String... parts) {
     Path disk = member.disk().root();
     return DataFiles.list(disk).stream()
-            .filter(
-                file ->
-                    List.of(parts).stream().anyMatch(disk.relativize(file).toString()::contains))
+            .filter(file ->
+                List.of(parts).stream().anyMatch(disk.relativize(file).toString()::contains))
             .mapToLong(file -> file.toFile().length())
             .sum()
         / MIB;
@@ -139,18 +138,17 @@ final class Footprint {
 
   /** Asserts that no resource keeps growing, and prints the figures. */
   void assertFlat(SoftAssertions softly) {
-    samples.forEach(
-        (resource, values) -> {
-          int third = values.size() / 3;
-          List<Double> middle = values.subList(third, 2 * third);
-          double earlier = Quantiles.quartiles().index(3).compute(middle);
-          double later = Quantiles.median().compute(values.subList(2 * third, values.size()));
-          double limit = earlier + resource.allowance;
-          String figures =
-              "%s of %s (%s): from %.1f to %.1f, limit %.1f"
-                  .formatted(resource, member, member.engine(), earlier, later, limit);
-          System.out.println(figures);
-          softly.assertThat(later).as(figures).isLessThanOrEqualTo(limit);
-        });
+    samples.forEach((resource, values) -> {
+      int third = values.size() / 3;
+      List<Double> middle = values.subList(third, 2 * third);
+      double earlier = Quantiles.quartiles().index(3).compute(middle);
+      double later = Quantiles.median().compute(values.subList(2 * third, values.size()));
+      double limit = earlier + resource.allowance;
+      String figures =
+          "%s of %s (%s): from %.1f to %.1f, limit %.1f"
+              .formatted(resource, member, member.engine(), earlier, later, limit);
+      System.out.println(figures);
+      softly.assertThat(later).as(figures).isLessThanOrEqualTo(limit);
+    });
   }
 }

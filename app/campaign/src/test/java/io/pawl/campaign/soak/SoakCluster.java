@@ -50,9 +50,8 @@ final class SoakCluster implements AutoCloseable {
   void start(int snapshotEvery, Path... overlay) {
     Machine first = testbed.nextMember();
     String database = builder(first.data()).name(first.name()).store(first.engine()).create();
-    testbed.install(
-        machine ->
-            SoakProcess.program(testbed, machine, database, snapshotEvery, List.of(overlay)));
+    testbed.install(machine ->
+        SoakProcess.program(testbed, machine, database, snapshotEvery, List.of(overlay)));
     testbed.growToFullSize();
   }
 

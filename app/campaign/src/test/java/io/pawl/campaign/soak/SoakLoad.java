@@ -94,16 +94,14 @@ final class SoakLoad {
   /** Adds a row under a key that is never used again, and removes it. Both commits are counted. */
   private void passMessage(int length) {
     UUID id = UUID.randomUUID();
-    blocking.run(
-        tx -> {
-          tx.put(QUEUE, id, new byte[length]);
-          increment(tx);
-        });
-    blocking.run(
-        tx -> {
-          tx.remove(QUEUE, id);
-          increment(tx);
-        });
+    blocking.run(tx -> {
+      tx.put(QUEUE, id, new byte[length]);
+      increment(tx);
+    });
+    blocking.run(tx -> {
+      tx.remove(QUEUE, id);
+      increment(tx);
+    });
   }
 
   private static void increment(Transaction tx) {
@@ -124,11 +122,10 @@ final class SoakLoad {
       }
     }
     long intact =
-        blocking.read(
-            view ->
-                view.scan(ARCHIVE, KeyRange.all()).stream()
-                    .filter(row -> row.value().equals(content("archive", row.key())))
-                    .count());
+        blocking.read(view ->
+            view.scan(ARCHIVE, KeyRange.all()).stream()
+                .filter(row -> row.value().equals(content("archive", row.key())))
+                .count());
     assertThat(intact).as("The intact rows in the archive").isEqualTo(progress.archivedRows());
     long values = (long) progress.members().size() * VALUES_PER_MEMBER;
     long counter = blocking.read(SoakLoad::counter);

@@ -27,15 +27,14 @@ public record FirstJoin(Testbed cluster, Machine leader, Machine joiner) impleme
     Network.Rule delay =
         cluster
             .network()
-            .observe(
-                (flow, length) -> {
-                  if (flow.initiator() == leader.index() && flow.receiver() == joiner.index()) {
-                    Uninterruptibles.sleepUninterruptibly(LATENCY);
-                    if (isJoinerInLog()) {
-                      trigger.fire();
-                    }
-                  }
-                });
+            .observe((flow, length) -> {
+              if (flow.initiator() == leader.index() && flow.receiver() == joiner.index()) {
+                Uninterruptibles.sleepUninterruptibly(LATENCY);
+                if (isJoinerInLog()) {
+                  trigger.fire();
+                }
+              }
+            });
     cluster.grow();
     Deadline.await(() -> "the leader adds " + joiner, trigger::hasStruck);
     delay.remove();

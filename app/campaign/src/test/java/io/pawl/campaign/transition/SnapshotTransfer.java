@@ -44,13 +44,11 @@ public record SnapshotTransfer(Testbed cluster, Machine follower) implements Tra
     Network.Rule meter =
         cluster
             .network()
-            .observe(
-                (flow, length) -> {
-                  if (flow.receiver() == follower.index()
-                      && received.addAndGet(length) > threshold) {
-                    trigger.fire();
-                  }
-                });
+            .observe((flow, length) -> {
+              if (flow.receiver() == follower.index() && received.addAndGet(length) > threshold) {
+                trigger.fire();
+              }
+            });
     follower.service().start();
     Deadline.await(() -> follower + " receives a snapshot", trigger::hasStruck);
     meter.remove();

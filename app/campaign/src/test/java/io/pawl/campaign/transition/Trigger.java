@@ -40,11 +40,10 @@ public final class Trigger {
   /** Waits until the trigger fires, and then injects the faults. Throws if the transition fails. */
   public void onFire(CompletableFuture<Void> transition, Runnable inject) {
     try {
-      transition.exceptionally(
-          failure -> {
-            fired.completeExceptionally(failure);
-            return null;
-          });
+      transition.exceptionally(failure -> {
+        fired.completeExceptionally(failure);
+        return null;
+      });
       fired.join();
       inject.run();
     } finally {

@@ -64,11 +64,11 @@ record ClusterStatus(
           + labeled("Problem:", problems);
     }
     return """
-          Cluster:   %s
-          Database:  %s
-          Leader:    %s
-          Members:   %s%s%s\
-          """
+    Cluster:   %s
+    Database:  %s
+    Leader:    %s
+    Members:   %s%s%s\
+    """
         .formatted(
             quorum
                 ? serving(writesRefused)

@@ -94,16 +94,14 @@ final class KekCommand extends PawlCommand {
       public String toString() {
         List<String> lines = new ArrayList<>();
         lines.add("KEK %s: needed. It wraps the cluster's keys.".formatted(current));
-        stillNeeded.forEach(
-            id ->
-                lines.add(
-                    "KEK %s: still needed. Keep it until `pawl kek replace` has succeeded."
-                        .formatted(id)));
-        released.forEach(
-            id ->
-                lines.add(
-                    "KEK %s: no longer needed, except by backups from before its replacement."
-                        .formatted(id)));
+        stillNeeded.forEach(id ->
+            lines.add(
+                "KEK %s: still needed. Keep it until `pawl kek replace` has succeeded."
+                    .formatted(id)));
+        released.forEach(id ->
+            lines.add(
+                "KEK %s: no longer needed, except by backups from before its replacement."
+                    .formatted(id)));
         return String.join("\n", lines);
       }
     }

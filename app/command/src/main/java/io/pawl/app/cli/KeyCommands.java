@@ -169,11 +169,10 @@ final class KeyCommands {
     protected Stream<Rekeyed> run(OperatorClient operator, Console console) {
       AtomicLong since = new AtomicLong();
       try (Progress display = new Progress(console, /* isVisible= */ true)) {
-        operator.rekey(
-            progress -> {
-              since.set(progress.since());
-              show(progress, display);
-            });
+        operator.rekey(progress -> {
+          since.set(progress.since());
+          show(progress, display);
+        });
       }
       return Stream.of(new Rekeyed(since.get()));
     }

@@ -83,10 +83,10 @@ record RecoveryPlan(
           .formatted(member, addr);
     }
     return """
-        A recovery could now lose acknowledged writes. %s
-        First start every member that still has its disk, and check its volume. Then run again with every node's current address in --addr.
-        Only if that data is lost for good, accept the loss with --force --addr %s\
-        """
+    A recovery could now lose acknowledged writes. %s
+    First start every member that still has its disk, and check its volume. Then run again with every node's current address in --addr.
+    Only if that data is lost for good, accept the loss with --force --addr %s\
+    """
         .formatted(risk.get(), addr);
   }
 }

@@ -141,10 +141,8 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
     } while (revision != latestRevision());
     checkState(
         Set.copyOf(hashes.values()).size() == 1, "The members have different states: %s.", hashes);
-    hashes.forEach(
-        (name, hash) ->
-            transcript.show(
-                Tone.SAFE, "  SHA-256 of all rows on " + name, "%.16s".formatted(hash)));
+    hashes.forEach((name, hash) ->
+        transcript.show(Tone.SAFE, "  SHA-256 of all rows on " + name, "%.16s".formatted(hash)));
   }
 
   private void tamper() {
@@ -245,13 +243,12 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
     Hasher hasher = Hashing.sha256().newHasher();
     try (Kek kek = openKek()) {
       SnapshotFile.verify(backup, kek::unwrap)
-          .forEachRow(
-              (key, row) ->
-                  hasher
-                      .putInt(key.length())
-                      .putBytes(key.toArray())
-                      .putInt(row.length())
-                      .putBytes(row.toArray()));
+          .forEachRow((key, row) ->
+              hasher
+                  .putInt(key.length())
+                  .putBytes(key.toArray())
+                  .putInt(row.length())
+                  .putBytes(row.toArray()));
     }
     return hasher.hash();
   }

@@ -43,22 +43,18 @@ final class DemoCluster implements AutoCloseable {
   DemoCluster() throws IOException {
     KekSource.generate(home.kek());
     String[] peers = addresses.values().stream().map(Addresses::http).toArray(String[]::new);
-    addresses.forEach(
-        (name, own) ->
-            builders.put(
-                name,
-                Node.builder()
-                    .name(name)
-                    .data(home.data(name))
-                    .kek(KekSource.file(home.kek()))
-                    .store(requireNonNull(FIRST_ENGINES.get(name)))
-                    .maxCacheSize(CACHE_BYTES) // The nodes share one heap.
-                    .listen(own.raft(), own.http())
-                    .peers(peers)
-                    .tls(
-                        certificates.certificate(name),
-                        certificates.key(name),
-                        certificates.ca())));
+    addresses.forEach((name, own) ->
+        builders.put(
+            name,
+            Node.builder()
+                .name(name)
+                .data(home.data(name))
+                .kek(KekSource.file(home.kek()))
+                .store(requireNonNull(FIRST_ENGINES.get(name)))
+                .maxCacheSize(CACHE_BYTES) // The nodes share one heap.
+                .listen(own.raft(), own.http())
+                .peers(peers)
+                .tls(certificates.certificate(name), certificates.key(name), certificates.ca())));
   }
 
   /** Creates a database on n1, and waits until the other nodes have joined it. */

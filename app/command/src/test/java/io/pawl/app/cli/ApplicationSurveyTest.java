@@ -107,9 +107,8 @@ final class ApplicationSurveyTest {
                 .run("status")
                 .out()
                 .lines()
-                .anyMatch(
-                    line ->
-                        line.contains(cluster.http(2)) && line.contains("pawl members remove")));
+                .anyMatch(line ->
+                    line.contains(cluster.http(2)) && line.contains("pawl members remove")));
 
     assertThat(cluster.run("status").out()).doesNotContain("create");
     assertThat(cluster.run("members", "remove", id).out()).contains("removed: " + id);

@@ -74,9 +74,8 @@ final class CheckNoncesTest {
         Jvm.withOverlay(LedgerNode.class, List.of(), List.of(constantSalt.compile(directory)));
 
     Path lost =
-        writeAroundRollback(
-            key ->
-                Programs.run(Stream.concat(patched.stream(), Stream.of(directory, key)).toArray()));
+        writeAroundRollback(key ->
+            Programs.run(Stream.concat(patched.stream(), Stream.of(directory, key)).toArray()));
     Output output = check(lost, data);
 
     assertThat(output.code()).isEqualTo(14);

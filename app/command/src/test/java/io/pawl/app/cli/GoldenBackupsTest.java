@@ -123,9 +123,8 @@ final class GoldenBackupsTest {
     String listing = succeed("backup list", backup);
     rows.stream()
         .collect(groupingBy(GoldenBackupsTest::tableOf, counting()))
-        .forEach(
-            (table, count) ->
-                assertThat(listing).containsPattern("(?m)^%s +%s ".formatted(table, count)));
+        .forEach((table, count) ->
+            assertThat(listing).containsPattern("(?m)^%s +%s ".formatted(table, count)));
   }
 
   private static String tableOf(String exportedRow) {

@@ -42,12 +42,11 @@ final class PawlTest {
     return withSubcommands(Pawl.commandLine())
         .skip(1)
         .filter(commandLine -> commandLine.getSubcommands().isEmpty())
-        .map(
-            commandLine ->
-                "| `%s` | %s |\n"
-                    .formatted(
-                        example(commandLine),
-                        commandLine.getCommandSpec().usageMessage().description()[0]));
+        .map(commandLine ->
+            "| `%s` | %s |\n"
+                .formatted(
+                    example(commandLine),
+                    commandLine.getCommandSpec().usageMessage().description()[0]));
   }
 
   @Test
@@ -89,14 +88,13 @@ final class PawlTest {
   @Test
   void every_help_example_parses() {
     assertThat(withSubcommands(Pawl.commandLine()))
-        .allSatisfy(
-            commandLine -> {
-              String example = example(commandLine).replaceAll(".*\\((.*)\\)", "$1");
-              List<String> words = Splitter.on(' ').splitToList(example);
-              String[] arguments = words.stream().skip(1).toArray(String[]::new);
-              assertThat(Pawl.commandLine(arguments).parseArgs(arguments).errors()).isEmpty();
-              assertThat(words).startsWith("pawl");
-            });
+        .allSatisfy(commandLine -> {
+          String example = example(commandLine).replaceAll(".*\\((.*)\\)", "$1");
+          List<String> words = Splitter.on(' ').splitToList(example);
+          String[] arguments = words.stream().skip(1).toArray(String[]::new);
+          assertThat(Pawl.commandLine(arguments).parseArgs(arguments).errors()).isEmpty();
+          assertThat(words).startsWith("pawl");
+        });
   }
 
   /** picocli's default label is the field name, so renaming a field would change the help. */
@@ -123,11 +121,10 @@ final class PawlTest {
       if (!verbs.isEmpty()) {
         assertThat(command.getCommandSpec().positionalParameters()).as(name).isEmpty();
         assertThat(List.of(run(name), run(name + " unknown")))
-            .allSatisfy(
-                output -> {
-                  assertThat(output.code()).isEqualTo(ExitCode.USAGE.code());
-                  assertThat(output.err()).contains("Available: " + String.join(", ", verbs));
-                });
+            .allSatisfy(output -> {
+              assertThat(output.code()).isEqualTo(ExitCode.USAGE.code());
+              assertThat(output.err()).contains("Available: " + String.join(", ", verbs));
+            });
       }
     }
     assertThat(run("help backup status").code()).isEqualTo(ExitCode.USAGE.code());

@@ -74,11 +74,10 @@ public final class BlockingDatabase {
   @SuppressWarnings("NullAway") // Null is the only value of Void.
   public <X extends Exception> void run(Action<X> action) throws X {
     var _ =
-        this.<Void, X>transact(
-            tx -> {
-              action.run(tx);
-              return null;
-            });
+        this.<Void, X>transact(tx -> {
+          action.run(tx);
+          return null;
+        });
   }
 
   /** Like {@link Database#read(View.Query)}, but waits for the result. */

@@ -78,11 +78,10 @@ public final class KekSource {
       return new KekSource(KekLocation.parse(locator)::open);
     }
     Kek.Provider provider = providerOf(scheme.group(1));
-    return new KekSource(
-        () ->
-            requireNonNull(
-                provider.open(locator),
-                provider.getClass().getName() + " has returned null. It must throw instead."));
+    return new KekSource(() ->
+        requireNonNull(
+            provider.open(locator),
+            provider.getClass().getName() + " has returned null. It must throw instead."));
   }
 
   /** The messages quote only the scheme, because the rest of a locator may contain a secret. */

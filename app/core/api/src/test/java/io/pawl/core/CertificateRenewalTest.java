@@ -83,12 +83,11 @@ final class CertificateRenewalTest {
             Files.writeString(home.resolve("trusted-by-n0.pem"), bothCas),
             Files.writeString(home.resolve("trusted-by-n1.pem"), bothCas));
     try (Nodes nodes = new Nodes(home, 2)) {
-      nodes.startAll(
-          node ->
-              nodes
-                  .unprotected(node)
-                  .tls(files.get(node).certificate(), files.get(node).key(), trusted.get(node))
-                  .database(nodes.id()));
+      nodes.startAll(node ->
+          nodes
+              .unprotected(node)
+              .tls(files.get(node).certificate(), files.get(node).key(), trusted.get(node))
+              .database(nodes.id()));
       join(Ledger.put(nodes.database(1), "key", "before"));
 
       Files.move(Files.copy(ca.file(), home.resolve("next.pem")), trusted.get(0), ATOMIC_MOVE);

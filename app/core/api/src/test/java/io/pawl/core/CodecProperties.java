@@ -166,17 +166,16 @@ final class CodecProperties {
             Arbitraries.integers().greaterOrEqual(0),
             Arbitraries.integers().between(0, 2),
             Arbitraries.bytes().array(byte[].class).ofMaxSize(2))
-        .as(
-            (position, removed, inserted) ->
-                bytes -> {
-                  int start = position % (bytes.length - removed + 1);
-                  Bytes original = Bytes.wrap(bytes);
-                  return original
-                      .prefix(start)
-                      .concat(Bytes.wrap(inserted))
-                      .concat(original.suffix(start + removed))
-                      .toArray();
-                });
+        .as((position, removed, inserted) ->
+            bytes -> {
+              int start = position % (bytes.length - removed + 1);
+              Bytes original = Bytes.wrap(bytes);
+              return original
+                  .prefix(start)
+                  .concat(Bytes.wrap(inserted))
+                  .concat(original.suffix(start + removed))
+                  .toArray();
+            });
   }
 
   @Provide

@@ -98,17 +98,16 @@ final class CorruptionTest {
     CompletableFuture<Boolean> succeeded = new CompletableFuture<>();
     CompletableFuture<Void> call =
         node.database()
-            .run(
-                tx -> {
-                  try {
-                    for (int i = 0; i < VALUES && !succeeded.isDone(); i++) {
-                      assertThat(tx.get(Ledger.ENTRIES, "v" + i)).contains(CONTENT);
-                    }
-                    succeeded.complete(true);
-                  } finally {
-                    succeeded.complete(false);
-                  }
-                });
+            .run(tx -> {
+              try {
+                for (int i = 0; i < VALUES && !succeeded.isDone(); i++) {
+                  assertThat(tx.get(Ledger.ENTRIES, "v" + i)).contains(CONTENT);
+                }
+                succeeded.complete(true);
+              } finally {
+                succeeded.complete(false);
+              }
+            });
 
     assertThat(join(succeeded)).isFalse();
     await(() -> "the member stops", () -> !node.serving().equals(before));

@@ -210,15 +210,13 @@ final class DiskDamageProperties {
 
   private void assertHasEveryWrite(TestCluster members, String damage) {
     IntStream.range(0, members.size())
-        .forEach(
-            i -> {
-              members.node(i).awaitSettled();
-              acknowledged.forEach(
-                  (name, value) ->
-                      assertThat(members.node(i).get(name))
-                          .as("%s on member %s, after %s", name, i, damage)
-                          .isEqualTo(value));
-            });
+        .forEach(i -> {
+          members.node(i).awaitSettled();
+          acknowledged.forEach((name, value) ->
+              assertThat(members.node(i).get(name))
+                  .as("%s on member %s, after %s", name, i, damage)
+                  .isEqualTo(value));
+        });
   }
 
   @AfterProperty

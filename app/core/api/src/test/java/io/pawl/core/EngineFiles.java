@@ -71,8 +71,6 @@ final class EngineFiles {
   }
 
   /**
-   *
-   *
    * <pre>
    * length u32 | check u16 | page number | map id | count | type u8 = 0 | the keys | the values
    * </pre>

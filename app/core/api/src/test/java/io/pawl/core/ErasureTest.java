@@ -185,11 +185,10 @@ final class ErasureTest {
 
       nodes.start(1, nodes.builder(1).kek(KekSource.file(oldKek))).awaitReady(Deadline.TIMEOUT);
 
-      Deadline.await(
-          () -> {
-            join(nodes.database(0).keys().rotate(STORAGE));
-            return original.hasBeenReplaced();
-          });
+      Deadline.await(() -> {
+        join(nodes.database(0).keys().rotate(STORAGE));
+        return original.hasBeenReplaced();
+      });
     }
     assertThat(new Thief(oldKek).steal(home.resolve("n1")).hasRead(CARD)).isFalse();
   }

@@ -258,11 +258,10 @@ final class HostApplication {
   private static AtomicInteger installPolicy(String pattern) {
     AtomicInteger streams = new AtomicInteger();
     ObjectInputFilter.Config.setSerialFilter(ObjectInputFilter.Config.createFilter(pattern));
-    ObjectInputFilter.Config.setSerialFilterFactory(
-        (current, requested) -> {
-          streams.incrementAndGet();
-          return requested;
-        });
+    ObjectInputFilter.Config.setSerialFilterFactory((current, requested) -> {
+      streams.incrementAndGet();
+      return requested;
+    });
     return streams;
   }
 

@@ -100,12 +100,11 @@ final class LargestTransactions {
   }
 
   private void removeLargestValuesDuringBackup(Path backup) {
-    engine.duringNextBackup(
-        () ->
-            runAtOnce(
-                "Removing",
-                LARGE_ROWS / READ_PER_CALL,
-                call -> tx -> idsOf(call, READ_PER_CALL).forEach(id -> tx.remove(LARGE, id))));
+    engine.duringNextBackup(() ->
+        runAtOnce(
+            "Removing",
+            LARGE_ROWS / READ_PER_CALL,
+            call -> tx -> idsOf(call, READ_PER_CALL).forEach(id -> tx.remove(LARGE, id))));
     node.backUp(backup);
 
     assertThat(storedRows()).isZero();

@@ -41,13 +41,12 @@ final class MetricsTest {
     CompletableFuture<Void> hasRead = new CompletableFuture<>();
     CompletableFuture<Void> isChanged = new CompletableFuture<>();
     CompletableFuture<Void> copy =
-        database.run(
-            tx -> {
-              String job = tx.get(JOBS, 0).orElse("");
-              hasRead.complete(null);
-              join(isChanged);
-              tx.put(JOBS, 1, job);
-            });
+        database.run(tx -> {
+          String job = tx.get(JOBS, 0).orElse("");
+          hasRead.complete(null);
+          join(isChanged);
+          tx.put(JOBS, 1, job);
+        });
     join(hasRead);
     join(database.run(tx -> tx.put(JOBS, 0, "")));
     isChanged.complete(null);

@@ -55,14 +55,12 @@ final class NodeFaultsTest {
           };
 
       // Verification succeeds until the node has cleared its cache of keys.
-      Deadline.await(
-          () ->
-              catchThrowable(
-                      () -> {
-                        nodes.get(0).backUp(backup);
-                        Files.delete(backup);
-                      })
-                  != null);
+      Deadline.await(() ->
+          catchThrowable(() -> {
+            nodes.get(0).backUp(backup);
+            Files.delete(backup);
+          })
+              != null);
       assertThat(directory).isEmptyDirectory();
 
       kek.beforeUnwrap = () -> {};

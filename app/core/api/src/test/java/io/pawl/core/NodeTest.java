@@ -243,10 +243,9 @@ final class NodeTest {
       Database moved = nodes.start(0, nodes.builder(0).log(confirmingJoinsIf(confirms))).database();
       Node joiner = nodes.start(1);
 
-      Deadline.await(
-          () ->
-              joiner.health().problems().toString().contains("n0 has a new address")
-                  || join(moved.members()).size() > 1);
+      Deadline.await(() ->
+          joiner.health().problems().toString().contains("n0 has a new address")
+              || join(moved.members()).size() > 1);
 
       assertThat(join(moved.members())).hasSize(1);
       confirms.set(true);

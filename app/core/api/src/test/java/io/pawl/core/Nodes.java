@@ -183,10 +183,8 @@ final class Nodes implements AutoCloseable {
 
   private void inParallel(IntConsumer action) {
     IntStream.range(0, http.size())
-        .mapToObj(
-            node ->
-                CompletableFuture.runAsync(
-                    () -> action.accept(node), task -> new Thread(task).start()))
+        .mapToObj(node ->
+            CompletableFuture.runAsync(() -> action.accept(node), task -> new Thread(task).start()))
         .toList()
         .forEach(CompletableFuture::join);
   }

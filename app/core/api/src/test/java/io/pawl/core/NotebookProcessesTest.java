@@ -119,14 +119,14 @@ final class NotebookProcessesTest {
         Files.writeString(
             home.resolve("n" + node + ".xml"),
             """
-        <configuration>
-          <appender name="err" class="ch.qos.logback.core.ConsoleAppender">
-            <target>System.err</target>
-            <encoder><pattern>%msg%n</pattern></encoder>
-          </appender>
-          <root level="WARN"><appender-ref ref="err"/></root>
-        </configuration>
-        """);
+            <configuration>
+              <appender name="err" class="ch.qos.logback.core.ConsoleAppender">
+                <target>System.err</target>
+                <encoder><pattern>%msg%n</pattern></encoder>
+              </appender>
+              <root level="WARN"><appender-ref ref="err"/></root>
+            </configuration>
+            """);
     List<String> command =
         Stream.<Object>of(
                 Path.of(System.getProperty("java.home"), "bin", "java"),

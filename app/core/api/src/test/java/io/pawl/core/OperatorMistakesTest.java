@@ -229,12 +229,11 @@ final class OperatorMistakesTest {
       assertThat(join(clone.database().keys().active(Purpose.STORAGE))).isEqualTo(key);
       // Without the earlier ones, this many means that the clone has pruned several times.
       Set<Path> seen = new HashSet<>(later);
-      Deadline.await(
-          () -> {
-            seen.addAll(finishedBackups());
-            earlier.forEach(seen::remove);
-            return seen.size() >= later.size() + 3;
-          });
+      Deadline.await(() -> {
+        seen.addAll(finishedBackups());
+        earlier.forEach(seen::remove);
+        return seen.size() >= later.size() + 3;
+      });
     }
 
     assertThat(finishedBackups()).containsAll(later).doesNotContainAnyElementsOf(earlier);

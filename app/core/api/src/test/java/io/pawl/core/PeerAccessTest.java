@@ -153,11 +153,10 @@ final class PeerAccessTest {
   private static boolean getsAResponse(PeerClient caller, String address) {
     return caller
         .status(address, Deadline.TIMEOUT)
-        .handle(
-            (status, failure) ->
-                failure != null
-                    && Throwables.getRootCause(failure) instanceof Fault refusal
-                    && refusal.sentinel() == ClusterError.NOT_INITIALIZED)
+        .handle((status, failure) ->
+            failure != null
+                && Throwables.getRootCause(failure) instanceof Fault refusal
+                && refusal.sentinel() == ClusterError.NOT_INITIALIZED)
         .join();
   }
 }

@@ -62,11 +62,10 @@ final class PeerWithoutKekTest {
       TlsFiles stolen = certificates.get(leader);
       try (RelayAttacker attacker = new RelayAttacker(stolen, reportOf(nodes, leader, stolen))) {
         forgeries(captured, attacker.newRequestId())
-            .forEach(
-                (description, forgery) ->
-                    assertThat(attacker.propose(forgery.id(), forgery.command()))
-                        .as("The refusal of %s", description)
-                        .contains(CoreError.INPUT_MALFORMED));
+            .forEach((description, forgery) ->
+                assertThat(attacker.propose(forgery.id(), forgery.command()))
+                    .as("The refusal of %s", description)
+                    .contains(CoreError.INPUT_MALFORMED));
         assertThat(LogFiles.sealedProposals(nodes.data(leader))).isEqualTo(genuine);
 
         // This is how a member retries, so the leader responds with the stored result.

@@ -65,11 +65,10 @@ final class ProgrammerMistakesTest {
         length ->
             nodes
                 .database(0)
-                .run(
-                    tx -> {
-                      checkArgument(length >= minLength.get(), "The number is too short.");
-                      tx.put(CARDS, length, "4".repeat(length));
-                    });
+                .run(tx -> {
+                  checkArgument(length >= minLength.get(), "The number is too short.");
+                  tx.put(CARDS, length, "4".repeat(length));
+                });
     IntStream.range(0, 20).mapToObj(addCard).forEach(Deadline::join);
 
     minLength.set(15);
@@ -104,18 +103,17 @@ final class ProgrammerMistakesTest {
         caller ->
             nodes
                 .database(caller % 2)
-                .run(
-                    tx -> {
-                      tx.put(CARDS, caller, "claimed");
-                      if (tx.get(CARDS, -1).isPresent()) {
-                        throw taken;
-                      }
-                      haveRead.countDown();
-                      haveRead.await();
-                      Thread.currentThread()
-                          .interrupt(); // This must not reach Pawl's files or sockets.
-                      tx.put(CARDS, -1, NUMBER);
-                    });
+                .run(tx -> {
+                  tx.put(CARDS, caller, "claimed");
+                  if (tx.get(CARDS, -1).isPresent()) {
+                    throw taken;
+                  }
+                  haveRead.countDown();
+                  haveRead.await();
+                  Thread.currentThread()
+                      .interrupt(); // This must not reach Pawl's files or sockets.
+                  tx.put(CARDS, -1, NUMBER);
+                });
 
     List<CompletableFuture<Void>> calls = IntStream.range(0, callers).mapToObj(claim).toList();
 
@@ -152,9 +150,8 @@ final class ProgrammerMistakesTest {
         id ->
             nodes
                 .database(id % 2)
-                .run(
-                    tx ->
-                        tx.get(merchants, "shop").ifPresent(merchant -> tx.put(CARDS, id, NUMBER)));
+                .run(tx ->
+                    tx.get(merchants, "shop").ifPresent(merchant -> tx.put(CARDS, id, NUMBER)));
     join(nodes.database(0).run(tx -> tx.put(merchants, "shop", "open")));
     CompletableFuture<Void> scanned = new CompletableFuture<>();
     CompletableFuture<Void> inserted = scanned.thenComposeAsync(done -> addCard.apply(0));
@@ -162,13 +159,12 @@ final class ProgrammerMistakesTest {
     CompletableFuture<Void> deletion =
         nodes
             .database(1)
-            .run(
-                tx -> {
-                  tx.remove(merchants, "shop");
-                  tx.scan(CARDS, KeyRange.all()).forEach(card -> tx.remove(CARDS, card.key()));
-                  scanned.complete(null);
-                  join(inserted);
-                });
+            .run(tx -> {
+              tx.remove(merchants, "shop");
+              tx.scan(CARDS, KeyRange.all()).forEach(card -> tx.remove(CARDS, card.key()));
+              scanned.complete(null);
+              join(inserted);
+            });
     join(inserted);
     IntStream.range(1, 100).mapToObj(addCard).toList().forEach(Deadline::join);
     join(deletion);

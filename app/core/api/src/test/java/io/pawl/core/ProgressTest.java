@@ -68,13 +68,12 @@ final class ProgressTest {
       CompletableFuture<?> transfers =
           CompletableFuture.allOf(
               IntStream.range(0, 200)
-                  .mapToObj(
-                      n ->
-                          nodes
-                              .database(n % 2)
-                              .run(
-                                  Deadline.TIMEOUT,
-                                  tx -> moveAll(tx, balances, n % ACCOUNTS, n * 7 % ACCOUNTS)))
+                  .mapToObj(n ->
+                      nodes
+                          .database(n % 2)
+                          .run(
+                              Deadline.TIMEOUT,
+                              tx -> moveAll(tx, balances, n % ACCOUNTS, n * 7 % ACCOUNTS)))
                   .toArray(CompletableFuture<?>[]::new));
       for (int n = 0; !transfers.isDone(); n++) {
         seen.add(join(nodes.database(n % 2).read(totals)));
@@ -94,11 +93,10 @@ final class ProgressTest {
 
   private static void moveAll(Transaction tx, Table<Integer, Long> table, int from, int to) {
     tx.get(table, from)
-        .ifPresent(
-            amount -> {
-              tx.remove(table, from);
-              tx.put(table, to, tx.get(table, to).orElse(0L) + amount);
-            });
+        .ifPresent(amount -> {
+          tx.remove(table, from);
+          tx.put(table, to, tx.get(table, to).orElse(0L) + amount);
+        });
   }
 
   @Test
@@ -136,11 +134,10 @@ final class ProgressTest {
         catchThrowableOfType(
             IOException.class,
             () ->
-                database.run(
-                    tx -> {
-                      tx.put(ENTRIES, "declined", "");
-                      throw new IOException();
-                    }));
+                database.run(tx -> {
+                  tx.put(ENTRIES, "declined", "");
+                  throw new IOException();
+                }));
 
     assertThat(thrown.getStackTrace()).anyMatch(ProgressTest::isInTestMethod);
     assertThat(
@@ -172,11 +169,10 @@ final class ProgressTest {
         nodes
             .database(node)
             .blocking()
-            .transact(
-                tx -> {
-                  tx.put(ENTRIES, "interrupted", tx.scan(ENTRIES, KeyRange.all()).size() + " rows");
-                  return Thread.currentThread();
-                });
+            .transact(tx -> {
+              tx.put(ENTRIES, "interrupted", tx.scan(ENTRIES, KeyRange.all()).size() + " rows");
+              return Thread.currentThread();
+            });
 
     assertThat(Thread.interrupted()).isTrue();
     assertThat(used).isSameAs(Thread.currentThread());

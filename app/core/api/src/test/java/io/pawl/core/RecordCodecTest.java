@@ -198,11 +198,10 @@ final class RecordCodecTest {
             Twice.class, "Twice.part uses the unsupported type",
             ArrayKeys.class, "ArrayKeys.part has a map whose keys are of type byte[]",
             Ambiguous.class, "Ambiguous.part_ has the same name")
-        .forEach(
-            (type, reason) ->
-                assertThatIllegalArgumentException()
-                    .isThrownBy(() -> Codec.record(type))
-                    .withMessageContaining(reason));
+        .forEach((type, reason) ->
+            assertThatIllegalArgumentException()
+                .isThrownBy(() -> Codec.record(type))
+                .withMessageContaining(reason));
   }
 
   @Test
@@ -215,10 +214,9 @@ final class RecordCodecTest {
                 Codec.pair(json, Codec.LONG),
                 Codec.pair(Codec.LONG, json),
                 json.map(Before::new, Before::number)))
-        .allSatisfy(
-            keys ->
-                assertThatThrownBy(() -> Table.of("card", keys, json))
-                    .hasMessageContainingAll("Table card", "Codec.pair"));
+        .allSatisfy(keys ->
+            assertThatThrownBy(() -> Table.of("card", keys, json))
+                .hasMessageContainingAll("Table card", "Codec.pair"));
   }
 
   private static <T extends Record> Table<String, T> table(Class<T> type) {

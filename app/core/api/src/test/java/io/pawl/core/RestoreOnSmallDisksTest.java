@@ -48,9 +48,8 @@ final class RestoreOnSmallDisksTest {
       assertThat(failures)
           .hasSizeBetween(1, MAX_ATTEMPTS - 1)
           .extracting(Fault::getMessage)
-          .allSatisfy(
-              message ->
-                  assertThat(message).contains("No space left on device", "repeat the restore"));
+          .allSatisfy(message ->
+              assertThat(message).contains("No space left on device", "repeat the restore"));
       disk.grow(64);
       nodes.startAll(node -> nodes.builder(node).store(engine));
       assertThat(join(nodes.database(0).tables())).containsEntry(DOCUMENTS.name(), (long) ROWS);
@@ -64,10 +63,9 @@ final class RestoreOnSmallDisksTest {
       join(
           nodes
               .database(0)
-              .run(
-                  tx ->
-                      IntStream.range(0, ROWS)
-                          .forEach(id -> tx.put(DOCUMENTS, id, new byte[DOCUMENT_BYTES]))));
+              .run(tx ->
+                  IntStream.range(0, ROWS)
+                      .forEach(id -> tx.put(DOCUMENTS, id, new byte[DOCUMENT_BYTES]))));
       nodes.get(0).backUp(backup);
     }
     return backup;

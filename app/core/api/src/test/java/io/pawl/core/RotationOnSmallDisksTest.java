@@ -159,23 +159,21 @@ final class RotationOnSmallDisksTest {
     for (int i = 0; i < TRANSACTIONS; i++) {
       int first = i * DOCUMENTS_PER_TRANSACTION;
       join(
-          database.run(
-              tx ->
-                  IntStream.range(first, first + DOCUMENTS_PER_TRANSACTION)
-                      .forEach(id -> tx.put(DOCUMENTS, id, new byte[DOCUMENT_BYTES]))));
+          database.run(tx ->
+              IntStream.range(first, first + DOCUMENTS_PER_TRANSACTION)
+                  .forEach(id -> tx.put(DOCUMENTS, id, new byte[DOCUMENT_BYTES]))));
     }
     join(database.compact());
   }
 
   /** Writes slowly enough that these writes alone do not fill the disk. */
   private static void writeUntil(Database database, BooleanSupplier condition) {
-    Deadline.await(
-        () -> {
-          Uninterruptibles.sleepUninterruptibly(WRITE_INTERVAL);
-          boolean holds = condition.getAsBoolean();
-          join(Ledger.put(database, "key", "value"));
-          return holds;
-        });
+    Deadline.await(() -> {
+      Uninterruptibles.sleepUninterruptibly(WRITE_INTERVAL);
+      boolean holds = condition.getAsBoolean();
+      join(Ledger.put(database, "key", "value"));
+      return holds;
+    });
   }
 
   /** Present while a node warns that the work is paused. */

@@ -56,12 +56,11 @@ final class StackOverflowTest {
 
       long rows =
           join(
-              database.transact(
-                  tx -> {
-                    AtomicReference<String> prefix = new AtomicReference<>("a");
-                    atEndOfStack(() -> tx.scan(ENTRIES, KeyRange.prefix(prefix.getAndSet("b"))));
-                    return tx.count(ENTRIES, KeyRange.all());
-                  }));
+              database.transact(tx -> {
+                AtomicReference<String> prefix = new AtomicReference<>("a");
+                atEndOfStack(() -> tx.scan(ENTRIES, KeyRange.prefix(prefix.getAndSet("b"))));
+                return tx.count(ENTRIES, KeyRange.all());
+              }));
 
       assertThat(rows).isEqualTo(2);
     }

@@ -60,12 +60,11 @@ final class StolenDiskTest {
       assertThat(rows.keySet()).anyMatch(key -> text(key).contains(MARKER));
       assertThat(loot.indexOf(MARKER)).isNegative();
       assertThat(loot.indexOf(SECRET)).isNegative();
-      rows.forEach(
-          (key, row) -> {
-            if (row.length() >= MIN_SEARCHED_LENGTH) {
-              assertThat(loot.indexOf(text(row))).as("the row %s", text(key)).isNegative();
-            }
-          });
+      rows.forEach((key, row) -> {
+        if (row.length() >= MIN_SEARCHED_LENGTH) {
+          assertThat(loot.indexOf(text(row))).as("the row %s", text(key)).isNegative();
+        }
+      });
     }
   }
 

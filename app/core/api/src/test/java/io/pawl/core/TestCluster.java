@@ -94,9 +94,8 @@ final class TestCluster implements AutoCloseable {
   void stopAll() {
     CompletableFuture.allOf(
             started().stream()
-                .map(
-                    node ->
-                        CompletableFuture.runAsync(node::stop, task -> new Thread(task).start()))
+                .map(node ->
+                    CompletableFuture.runAsync(node::stop, task -> new Thread(task).start()))
                 .toArray(CompletableFuture<?>[]::new))
         .join();
   }

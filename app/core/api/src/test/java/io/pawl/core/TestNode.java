@@ -138,11 +138,10 @@ final class TestNode {
 
   void run(Action action) {
     var _ =
-        query(
-            it -> {
-              action.run(it);
-              return true;
-            });
+        query(it -> {
+          action.run(it);
+          return true;
+        });
   }
 
   void put(String key, String value) {
@@ -151,22 +150,20 @@ final class TestNode {
 
   /** Returns the value of a key that must exist. */
   String get(String key) {
-    return query(
-        it ->
-            join(it.database().transact(Deadline.TIMEOUT, tx -> tx.get(Ledger.ENTRIES, key)))
-                .orElseThrow(() -> new AssertionError("No entry has the key " + key)));
+    return query(it ->
+        join(it.database().transact(Deadline.TIMEOUT, tx -> tx.get(Ledger.ENTRIES, key)))
+            .orElseThrow(() -> new AssertionError("No entry has the key " + key)));
   }
 
   /** Returns the keys of all entries, in order. */
   List<String> keys() {
-    return query(
-        it ->
-            join(
-                    it.database()
-                        .read(Deadline.TIMEOUT, view -> view.scan(Ledger.ENTRIES, KeyRange.all())))
-                .stream()
-                .map(Row::key)
-                .toList());
+    return query(it ->
+        join(
+                it.database()
+                    .read(Deadline.TIMEOUT, view -> view.scan(Ledger.ENTRIES, KeyRange.all())))
+            .stream()
+            .map(Row::key)
+            .toList());
   }
 
   /** Rotates the key for a purpose, and returns the ID of the new key. */
@@ -178,22 +175,20 @@ final class TestNode {
   /** Takes a snapshot on this member alone, which also flushes its store to its files. */
   void takeSnapshot() {
     awaitReady();
-    run(
-        it ->
-            join(
-                it.replica()
-                    .consensus()
-                    .catchUp()
-                    .thenCompose(current -> it.replica().consensus().log().takeSnapshot())));
+    run(it ->
+        join(
+            it.replica()
+                .consensus()
+                .catchUp()
+                .thenCompose(current -> it.replica().consensus().log().takeSnapshot())));
   }
 
   /** Flushes the store to its files. Unlike a snapshot, this reads no page into a cache. */
   void syncStore() {
-    run(
-        it -> {
-          join(it.replica().consensus().catchUp());
-          it.replica().store().sync();
-        });
+    run(it -> {
+      join(it.replica().consensus().catchUp());
+      it.replica().store().sync();
+    });
   }
 
   /** Writes a backup, which reads the whole store. */

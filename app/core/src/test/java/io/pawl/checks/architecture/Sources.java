@@ -42,11 +42,8 @@ public final class Sources {
   static Set<String> classesIn(String directories) {
     return FILES.stream()
         .filter(isBelow(directories))
-        .flatMap(
-            file ->
-                PRODUCTION_CLASS
-                    .matcher(file.toString().replace(File.separatorChar, '.'))
-                    .results())
+        .flatMap(file ->
+            PRODUCTION_CLASS.matcher(file.toString().replace(File.separatorChar, '.')).results())
         .map(match -> match.group(1))
         .collect(toSet());
   }

@@ -111,9 +111,8 @@ final class DocumentationTest {
   @Test
   void every_adr_states_its_status_below_its_title() {
     assertThat(adrs())
-        .allSatisfy(
-            adr ->
-                assertThat(adr.text()).containsPattern("\\A# .*\n\nStatus: (Proposed|Accepted)\n"));
+        .allSatisfy(adr ->
+            assertThat(adr.text()).containsPattern("\\A# .*\n\nStatus: (Proposed|Accepted)\n"));
   }
 
   private static List<Page> adrs() {

@@ -37,19 +37,17 @@ final class GuaranteesPageTest {
   void every_citation_names_the_class_that_it_links_to() {
     assertThat(PAGES.stream().flatMap(GuaranteesPageTest::citationsIn))
         .isNotEmpty()
-        .allSatisfy(
-            citation ->
-                assertThat(Page.ROOT.resolve(citation.file()))
-                    .content()
-                    .contains("class " + citation.test() + " "));
+        .allSatisfy(citation ->
+            assertThat(Page.ROOT.resolve(citation.file()))
+                .content()
+                .contains("class " + citation.test() + " "));
   }
 
   private static Stream<Citation> citationsIn(Page page) {
     return CITATION
         .matcher(page.text())
         .results()
-        .map(
-            link ->
-                new Citation(link.group(1), page.path().resolveSibling(link.group(2)).normalize()));
+        .map(link ->
+            new Citation(link.group(1), page.path().resolveSibling(link.group(2)).normalize()));
   }
 }

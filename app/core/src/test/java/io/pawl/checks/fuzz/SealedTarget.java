@@ -73,12 +73,11 @@ final class SealedTarget implements FuzzTarget {
   @Override
   public List<Bytes> seeds() {
     List<Bytes> seeds = new ArrayList<>();
-    originals.forEach(
-        (original, command) -> {
-          assertThat(admit(original)).contains(command);
-          seeds.add(command.encode());
-          seeds.add(Proposal.encode(List.of(original, new Proposal(REQUEST, command))));
-        });
+    originals.forEach((original, command) -> {
+      assertThat(admit(original)).contains(command);
+      seeds.add(command.encode());
+      seeds.add(Proposal.encode(List.of(original, new Proposal(REQUEST, command))));
+    });
     return seeds;
   }
 

@@ -86,17 +86,16 @@ public final class DurableFile {
 
   /** Writes through the channel that created the file, so that it cannot be swapped in between. */
   private static void writeAndClose(FileChannel channel, Bytes content) throws IOException {
-    Uninterrupted.run(
-        () -> {
-          try (channel) {
-            ByteBuffer buffer = ByteBuffer.wrap(content.toArray());
-            while (buffer.hasRemaining()) {
-              channel.write(buffer);
-            }
-            channel.force(true);
-          }
-          return channel;
-        });
+    Uninterrupted.run(() -> {
+      try (channel) {
+        ByteBuffer buffer = ByteBuffer.wrap(content.toArray());
+        while (buffer.hasRemaining()) {
+          channel.write(buffer);
+        }
+        channel.force(true);
+      }
+      return channel;
+    });
   }
 
   /** Durably creates a directory and any missing parents, with mode 0700. */
@@ -112,13 +111,12 @@ public final class DurableFile {
 
   /** Flushes a file's content or a directory's entries to disk. */
   public static void sync(Path path) throws IOException {
-    Uninterrupted.run(
-        () -> {
-          try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-          }
-          return path;
-        });
+    Uninterrupted.run(() -> {
+      try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+        channel.force(true);
+      }
+      return path;
+    });
   }
 
   private static Path parentOf(Path file) {

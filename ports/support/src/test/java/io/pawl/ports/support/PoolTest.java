@@ -114,10 +114,9 @@ final class PoolTest {
   @Test
   void a_task_inherits_neither_an_interrupt_nor_a_failure_from_another() {
     for (int i = 0; i < LIMIT; i++) {
-      pool.execute(
-          () -> {
-            throw new IllegalStateException("Injected.");
-          });
+      pool.execute(() -> {
+        throw new IllegalStateException("Injected.");
+      });
     }
     AtomicInteger running = new AtomicInteger();
     List<CompletableFuture<Void>> tasks =

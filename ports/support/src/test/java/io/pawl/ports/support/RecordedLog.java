@@ -14,11 +14,10 @@ final class RecordedLog implements AutoCloseable {
   RecordedLog(Class<?> source) {
     this.logger = Logger.getLogger(source.getName());
     logger.setLevel(Level.ALL);
-    logger.setFilter(
-        line -> {
-          messages.add(line.getMessage());
-          return false;
-        });
+    logger.setFilter(line -> {
+      messages.add(line.getMessage());
+      return false;
+    });
   }
 
   List<String> messages() {

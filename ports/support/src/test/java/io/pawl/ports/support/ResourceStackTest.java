@@ -41,10 +41,9 @@ final class ResourceStackTest {
   void remaining_resources_are_closed_after_one_cannot_start_a_thread() {
     OutOfMemoryError noThread = new OutOfMemoryError("unable to create native thread");
     resources.add(resource("first"));
-    resources.add(
-        () -> {
-          throw noThread;
-        });
+    resources.add(() -> {
+      throw noThread;
+    });
 
     assertThatThrownBy(resources::close).hasCause(noThread);
     assertThat(closed).containsExactly("first");

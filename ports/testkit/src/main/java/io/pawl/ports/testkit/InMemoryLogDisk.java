@@ -127,28 +127,26 @@ final class InMemoryLogDisk {
   }
 
   LogPosition writeSnapshot(Snapshots state) {
-    return withTemporaryFile(
-        file -> {
-          LogPosition position = state.writeSnapshot(file);
-          // A clone shares this disk, and may be further ahead.
-          if (position.index() > snapshot.index()) {
-            snapshot =
-                new Snapshot(
-                    position.index(),
-                    Bytes.wrap(Files.readAllBytes(file)),
-                    Optional.of(state.keyOfSnapshot(file)));
-          }
-          return position;
-        });
+    return withTemporaryFile(file -> {
+      LogPosition position = state.writeSnapshot(file);
+      // A clone shares this disk, and may be further ahead.
+      if (position.index() > snapshot.index()) {
+        snapshot =
+            new Snapshot(
+                position.index(),
+                Bytes.wrap(Files.readAllBytes(file)),
+                Optional.of(state.keyOfSnapshot(file)));
+      }
+      return position;
+    });
   }
 
   /** Returns the index of the last entry that the state now contains. */
   long readSnapshot(Snapshots state) {
-    return withTemporaryFile(
-        file -> {
-          state.readSnapshot(Files.write(file, snapshot.content().toArray()));
-          return snapshot.index();
-        });
+    return withTemporaryFile(file -> {
+      state.readSnapshot(Files.write(file, snapshot.content().toArray()));
+      return snapshot.index();
+    });
   }
 
   private static <T> T withTemporaryFile(FileAction<T> action) {

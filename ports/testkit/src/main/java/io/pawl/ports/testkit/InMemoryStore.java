@@ -33,9 +33,8 @@ public final class InMemoryStore implements WriterRegistryStore {
 
   @Override
   public synchronized void commit(Map<Bytes, Optional<Bytes>> changes) {
-    changes.forEach(
-        (key, row) ->
-            row.ifPresentOrElse(present -> rows.put(key, present), () -> rows.remove(key)));
+    changes.forEach((key, row) ->
+        row.ifPresentOrElse(present -> rows.put(key, present), () -> rows.remove(key)));
   }
 
   @Override

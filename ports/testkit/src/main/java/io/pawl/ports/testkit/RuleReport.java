@@ -68,8 +68,7 @@ final class RuleReport
     String name = contract.getRequiredTestClass().getSimpleName();
     notRun.keySet().stream()
         .collect(groupingBy(notRun::get, joining(", ")))
-        .forEach(
-            (reason, rules) ->
-                System.err.printf("WARNING: %s did not run %s. %s%n", name, rules, reason));
+        .forEach((reason, rules) ->
+            System.err.printf("WARNING: %s did not run %s. %s%n", name, rules, reason));
   }
 }

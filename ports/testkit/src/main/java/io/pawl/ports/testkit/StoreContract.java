@@ -229,12 +229,11 @@ public abstract class StoreContract extends StoreFilesContract {
     put(store, "a", "1");
     AtomicBoolean done = new AtomicBoolean();
     CompletableFuture<Void> reader =
-        inBackground(
-            () -> {
-              while (!done.get()) {
-                store.scan(Bytes.EMPTY, (key, row) -> store.get(key).isPresent());
-              }
-            });
+        inBackground(() -> {
+          while (!done.get()) {
+            store.scan(Bytes.EMPTY, (key, row) -> store.get(key).isPresent());
+          }
+        });
     try {
       store.close();
       store.close();
@@ -325,10 +324,8 @@ public abstract class StoreContract extends StoreFilesContract {
     try {
       for (Step step : history) {
         store.commit(step.changes);
-        step.changes.forEach(
-            (key, row) ->
-                row.ifPresentOrElse(
-                    present -> expected.put(key, present), () -> expected.remove(key)));
+        step.changes.forEach((key, row) ->
+            row.ifPresentOrElse(present -> expected.put(key, present), () -> expected.remove(key)));
         if (step.then == Then.SYNC) {
           store.sync();
         } else if (step.then == Then.REOPEN) {

@@ -360,12 +360,11 @@ abstract class StoreFilesContract extends EngineFixture {
       whileRunning(write, () -> store.verifyFiles(length -> {}));
 
       AtomicBoolean hasPaused = new AtomicBoolean();
-      store.verifyFiles(
-          length -> {
-            if (!hasPaused.getAndSet(true)) {
-              Deadline.join(inBackground(write));
-            }
-          });
+      store.verifyFiles(length -> {
+        if (!hasPaused.getAndSet(true)) {
+          Deadline.join(inBackground(write));
+        }
+      });
 
       RuntimeException stop = new IllegalStateException("The scrub has been stopped.");
       IntConsumer stopping =

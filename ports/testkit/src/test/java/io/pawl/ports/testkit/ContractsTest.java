@@ -213,10 +213,8 @@ final class ContractsTest {
     assertThat(read("reference/store-contract.md"))
         .contains(
             rulesOf(StoreContract.class)
-                .map(
-                    it ->
-                        "| `%s` | %s |"
-                            .formatted(it.getName(), it.getAnnotation(Rule.class).value()))
+                .map(it ->
+                    "| `%s` | %s |".formatted(it.getName(), it.getAnnotation(Rule.class).value()))
                 .toList());
   }
 

@@ -21,14 +21,13 @@ final class DeadWorkerPatch {
   static void watch(RaftLog log, StateMachine.EventApi events) {
     Object worker = RatisField.LOG_WORKER.get(log);
     Executor executor = (Executor) RatisField.WORKER_EXECUTOR.get(worker);
-    executor.execute(
-        () -> {
-          if ((boolean) RatisField.WORKER_RUNNING.get(worker)) {
-            events.notifyLogFailed(
-                LogError.LOG_FAILED.fault(
-                    "The thread that writes the log has died, possibly of an OutOfMemoryError. Ratis discards the cause."),
-                /* failedEntry= */ null);
-          }
-        });
+    executor.execute(() -> {
+      if ((boolean) RatisField.WORKER_RUNNING.get(worker)) {
+        events.notifyLogFailed(
+            LogError.LOG_FAILED.fault(
+                "The thread that writes the log has died, possibly of an OutOfMemoryError. Ratis discards the cause."),
+            /* failedEntry= */ null);
+      }
+    });
   }
 }

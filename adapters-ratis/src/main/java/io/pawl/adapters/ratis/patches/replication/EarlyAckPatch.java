@@ -103,11 +103,10 @@ public final class EarlyAckPatch {
     earlierAppends = CompletableFuture.allOf(earlier, ratisReply.handle((reply, failure) -> true));
     TermIndex last = last(request);
     CompletableFuture<AppendEntriesReplyProto> pending =
-        ratisReply.thenCompose(
-            reply ->
-                reply.getResult() == AppendResult.SUCCESS
-                    ? earlier.thenCompose(done -> whenSynced(last, reply))
-                    : ratisReply);
+        ratisReply.thenCompose(reply ->
+            reply.getResult() == AppendResult.SUCCESS
+                ? earlier.thenCompose(done -> whenSynced(last, reply))
+                : ratisReply);
     pendingReplies.put(key, pending);
     return pending;
   }

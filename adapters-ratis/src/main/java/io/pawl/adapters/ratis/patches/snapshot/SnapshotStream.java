@@ -106,10 +106,9 @@ final class SnapshotStream implements AutoCloseable {
 
     @Override
     public void onError(Throwable failure) {
-      replies.add(
-          () -> {
-            throw new IOException(failure.getMessage(), failure);
-          });
+      replies.add(() -> {
+        throw new IOException(failure.getMessage(), failure);
+      });
     }
 
     @Override

@@ -14,12 +14,11 @@ public final class BackupExport {
   /** Visits the rows of the selected tables, table by table and in the order of their keys. */
   public static void forEachRow(
       Backup backup, Predicate<String> isSelected, Consumer<ExportedRow> visitor) {
-    backup.forEachRow(
-        (key, row) -> {
-          if (ApplicationRows.includes(key) && isSelected.test(ApplicationRows.tableOf(key))) {
-            visitor.accept(export(key, row));
-          }
-        });
+    backup.forEachRow((key, row) -> {
+      if (ApplicationRows.includes(key) && isSelected.test(ApplicationRows.tableOf(key))) {
+        visitor.accept(export(key, row));
+      }
+    });
   }
 
   private static ExportedRow export(Bytes storedKey, Bytes row) {

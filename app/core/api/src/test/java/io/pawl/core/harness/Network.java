@@ -128,16 +128,14 @@ public final class Network implements AutoCloseable {
   /** Limits the bandwidth of the matching flows. Those from one member to another share it. */
   public Rule throttle(Predicate<Flow> flows, double bytesPerSecond) {
     Map<List<Integer>, RateLimiter> links = new ConcurrentHashMap<>();
-    return observe(
-        (flow, length) -> {
-          if (flows.test(flow)) {
-            links
-                .computeIfAbsent(
-                    List.of(flow.sender(), flow.receiver()),
-                    link -> RateLimiter.create(bytesPerSecond))
-                .acquire(length);
-          }
-        });
+    return observe((flow, length) -> {
+      if (flows.test(flow)) {
+        links
+            .computeIfAbsent(
+                List.of(flow.sender(), flow.receiver()), link -> RateLimiter.create(bytesPerSecond))
+            .acquire(length);
+      }
+    });
   }
 
   private <T> Rule add(List<T> rules, T rule) {
@@ -171,13 +169,12 @@ public final class Network implements AutoCloseable {
   private void listen(String address, int port, Flow request) throws IOException {
     ServerSocket proxy = new ServerSocket(port, 50, InetAddress.getByName(address));
     proxies.add(proxy);
-    start(
-        () -> {
-          while (true) {
-            Connection connection = new Connection(request, proxy.accept(), new Socket());
-            start(() -> serve(connection, port));
-          }
-        });
+    start(() -> {
+      while (true) {
+        Connection connection = new Connection(request, proxy.accept(), new Socket());
+        start(() -> serve(connection, port));
+      }
+    });
   }
 
   private void serve(Connection connection, int port) throws IOException {

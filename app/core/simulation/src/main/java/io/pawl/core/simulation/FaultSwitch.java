@@ -18,10 +18,9 @@ final class FaultSwitch {
   CompletableFuture<Void> onUntil(CompletableFuture<?> end) {
     causes++;
     setter.accept(true);
-    return end.thenRun(
-        () -> {
-          causes--;
-          setter.accept(causes > 0);
-        });
+    return end.thenRun(() -> {
+      causes--;
+      setter.accept(causes > 0);
+    });
   }
 }

@@ -99,11 +99,10 @@ final class Incidents {
                 kind.name());
     activity.record(Mark.START, "begins");
     return begin(kind, node, incident.duration())
-        .thenRun(
-            () -> {
-              underWay.remove(node, kind);
-              activity.record(Mark.SUCCESS, "ends");
-            });
+        .thenRun(() -> {
+          underWay.remove(node, kind);
+          activity.record(Mark.SUCCESS, "ends");
+        });
   }
 
   /** The second processes of the members that have been cloned. */
@@ -160,25 +159,23 @@ final class Incidents {
         node,
         "retirement",
         keys.active(purpose)
-            .thenCompose(
-                old ->
-                    keys.rotate(purpose)
-                        .thenCompose(rotated -> world.time().after(pause))
-                        .thenCompose(elapsed -> keys.retire(old))));
+            .thenCompose(old ->
+                keys.rotate(purpose)
+                    .thenCompose(rotated -> world.time().after(pause))
+                    .thenCompose(elapsed -> keys.retire(old))));
   }
 
   /** An operation may fail during other incidents, but it must not do harm. */
   private CompletableFuture<?> report(SimulatedNode node, String name, CompletableFuture<?> call) {
-    return call.handle(
-        (value, thrown) -> {
-          world.record(
-              node,
-              name
-                  + (thrown == null
-                      ? " succeeds"
-                      : " fails with " + ExpectedFailures.expected(thrown)));
-          return name;
-        });
+    return call.handle((value, thrown) -> {
+      world.record(
+          node,
+          name
+              + (thrown == null
+                  ? " succeeds"
+                  : " fails with " + ExpectedFailures.expected(thrown)));
+      return name;
+    });
   }
 
   private CompletableFuture<?> crash(
@@ -197,11 +194,10 @@ final class Incidents {
     // Make both processes encrypt now, so that they race for an epoch under the raft key. That
     // would rarely happen by chance.
     List.of(nodes.named(node.self().node()), clone).forEach(this::encryptOnce);
-    return end.thenRun(
-        () -> {
-          clones.remove(clone);
-          clone.kill();
-        });
+    return end.thenRun(() -> {
+      clones.remove(clone);
+      clone.kill();
+    });
   }
 
   private void encryptOnce(SimulatedNode node) {

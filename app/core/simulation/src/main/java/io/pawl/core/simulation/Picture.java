@@ -151,13 +151,12 @@ final class Picture {
     Map<Activity, List<Event>> eventsOf =
         events.stream().collect(groupingBy(Event::activity, LinkedHashMap::new, toList()));
     Map<Activity, List<Row>> families = new LinkedHashMap<>();
-    eventsOf.forEach(
-        (activity, own) ->
-            families
-                .computeIfAbsent(
-                    actionOf(activity).filter(eventsOf::containsKey).orElse(activity),
-                    any -> new ArrayList<>())
-                .add(new Row(activity, own, "")));
+    eventsOf.forEach((activity, own) ->
+        families
+            .computeIfAbsent(
+                actionOf(activity).filter(eventsOf::containsKey).orElse(activity),
+                any -> new ArrayList<>())
+            .add(new Row(activity, own, "")));
     return families.values().stream().flatMap(family -> merged(family).stream()).toList();
   }
 
@@ -421,12 +420,12 @@ final class Picture {
 
     String toSvg(int width, int height) {
       return """
-          <svg xmlns='http://www.w3.org/2000/svg' width='%1$s' height='%2$s' viewBox='0 0 %1$s %2$s' role='img'>
-          <style>
-          %3$s</style>
-          <rect class='page' width='%1$s' height='%2$s'/>
-          %4$s</svg>
-          """
+      <svg xmlns='http://www.w3.org/2000/svg' width='%1$s' height='%2$s' viewBox='0 0 %1$s %2$s' role='img'>
+      <style>
+      %3$s</style>
+      <rect class='page' width='%1$s' height='%2$s'/>
+      %4$s</svg>
+      """
           .formatted(width, height, STYLE, elements);
     }
   }

@@ -40,12 +40,11 @@ final class PictureFile {
   private static String nameOfTest() {
     StackWalker.StackFrame test =
         StackWalker.getInstance()
-            .walk(
-                frames ->
-                    frames
-                        .takeWhile(frame -> !isIn(FRAMEWORKS, frame))
-                        .filter(frame -> !isIn(JDK, frame))
-                        .reduce((inner, outer) -> outer))
+            .walk(frames ->
+                frames
+                    .takeWhile(frame -> !isIn(FRAMEWORKS, frame))
+                    .filter(frame -> !isIn(JDK, frame))
+                    .reduce((inner, outer) -> outer))
             .orElseThrow();
     return (test.getClassName() + "." + test.getMethodName()).replaceAll("[^\\w.]", "_");
   }

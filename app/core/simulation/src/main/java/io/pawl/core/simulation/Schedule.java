@@ -146,9 +146,8 @@ final class Schedule {
     CompletableFuture<?> end = CompletableFuture.anyOf(outcomes, world.time().after(MAX_PAUSE));
     List<SimulatedNode> bystanders =
         nodes.all().stream()
-            .filter(
-                node ->
-                    node.isRunning() && latest.stream().map(Started::node).noneMatch(node::equals))
+            .filter(node ->
+                node.isRunning() && latest.stream().map(Started::node).noneMatch(node::equals))
             .filter(node -> !node.replica().consensus().isLeader())
             .toList();
     CompletableFuture<?> endOfLag = end.thenCompose(ended -> world.time().after(READ_TIME));

@@ -41,16 +41,15 @@ final class SimulatedDisk implements StoreLocation {
    * drops deletions would not affect any read, but would fill the disk.
    */
   void checkNoGarbage() {
-    current.ifPresent(
-        store ->
-            store.scan(
-                GARBAGE_LISTS,
-                (key, row) -> {
-                  if (key.startsWith(GARBAGE_LISTS)) {
-                    throw new AssertionError("A store keeps garbage on %s.".formatted(engine));
-                  }
-                  return false;
-                }));
+    current.ifPresent(store ->
+        store.scan(
+            GARBAGE_LISTS,
+            (key, row) -> {
+              if (key.startsWith(GARBAGE_LISTS)) {
+                throw new AssertionError("A store keeps garbage on %s.".formatted(engine));
+              }
+              return false;
+            }));
   }
 
   /** Copies the current generation to an empty disk. Both stores must be closed. */

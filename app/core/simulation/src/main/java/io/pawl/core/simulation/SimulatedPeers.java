@@ -89,11 +89,10 @@ record SimulatedPeers(
     return world
         .time()
         .after(world.upTo(MAX_LATENCY))
-        .thenApply(
-            elapsed ->
-                reachable
-                    .apply(member)
-                    .filter(any -> isConnected.getAsBoolean())
-                    .orElseThrow(() -> new UncheckedIOException(new ConnectException())));
+        .thenApply(elapsed ->
+            reachable
+                .apply(member)
+                .filter(any -> isConnected.getAsBoolean())
+                .orElseThrow(() -> new UncheckedIOException(new ConnectException())));
   }
 }

@@ -67,11 +67,10 @@ final class SimulatedSystem implements Scheduler, Entropy, ApplicationExecutors.
 
   /** Runs a task now, and then periodically. */
   void repeat(Task task) {
-    execute(
-        () -> {
-          task.action().run();
-          schedule(task.interval(), () -> repeat(task));
-        });
+    execute(() -> {
+      task.action().run();
+      schedule(task.interval(), () -> repeat(task));
+    });
   }
 
   /** Runs a task after a delay, unless this process exits first. */

@@ -80,11 +80,10 @@ final class SimulatedThreads {
   Optional<Throwable> failureOf(Runnable run) {
     try (owner) {
       idleWorker()
-          .begin(
-              () -> {
-                run.run();
-                end.complete(Optional.empty());
-              });
+          .begin(() -> {
+            run.run();
+            end.complete(Optional.empty());
+          });
       Optional<Throwable> failure = awaitEnd();
       threads.forEach(this::unwind);
       return failure;

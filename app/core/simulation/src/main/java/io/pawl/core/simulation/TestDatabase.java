@@ -56,12 +56,11 @@ public final class TestDatabase implements AutoCloseable {
 
   @VisibleForTesting
   static TestDatabase startIn(TemporaryDirectory home) {
-    return ResourceStack.ownedBy(
-        resources -> {
-          NodeBuilder builder = builderIn(resources.add(home).path());
-          NodeBuilder ofDatabase = builder.database(builder.create());
-          return new TestDatabase(ofDatabase, home, ofDatabase.start());
-        });
+    return ResourceStack.ownedBy(resources -> {
+      NodeBuilder builder = builderIn(resources.add(home).path());
+      NodeBuilder ofDatabase = builder.database(builder.create());
+      return new TestDatabase(ofDatabase, home, ofDatabase.start());
+    });
   }
 
   private static NodeBuilder builderIn(Path home) {

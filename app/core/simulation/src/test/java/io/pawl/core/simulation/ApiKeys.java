@@ -94,14 +94,13 @@ final class ApiKeys {
   boolean revoke(String key) {
     return database
         .blocking()
-        .transact(
-            tx -> {
-              if (isNew(tx, key)) {
-                return false;
-              }
-              tx.put(KEYS, key, false);
-              return true;
-            });
+        .transact(tx -> {
+          if (isNew(tx, key)) {
+            return false;
+          }
+          tx.put(KEYS, key, false);
+          return true;
+        });
   }
 
   boolean authorize(String key) {

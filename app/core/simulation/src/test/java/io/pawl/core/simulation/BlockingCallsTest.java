@@ -142,16 +142,15 @@ final class BlockingCallsTest {
 
   @Test
   void endless_retries_on_a_crashed_node_fail_with_advice() {
-    assertThatThrownBy(
-            () ->
-                Scenarios.drive(
-                    Simulation.of(1),
-                    cluster -> {
-                      Database crashed = cluster.database();
-                      cluster.await(
-                          cluster.inject(new Incident(Incident.Kind.CRASH, 1, Duration.ZERO)));
-                      retryForever(crashed);
-                    }))
+    assertThatThrownBy(() ->
+            Scenarios.drive(
+                Simulation.of(1),
+                cluster -> {
+                  Database crashed = cluster.database();
+                  cluster.await(
+                      cluster.inject(new Incident(Incident.Kind.CRASH, 1, Duration.ZERO)));
+                  retryForever(crashed);
+                }))
         .hasMessageContaining("Limit its retries");
   }
 

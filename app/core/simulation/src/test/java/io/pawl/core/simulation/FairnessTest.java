@@ -29,58 +29,55 @@ final class FairnessTest {
 
   @Test
   void every_caller_of_a_hot_row_gets_its_share() {
-    simulate(
-        cluster -> {
-          List<Long> commits = compete(cluster, LOAD, FairnessTest::increment);
+    simulate(cluster -> {
+      List<Long> commits = compete(cluster, LOAD, FairnessTest::increment);
 
-          assertFair(commits);
-          assertThat(
-                  cluster
-                      .database()
-                      .blocking()
-                      .<Optional<Long>, RuntimeException>read(view -> view.get(COUNTS, "hot")))
-              .contains(commits.stream().mapToLong(it -> it).sum());
-        });
+      assertFair(commits);
+      assertThat(
+              cluster
+                  .database()
+                  .blocking()
+                  .<Optional<Long>, RuntimeException>read(view -> view.get(COUNTS, "hot")))
+          .contains(commits.stream().mapToLong(it -> it).sum());
+    });
   }
 
   /** The crowded node has several callers for each of its claims, unlike the other nodes. */
   @Test
   @Tag("faults")
   void callers_that_crowd_on_one_node_get_half_of_an_equal_share() {
-    simulate(
-        cluster -> {
-          Database crowded = cluster.database();
-          CompletableFuture<Void> end = cluster.after(LOAD);
-          List<CompletableFuture<Long>> callers =
-              Stream.concat(
-                      Collections.nCopies(48, crowded).stream(),
-                      Stream.generate(cluster::database).limit(CALLERS))
-                  .map(database -> repeat(database, FairnessTest::increment, end))
-                  .toList();
+    simulate(cluster -> {
+      Database crowded = cluster.database();
+      CompletableFuture<Void> end = cluster.after(LOAD);
+      List<CompletableFuture<Long>> callers =
+          Stream.concat(
+                  Collections.nCopies(48, crowded).stream(),
+                  Stream.generate(cluster::database).limit(CALLERS))
+              .map(database -> repeat(database, FairnessTest::increment, end))
+              .toList();
 
-          LongSummaryStatistics commits =
-              callers.stream().mapToLong(cluster::await).summaryStatistics();
-          assertThat((double) commits.getMin()).isGreaterThan(commits.getAverage() / 2);
-        });
+      LongSummaryStatistics commits =
+          callers.stream().mapToLong(cluster::await).summaryStatistics();
+      assertThat((double) commits.getMin()).isGreaterThan(commits.getAverage() / 2);
+    });
   }
 
   /** Each run uses another row than the one that its claim names. */
   @Test
   void every_consumer_of_a_queue_gets_its_share() {
     Table<Integer, String> queue = Table.of("queue", Codec.INTEGER, Codec.UTF_8);
-    simulate(
-        cluster -> {
-          cluster
-              .database()
-              .blocking()
-              .run(tx -> IntStream.range(0, 1000).forEach(id -> tx.put(queue, id, "")));
+    simulate(cluster -> {
+      cluster
+          .database()
+          .blocking()
+          .run(tx -> IntStream.range(0, 1000).forEach(id -> tx.put(queue, id, "")));
 
-          assertFair(
-              compete(
-                  cluster,
-                  LOAD,
-                  tx -> tx.remove(queue, tx.scan(queue, KeyRange.all(), 1).rows().get(0).key())));
-        });
+      assertFair(
+          compete(
+              cluster,
+              LOAD,
+              tx -> tx.remove(queue, tx.scan(queue, KeyRange.all(), 1).rows().get(0).key())));
+    });
   }
 
   static void increment(Transaction tx) {

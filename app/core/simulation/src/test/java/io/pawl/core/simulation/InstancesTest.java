@@ -86,11 +86,10 @@ final class InstancesTest {
 
   @Test
   void a_failed_run_closes_its_instances() {
-    assertThatThrownBy(
-            () ->
-                Scenarios.drive(
-                    Simulation.of(3).hosting(caches),
-                    cluster -> assertThat(caches.all()).as("On purpose").isEmpty()))
+    assertThatThrownBy(() ->
+            Scenarios.drive(
+                Simulation.of(3).hosting(caches),
+                cluster -> assertThat(caches.all()).as("On purpose").isEmpty()))
         .hasMessageContaining("On purpose");
 
     assertThat(started).hasSize(3).allMatch(cache -> cache.timesClosed == 1);

@@ -47,37 +47,34 @@ final class JobLease {
   /** Renews the lease, or acquires it if it has expired. Completes with the token, if any. */
   CompletableFuture<OptionalLong> acquireOrRenew() {
     return database
-        .transact(
-            tx -> {
-              long now = clock.millis();
-              long current = tx.get(TOKENS, job).orElse(0L);
-              if (current != token.get()) {
-                if (tx.get(EXPIRIES, job).orElse(0L) > now) {
-                  return OptionalLong.empty();
-                }
-                current = Math.max(current + 1, now);
-                tx.put(TOKENS, job, current);
-              }
-              tx.put(EXPIRIES, job, now + TTL.toMillis());
-              return OptionalLong.of(current);
-            })
-        .thenApply(
-            granted -> {
-              granted.ifPresent(token::accumulate); // Overlapping calls can complete in any order.
-              return granted;
-            });
+        .transact(tx -> {
+          long now = clock.millis();
+          long current = tx.get(TOKENS, job).orElse(0L);
+          if (current != token.get()) {
+            if (tx.get(EXPIRIES, job).orElse(0L) > now) {
+              return OptionalLong.empty();
+            }
+            current = Math.max(current + 1, now);
+            tx.put(TOKENS, job, current);
+          }
+          tx.put(EXPIRIES, job, now + TTL.toMillis());
+          return OptionalLong.of(current);
+        })
+        .thenApply(granted -> {
+          granted.ifPresent(token::accumulate); // Overlapping calls can complete in any order.
+          return granted;
+        });
   }
 
   /** Runs a step of the job, or completes with false if the lease has another holder. */
   CompletableFuture<Boolean> runAsHolder(long held, Step step) {
-    return database.transact(
-        tx -> {
-          boolean isHolder = tx.get(TOKENS, job).orElse(0L) == held;
-          if (isHolder) {
-            step.run(tx, held);
-          }
-          return isHolder;
-        });
+    return database.transact(tx -> {
+      boolean isHolder = tx.get(TOKENS, job).orElse(0L) == held;
+      if (isHolder) {
+        step.run(tx, held);
+      }
+      return isHolder;
+    });
   }
 
   /** Every instance calls this three times in each TTL, even if the last call has failed. */

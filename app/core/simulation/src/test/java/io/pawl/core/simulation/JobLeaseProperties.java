@@ -62,11 +62,8 @@ final class JobLeaseProperties {
   private static CompletableFuture<?> acquireAndWork(SimulatedCluster cluster, JobLease lease) {
     return lease
         .acquireOrRenew()
-        .thenCompose(
-            token ->
-                token.isEmpty()
-                    ? completedFuture(null)
-                    : work(cluster, lease, token.getAsLong(), 5));
+        .thenCompose(token ->
+            token.isEmpty() ? completedFuture(null) : work(cluster, lease, token.getAsLong(), 5));
   }
 
   /** Keeps working without a renewal, like an instance that has not noticed a takeover. */
@@ -142,11 +139,10 @@ final class JobLeaseProperties {
               cluster
                   .database()
                   .blocking()
-                  .run(
-                      tx -> {
-                        tx.put(JobLease.TOKENS, JOB, backedUp);
-                        tx.put(JobLease.EXPIRIES, JOB, backedUp + JobLease.TTL.toMillis());
-                      });
+                  .run(tx -> {
+                    tx.put(JobLease.TOKENS, JOB, backedUp);
+                    tx.put(JobLease.EXPIRIES, JOB, backedUp + JobLease.TTL.toMillis());
+                  });
 
               assertThat(acquire.get()).isGreaterThan(lost);
             });

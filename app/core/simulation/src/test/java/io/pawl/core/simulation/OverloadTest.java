@@ -23,20 +23,19 @@ final class OverloadTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 10})
   void an_overloaded_row_keeps_its_rate_and_the_excess_times_out(int overload) {
-    FairnessTest.simulate(
-        cluster -> {
-          long capacity = capacity(cluster);
+    FairnessTest.simulate(cluster -> {
+      long capacity = capacity(cluster);
 
-          offer(cluster, overload * capacity);
-          long before = commits();
-          offer(cluster, overload * capacity);
+      offer(cluster, overload * capacity);
+      long before = commits();
+      offer(cluster, overload * capacity);
 
-          assertThat(commits() - before).isGreaterThanOrEqualTo(capacity * 9 / 10);
-          cluster.await(cluster.after(PERIOD));
-          assertThat(calls.stream().map(OverloadTest::failureOf).filter(it -> !it.isEmpty()))
-              .allMatch(it -> it.matches("(?s)(TRANSACTION_TIMED_OUT|OUTCOME_UNKNOWN).*"))
-              .anyMatch(it -> it.contains("Other transactions have claimed the same rows"));
-        });
+      assertThat(commits() - before).isGreaterThanOrEqualTo(capacity * 9 / 10);
+      cluster.await(cluster.after(PERIOD));
+      assertThat(calls.stream().map(OverloadTest::failureOf).filter(it -> !it.isEmpty()))
+          .allMatch(it -> it.matches("(?s)(TRANSACTION_TIMED_OUT|OUTCOME_UNKNOWN).*"))
+          .anyMatch(it -> it.contains("Other transactions have claimed the same rows"));
+    });
   }
 
   /** The commits in one period, if a few callers each wait for their previous call. */
@@ -59,9 +58,8 @@ final class OverloadTest {
   }
 
   private static String failureOf(CompletableFuture<Void> call) {
-    return call.handle(
-            (done, thrown) ->
-                thrown == null ? "" : String.valueOf(Threads.causeOf(thrown).getMessage()))
+    return call.handle((done, thrown) ->
+            thrown == null ? "" : String.valueOf(Threads.causeOf(thrown).getMessage()))
         .getNow("The call has not ended.");
   }
 }

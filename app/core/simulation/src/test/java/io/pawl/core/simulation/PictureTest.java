@@ -84,15 +84,14 @@ final class PictureTest {
 
   private static Path pictureOf(Scenario<String> scenario, int nodes) {
     Throwable failure =
-        catchThrowable(
-            () ->
-                Simulation.of(nodes)
-                    .run(
-                        scenario,
-                        (db, action) -> db.transact(PictureTest::append),
-                        (cluster, attempts) -> {
-                          throw new AssertionError(HOSTILE);
-                        }));
+        catchThrowable(() ->
+            Simulation.of(nodes)
+                .run(
+                    scenario,
+                    (db, action) -> db.transact(PictureTest::append),
+                    (cluster, attempts) -> {
+                      throw new AssertionError(HOSTILE);
+                    }));
     String message = failure.toString();
     return Path.of(URI.create(message.substring(message.lastIndexOf("file:"))));
   }

@@ -138,11 +138,9 @@ final class PlantedBugsProperties {
       assertFinds(
           "NoSuchElementException",
           cluster ->
-              cluster.start(
-                  db ->
-                      Ledger.put(db, "key", "value")
-                          .thenCompose(
-                              done -> db.transact(PlantedBugsProperties::stockAfterSale))));
+              cluster.start(db ->
+                  Ledger.put(db, "key", "value")
+                      .thenCompose(done -> db.transact(PlantedBugsProperties::stockAfterSale))));
     }
   }
 
@@ -180,36 +178,32 @@ final class PlantedBugsProperties {
 
   @Example
   void a_failure_that_verification_does_not_wait_for() {
-    assertThatThrownBy(
-            () ->
-                simulation.drive(
-                    ONE_STEP,
-                    (cluster, any) -> {},
-                    cluster -> cluster.start(db -> db.transact(tx -> fail("Too late.")))))
+    assertThatThrownBy(() ->
+            simulation.drive(
+                ONE_STEP,
+                (cluster, any) -> {},
+                cluster -> cluster.start(db -> db.transact(tx -> fail("Too late.")))))
         .hasMessageContaining("Too late.");
   }
 
   @Example
   void a_key_that_can_never_be_retired() {
-    assertThatThrownBy(
-            () ->
-                withNeedsKey(true)
-                    .drive(
-                        ONE_STEP,
-                        (cluster, any) -> cluster.call(db -> db.keys().rotate(Purpose.RAFT))))
+    assertThatThrownBy(() ->
+            withNeedsKey(true)
+                .drive(
+                    ONE_STEP, (cluster, any) -> cluster.call(db -> db.keys().rotate(Purpose.RAFT))))
         .hasMessageContaining("KEY_IN_LOG");
   }
 
   /** A cluster whose members give the same response, whatever their logs need. */
   private Simulation withNeedsKey(boolean response) {
-    return simulation.withPeers(
-        peers ->
-            Reflection.newProxy(
-                Peers.class,
-                (proxy, method, arguments) ->
-                    method.getName().equals("needsKey")
-                        ? completedFuture(response)
-                        : method.invoke(peers, arguments)));
+    return simulation.withPeers(peers ->
+        Reflection.newProxy(
+            Peers.class,
+            (proxy, method, arguments) ->
+                method.getName().equals("needsKey")
+                    ? completedFuture(response)
+                    : method.invoke(peers, arguments)));
   }
 
   private void assertFinds(String problem, Consumer<SimulatedCluster> action) {

@@ -49,10 +49,9 @@ final class RotationProperties {
     return Scenario.of(
             Program.any().list().ofMinSize(2).ofMaxSize(4),
             Incident.of(RESPONSE_LOSS, CONGESTION, LAG, LEADER_CHANGE))
-        .map(
-            it ->
-                new Scenario<>(
-                    it.seed(), Lists.transform(it.steps(), RotationProperties::withRotation)));
+        .map(it ->
+            new Scenario<>(
+                it.seed(), Lists.transform(it.steps(), RotationProperties::withRotation)));
   }
 
   private static <A> Scenario.Step<A> withRotation(Scenario.Step<A> step) {
@@ -84,14 +83,11 @@ final class RotationProperties {
                 cluster.start(db -> db.keys().rotate(purpose));
                 cluster.await(cluster.after(PAUSE.multipliedBy(cluster.random().nextInt(4))));
                 outcomes.add(
-                    cluster.start(
-                        db ->
-                            db.run(
-                                tx -> {
-                                  runs.add(writer);
-                                  tx.put(
-                                      COUNTERS, writer, tx.get(COUNTERS, writer).orElseThrow() + 1);
-                                })));
+                    cluster.start(db ->
+                        db.run(tx -> {
+                          runs.add(writer);
+                          tx.put(COUNTERS, writer, tx.get(COUNTERS, writer).orElseThrow() + 1);
+                        })));
               }
             },
             cluster -> {

@@ -50,37 +50,34 @@ record Shop(Database database) {
               stored -> new Product(stored.title().or(stored::name).orElseThrow()));
 
   CompletableFuture<Long> withdraw(UUID customer, long amount) {
-    return database.transact(
-        tx -> {
-          long balance = tx.get(BALANCES, customer).orElse(0L) - amount;
-          checkArgument(balance >= 0, "Insufficient funds.");
-          tx.put(BALANCES, customer, balance);
-          return balance;
-        });
+    return database.transact(tx -> {
+      long balance = tx.get(BALANCES, customer).orElse(0L) - amount;
+      checkArgument(balance >= 0, "Insufficient funds.");
+      tx.put(BALANCES, customer, balance);
+      return balance;
+    });
   }
 
   CompletableFuture<Long> deposit(UUID payment, UUID customer, long amount) {
-    return database.transact(
-        tx -> {
-          Optional<Long> receipt = tx.get(RECEIPTS, payment);
-          if (receipt.isPresent()) {
-            return receipt.get();
-          }
-          long balance = tx.get(BALANCES, customer).orElse(0L) + amount;
-          tx.put(BALANCES, customer, balance);
-          tx.put(RECEIPTS, payment, balance);
-          return balance;
-        });
+    return database.transact(tx -> {
+      Optional<Long> receipt = tx.get(RECEIPTS, payment);
+      if (receipt.isPresent()) {
+        return receipt.get();
+      }
+      long balance = tx.get(BALANCES, customer).orElse(0L) + amount;
+      tx.put(BALANCES, customer, balance);
+      tx.put(RECEIPTS, payment, balance);
+      return balance;
+    });
   }
 
   CompletableFuture<Void> save(UUID id, Customer customer) {
-    return database.run(
-        tx -> {
-          tx.get(CUSTOMERS, id).ifPresent(old -> tx.remove(BY_EMAIL, old.email()));
-          checkArgument(tx.get(BY_EMAIL, customer.email()).isEmpty(), "The address is taken.");
-          tx.put(BY_EMAIL, customer.email(), id);
-          tx.put(CUSTOMERS, id, customer);
-        });
+    return database.run(tx -> {
+      tx.get(CUSTOMERS, id).ifPresent(old -> tx.remove(BY_EMAIL, old.email()));
+      checkArgument(tx.get(BY_EMAIL, customer.email()).isEmpty(), "The address is taken.");
+      tx.put(BY_EMAIL, customer.email(), id);
+      tx.put(CUSTOMERS, id, customer);
+    });
   }
 
   CompletableFuture<List<Row<Pair<UUID, Long>, String>>> orders(UUID customer) {
@@ -106,13 +103,12 @@ record Shop(Database database) {
   void close(UUID customer) throws AccountNotEmpty {
     database
         .blocking()
-        .run(
-            tx -> {
-              if (tx.get(BALANCES, customer).orElse(0L) != 0) {
-                throw new AccountNotEmpty();
-              }
-              tx.remove(BALANCES, customer);
-            });
+        .run(tx -> {
+          if (tx.get(BALANCES, customer).orElse(0L) != 0) {
+            throw new AccountNotEmpty();
+          }
+          tx.remove(BALANCES, customer);
+        });
   }
 
   static final class AccountNotEmpty extends Exception {

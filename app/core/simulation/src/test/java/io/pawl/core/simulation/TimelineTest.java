@@ -133,11 +133,10 @@ final class TimelineTest {
     Instances<Boolean> wipes =
         Instances.of(db -> db.blocking().transact(tx -> tx.remove(ENTRIES, "key")));
 
-    assertThatThrownBy(
-            () ->
-                Simulation.of(1)
-                    .hosting(wipes)
-                    .drive(Scenarios.of("a"), (cluster, action) -> {}, cluster -> fail("Lost.")))
+    assertThatThrownBy(() ->
+            Simulation.of(1)
+                .hosting(wipes)
+                .drive(Scenarios.of("a"), (cluster, action) -> {}, cluster -> fail("Lost.")))
         .hasMessageContainingAll("restarts every member", "the application: a transaction");
   }
 

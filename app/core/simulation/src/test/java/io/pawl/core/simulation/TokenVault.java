@@ -50,13 +50,12 @@ final class TokenVault {
   /** Issues a token, and bills it. */
   Instant issue(String user, AtomicInteger billed) {
     Instant expiry = clock.instant().plus(lifetime);
-    database.run(
-        tx -> {
-          tx.put(EXPIRIES, user, expiry);
-          if (bug == Bug.COUNTER_OUTSIDE_THE_DATABASE) {
-            billed.incrementAndGet();
-          }
-        });
+    database.run(tx -> {
+      tx.put(EXPIRIES, user, expiry);
+      if (bug == Bug.COUNTER_OUTSIDE_THE_DATABASE) {
+        billed.incrementAndGet();
+      }
+    });
     if (bug != Bug.COUNTER_OUTSIDE_THE_DATABASE) {
       billed.incrementAndGet();
     }

@@ -43,9 +43,8 @@ public final class RelayTarget implements FuzzTarget {
   @Override
   public void test(Bytes input) {
     decode(input, RelayRequest::read, RelayRequest::encode)
-        .ifPresent(
-            request ->
-                decode(request.arguments(), RelayProtocol::readApplicant, RelayProtocol::encode));
+        .ifPresent(request ->
+            decode(request.arguments(), RelayProtocol::readApplicant, RelayProtocol::encode));
     try {
       List<Result> results =
           RelayProtocol.valueOf(input, in -> in.listToEnd(RelayProtocol::readResult));

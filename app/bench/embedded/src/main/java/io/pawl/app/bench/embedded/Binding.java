@@ -41,12 +41,11 @@ final class Binding extends DB {
   @Override
   public Status read(
       String table, String key, @Nullable Set<String> fields, Map<String, ByteIterator> result) {
-    return perform(
-        () -> {
-          Optional<byte[]> record = readsStale ? store.getStale(key) : store.get(key);
-          verify(record.isPresent(), "The record %s is missing.", key);
-          result.putAll(Records.decode(record.get()));
-        });
+    return perform(() -> {
+      Optional<byte[]> record = readsStale ? store.getStale(key) : store.get(key);
+      verify(record.isPresent(), "The record %s is missing.", key);
+      result.putAll(Records.decode(record.get()));
+    });
   }
 
   @Override
@@ -57,12 +56,11 @@ final class Binding extends DB {
       int limit,
       @Nullable Set<String> fields,
       Vector<HashMap<String, ByteIterator>> result) {
-    return perform(
-        () -> {
-          List<byte[]> records = store.scan(from, limit);
-          verify(!records.isEmpty(), "The record %s is missing.", from);
-          records.forEach(record -> result.add(Records.decode(record)));
-        });
+    return perform(() -> {
+      List<byte[]> records = store.scan(from, limit);
+      verify(!records.isEmpty(), "The record %s is missing.", from);
+      records.forEach(record -> result.add(Records.decode(record)));
+    });
   }
 
   @Override

@@ -58,16 +58,15 @@ final class H2Store implements Store {
 
   @Override
   public List<byte[]> scan(String from, int limit) {
-    return read(
-        () -> {
-          List<byte[]> found = new ArrayList<>();
-          Cursor<String, byte[]> cursor = records.cursor(from);
-          while (found.size() < limit && cursor.hasNext()) {
-            var _ = cursor.next();
-            found.add(cursor.getValue());
-          }
-          return found;
-        });
+    return read(() -> {
+      List<byte[]> found = new ArrayList<>();
+      Cursor<String, byte[]> cursor = records.cursor(from);
+      while (found.size() < limit && cursor.hasNext()) {
+        var _ = cursor.next();
+        found.add(cursor.getValue());
+      }
+      return found;
+    });
   }
 
   /** Keeps the store from reusing the space of the version that is being read. */

@@ -71,13 +71,12 @@ final class Overload {
     started.add(future);
     return future
         .thenRun(this::countCommit)
-        .exceptionally(
-            thrown -> {
-              if (!isDueToOverload(thrown.getCause())) {
-                result.completeExceptionally(thrown);
-              }
-              return null;
-            });
+        .exceptionally(thrown -> {
+          if (!isDueToOverload(thrown.getCause())) {
+            result.completeExceptionally(thrown);
+          }
+          return null;
+        });
   }
 
   private void countCommit() {

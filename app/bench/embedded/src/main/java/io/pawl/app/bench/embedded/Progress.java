@@ -105,11 +105,10 @@ final class Progress {
   /** A call that ends too late does not count, because even a starved caller gets its turn then. */
   private CompletableFuture<Long> incrementUntil(long end, long commits) {
     return increment()
-        .thenCompose(
-            done ->
-                System.nanoTime() - end < 0
-                    ? incrementUntil(end, commits + 1)
-                    : completedFuture(commits));
+        .thenCompose(done ->
+            System.nanoTime() - end < 0
+                ? incrementUntil(end, commits + 1)
+                : completedFuture(commits));
   }
 
   private CompletableFuture<Void> increment() {
@@ -158,12 +157,11 @@ final class Progress {
     Stopwatch elapsed = Stopwatch.createStarted();
     database
         .blocking()
-        .run(
-            tx -> {
-              long count = tx.get(COUNTS, "hot").orElse(0L);
-              Thread.sleep(200);
-              tx.put(COUNTS, "hot", count + 1);
-            });
+        .run(tx -> {
+          long count = tx.get(COUNTS, "hot").orElse(0L);
+          Thread.sleep(200);
+          tx.put(COUNTS, "hot", count + 1);
+        });
     return List.of(elapsed.elapsed().toMillis());
   }
 
@@ -188,11 +186,10 @@ final class Progress {
   private CompletableFuture<Void> transfer() {
     int from = ThreadLocalRandom.current().nextInt(accounts);
     int to = ThreadLocalRandom.current().nextInt(accounts);
-    return database.run(
-        tx -> {
-          tx.put(BALANCES, from, tx.get(BALANCES, from).orElseThrow() - 1);
-          tx.put(BALANCES, to, tx.get(BALANCES, to).orElseThrow() + 1);
-        });
+    return database.run(tx -> {
+      tx.put(BALANCES, from, tx.get(BALANCES, from).orElseThrow() - 1);
+      tx.put(BALANCES, to, tx.get(BALANCES, to).orElseThrow() + 1);
+    });
   }
 
   private List<Long> stopTransfers() {
@@ -206,11 +203,10 @@ final class Progress {
     LongSummaryStatistics balances =
         database
             .blocking(Duration.ofMinutes(10))
-            .read(
-                view -> {
-                  runs.incrementAndGet();
-                  return summarize(view);
-                });
+            .read(view -> {
+              runs.incrementAndGet();
+              return summarize(view);
+            });
     verify(
         balances.getCount() == accounts && balances.getSum() == accounts * OPENING_BALANCE,
         "The total is wrong: %s",

@@ -22,14 +22,13 @@ final class Records {
 
   static byte[] encode(Map<String, ByteIterator> fields) {
     ByteArrayDataOutput out = ByteStreams.newDataOutput(TYPICAL_FIELD_BYTES * fields.size());
-    fields.forEach(
-        (name, field) -> {
-          byte[] content = field.toArray();
-          out.writeByte(name.length());
-          out.write(name.getBytes(US_ASCII));
-          out.writeChar(content.length);
-          out.write(content);
-        });
+    fields.forEach((name, field) -> {
+      byte[] content = field.toArray();
+      out.writeByte(name.length());
+      out.write(name.getBytes(US_ASCII));
+      out.writeChar(content.length);
+      out.write(content);
+    });
     return out.toByteArray();
   }
 

@@ -67,12 +67,11 @@ final class SqlCipherStore implements Store {
 
   @Override
   public void put(Map<String, byte[]> batch) throws Exception {
-    write(
-        () -> {
-          for (Map.Entry<String, byte[]> record : batch.entrySet()) {
-            writer.upsert(record.getKey(), record.getValue());
-          }
-        });
+    write(() -> {
+      for (Map.Entry<String, byte[]> record : batch.entrySet()) {
+        writer.upsert(record.getKey(), record.getValue());
+      }
+    });
   }
 
   @Override

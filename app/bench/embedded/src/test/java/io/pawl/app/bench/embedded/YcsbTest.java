@@ -51,10 +51,9 @@ final class YcsbTest {
 
       IntStream.range(0, 200)
           .parallel()
-          .forEach(
-              field ->
-                  new Binding(store, /* readsStale= */ false, /* batchSize= */ 1)
-                      .update("", "key", Map.of("field" + field, new StringByteIterator("new"))));
+          .forEach(field ->
+              new Binding(store, /* readsStale= */ false, /* batchSize= */ 1)
+                  .update("", "key", Map.of("field" + field, new StringByteIterator("new"))));
 
       assertThat(Records.decode(store.get("key").orElseThrow()).values())
           .hasSize(200)

@@ -113,11 +113,8 @@ final class KeyServiceClient implements AutoCloseable {
   private static BodySubscriber<String> truncatedBody() {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     return BodySubscribers.mapping(
-        BodySubscribers.ofByteArrayConsumer(
-            chunk ->
-                chunk
-                    .filter(bytes -> body.size() < MAX_RESPONSE_BYTES)
-                    .ifPresent(body::writeBytes)),
+        BodySubscribers.ofByteArrayConsumer(chunk ->
+            chunk.filter(bytes -> body.size() < MAX_RESPONSE_BYTES).ifPresent(body::writeBytes)),
         end -> body.toString(UTF_8));
   }
 

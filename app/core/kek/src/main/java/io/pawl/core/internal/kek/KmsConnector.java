@@ -20,10 +20,9 @@ public interface KmsConnector {
   static KmsConnector installed() {
     return ServiceLoader.load(KmsConnector.class, KmsConnector.class.getClassLoader())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "The KEK is in AWS KMS, but the class path has no support for it. Add a"
-                        + " dependency on io.pawl:pawl-kek-aws."));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "The KEK is in AWS KMS, but the class path has no support for it. Add a"
+                    + " dependency on io.pawl:pawl-kek-aws."));
   }
 }

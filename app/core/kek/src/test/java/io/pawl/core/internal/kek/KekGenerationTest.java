@@ -72,14 +72,13 @@ final class KekGenerationTest {
 
     IntStream.range(0, 32)
         .parallel()
-        .forEach(
-            n -> {
-              try {
-                new KekLocation.InFile(file).generate();
-              } catch (Fault fault) {
-                failures.add(fault.sentinel());
-              }
-            });
+        .forEach(n -> {
+          try {
+            new KekLocation.InFile(file).generate();
+          } catch (Fault fault) {
+            failures.add(fault.sentinel());
+          }
+        });
 
     assertThat(failures).hasSize(31).containsOnly(KekError.KEK_EXISTS);
     assertThat(new TestFiles(directory).names()).containsExactly("kek");

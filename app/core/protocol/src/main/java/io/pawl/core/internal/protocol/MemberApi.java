@@ -29,11 +29,8 @@ public final class MemberApi {
     public static MemberList of(List<Report> reports) {
       return new MemberList(
           reports.stream()
-              .map(
-                  it ->
-                      it.status()
-                          .map(MemberReport::of)
-                          .orElseGet(() -> MemberReport.down(it.member())))
+              .map(it ->
+                  it.status().map(MemberReport::of).orElseGet(() -> MemberReport.down(it.member())))
               .toList());
     }
 

@@ -42,12 +42,11 @@ public final class Race {
                     task.run();
                   },
                   Race::startThread)
-              .whenComplete(
-                  (done, thrown) -> {
-                    if (thrown != null) {
-                      failure.completeExceptionally(thrown);
-                    }
-                  }));
+              .whenComplete((done, thrown) -> {
+                if (thrown != null) {
+                  failure.completeExceptionally(thrown);
+                }
+              }));
     }
     CompletableFuture<Void> all =
         CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new));

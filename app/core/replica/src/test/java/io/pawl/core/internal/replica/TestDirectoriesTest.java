@@ -18,13 +18,12 @@ class TestDirectoriesTest {
   void a_search_succeeds_while_a_temporary_file_comes_and_goes() throws Exception {
     Path leak = Files.writeString(directory.resolve("leak"), "a secret");
     FutureTask<Void> node =
-        new FutureTask<>(
-            () -> {
-              for (int i = 0; i < 2_000; i++) {
-                Files.delete(Files.createFile(directory.resolve("temporary")));
-              }
-              return null;
-            });
+        new FutureTask<>(() -> {
+          for (int i = 0; i < 2_000; i++) {
+            Files.delete(Files.createFile(directory.resolve("temporary")));
+          }
+          return null;
+        });
     new Thread(node).start();
 
     do {

@@ -26,11 +26,9 @@ public final class Engines {
     return installed().stream()
         .filter(engine -> engine.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                StoreError.STORE_UNSUPPORTED.fault(
-                    "Unknown storage engine '%s'. Available: %s.",
-                    name, String.join(", ", names())));
+        .orElseThrow(() ->
+            StoreError.STORE_UNSUPPORTED.fault(
+                "Unknown storage engine '%s'. Available: %s.", name, String.join(", ", names())));
   }
 
   /** Returns the names of the installed engines, in alphabetical order. */
@@ -57,16 +55,15 @@ public final class Engines {
    */
   static List<Engine> installedIn(ClassLoader loader) {
     List<Engine> engines = ImmutableList.copyOf(ServiceLoader.load(Engine.class, loader));
-    BUNDLED.forEach(
-        (name, classFile) ->
-            checkState(
-                engines.stream().map(Engine::name).anyMatch(name::equals)
-                    || loader.getResource(classFile) == null,
-                "The storage engine '%s' is on the class path, but META-INF/services/%s does not"
-                    + " list it. When you merge jars, merge their service files too, for example"
-                    + " with the ServicesResourceTransformer of the Maven Shade Plugin.",
-                name,
-                Engine.class.getName()));
+    BUNDLED.forEach((name, classFile) ->
+        checkState(
+            engines.stream().map(Engine::name).anyMatch(name::equals)
+                || loader.getResource(classFile) == null,
+            "The storage engine '%s' is on the class path, but META-INF/services/%s does not"
+                + " list it. When you merge jars, merge their service files too, for example"
+                + " with the ServicesResourceTransformer of the Maven Shade Plugin.",
+            name,
+            Engine.class.getName()));
     return engines;
   }
 }

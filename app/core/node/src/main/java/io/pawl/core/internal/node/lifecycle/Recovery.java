@@ -264,13 +264,12 @@ public final class Recovery {
     return Stream.concat(promises.stream(), reported)
         .filter(it -> it.completeLog() && LogPosition.BY_RECENCY.compare(it.last(), end) > 0)
         .max(Comparator.comparing(Promise::last, LogPosition.BY_RECENCY))
-        .map(
-            it ->
-                advice.formatted(
-                    end.toShortString(),
-                    it.node(),
-                    it.last().toShortString(),
-                    survey.addressOf(it.id())));
+        .map(it ->
+            advice.formatted(
+                end.toShortString(),
+                it.node(),
+                it.last().toShortString(),
+                survey.addressOf(it.id())));
   }
 
   /**
@@ -349,9 +348,8 @@ public final class Recovery {
   private static List<String> membersWithout(
       List<Member> members, List<Promise> promises, Predicate<Promise> condition) {
     return members.stream()
-        .filter(
-            member ->
-                promises.stream().filter(condition).noneMatch(it -> it.id().equals(member.id())))
+        .filter(member ->
+            promises.stream().filter(condition).noneMatch(it -> it.id().equals(member.id())))
         .map(Member::node)
         .sorted()
         .toList();

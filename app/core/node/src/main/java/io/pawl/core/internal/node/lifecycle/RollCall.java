@@ -95,12 +95,11 @@ public final class RollCall {
 
   private static String describe(Map<String, Response> responses, Predicate<Unknown> filter) {
     StringJoiner nodes = new StringJoiner(", ");
-    responses.forEach(
-        (address, response) -> {
-          if (response instanceof Unknown unknown && filter.test(unknown)) {
-            nodes.add("%s (%s)".formatted(address, unknown.reason()));
-          }
-        });
+    responses.forEach((address, response) -> {
+      if (response instanceof Unknown unknown && filter.test(unknown)) {
+        nodes.add("%s (%s)".formatted(address, unknown.reason()));
+      }
+    });
     return nodes.toString();
   }
 }

@@ -91,17 +91,16 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
   private Optional<String> describeRecovery(MemberStatus other) {
     LogPosition last = self.log().last();
     return recoveredUpTo(other, self.cluster().toString())
-        .map(
-            recovered ->
-                "%s has already recovered this cluster, up to %s. This log ends at %s. %s"
-                    .formatted(
-                        other.member().node(),
-                        recovered.toShortString(),
-                        last.toShortString(),
-                        follows(other)
-                            ? "This node joins the new cluster automatically, unless it reports that it was superseded. In that case, start it with an empty data directory, and keep the old one."
-                            : "Start this node with an empty data directory, and keep the old one. That"
-                                + " has acknowledged writes if the recovery used an outdated copy."));
+        .map(recovered ->
+            "%s has already recovered this cluster, up to %s. This log ends at %s. %s"
+                .formatted(
+                    other.member().node(),
+                    recovered.toShortString(),
+                    last.toShortString(),
+                    follows(other)
+                        ? "This node joins the new cluster automatically, unless it reports that it was superseded. In that case, start it with an empty data directory, and keep the old one."
+                        : "Start this node with an empty data directory, and keep the old one. That"
+                            + " has acknowledged writes if the recovery used an outdated copy."));
   }
 
   private boolean follows(MemberStatus other) {
@@ -172,10 +171,9 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
   /** The promises that a recovery would get, if nothing changed meanwhile. */
   List<Promise> expectedPromises() {
     return reachable()
-        .map(
-            it ->
-                new Promise(
-                    it.member().id(), it.log().last(), it.log().role().hasCompleteLog(), List.of()))
+        .map(it ->
+            new Promise(
+                it.member().id(), it.log().last(), it.log().role().hasCompleteLog(), List.of()))
         .toList();
   }
 

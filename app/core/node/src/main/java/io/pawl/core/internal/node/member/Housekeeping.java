@@ -59,12 +59,11 @@ final class Housekeeping {
               .consensus()
               .log()
               .readBarrier()
-              .thenAccept(
-                  isCurrent -> {
-                    if (isCurrent && replica.keys().unwrapped().problem().isEmpty()) {
-                      kek.clear();
-                    }
-                  });
+              .thenAccept(isCurrent -> {
+                if (isCurrent && replica.keys().unwrapped().problem().isEmpty()) {
+                  kek.clear();
+                }
+              });
     }
   }
 }

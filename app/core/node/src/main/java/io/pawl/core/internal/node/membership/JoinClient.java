@@ -64,12 +64,11 @@ public record JoinClient(
   /** Does not advise the removal of a member that is up. */
   private Optional<String> conflictWith(MemberApi.MemberReport namesake) {
     return Applicant.refusalToReplace(namesake.id(), directory.memberIds())
-        .map(
-            refusal ->
-                namesake.cluster().isPresent()
-                    ? LogError.NAME_IN_USE.fault(
-                        "%s is running at %s.", namesake.id(), namesake.listen())
-                    : refusal)
+        .map(refusal ->
+            namesake.cluster().isPresent()
+                ? LogError.NAME_IN_USE.fault(
+                    "%s is running at %s.", namesake.id(), namesake.listen())
+                : refusal)
         .map(Fault::getMessage);
   }
 
@@ -201,16 +200,12 @@ public record JoinClient(
   private CompletableFuture<Boolean> confirmsRemoval(Member peer, MemberApi.JoinRequest request) {
     return peers
         .status(peer)
-        .thenCompose(
-            status ->
-                status.member().id().equals(peer.id())
-                    ? peers
-                        .join(peer.httpAddress(), request, List.of())
-                        .thenApply(accepted -> false)
-                    : CompletableFuture.completedFuture(false))
-        .exceptionally(
-            failure ->
-                Throwables.getRootCause(failure) instanceof Fault refusal
-                    && refusal.sentinel() == LogError.MEMBER_REMOVED);
+        .thenCompose(status ->
+            status.member().id().equals(peer.id())
+                ? peers.join(peer.httpAddress(), request, List.of()).thenApply(accepted -> false)
+                : CompletableFuture.completedFuture(false))
+        .exceptionally(failure ->
+            Throwables.getRootCause(failure) instanceof Fault refusal
+                && refusal.sentinel() == LogError.MEMBER_REMOVED);
   }
 }

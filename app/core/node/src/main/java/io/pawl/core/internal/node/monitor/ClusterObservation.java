@@ -86,14 +86,13 @@ public record ClusterObservation(
             .map(member -> info("Member %s was removed.", member.id())),
         members.stream()
             .filter(member -> !before.contains(member))
-            .map(
-                member ->
-                    info(
-                        "Member %s %s. It listens on %s for HTTP and on %s for Raft.",
-                        member.id(),
-                        hasId(before, member) ? "has moved" : "was added",
-                        member.httpAddress(),
-                        member.address())));
+            .map(member ->
+                info(
+                    "Member %s %s. It listens on %s for HTTP and on %s for Raft.",
+                    member.id(),
+                    hasId(before, member) ? "has moved" : "was added",
+                    member.httpAddress(),
+                    member.address())));
   }
 
   private static boolean hasId(List<Member> members, Member member) {
@@ -183,12 +182,11 @@ public record ClusterObservation(
     KeyRing before = previous.get();
     boolean isRewrapped =
         now.keys().stream()
-            .anyMatch(
-                key ->
-                    before
-                        .find(key.id())
-                        .filter(it -> !it.wrapped().equals(key.wrapped()))
-                        .isPresent());
+            .anyMatch(key ->
+                before
+                    .find(key.id())
+                    .filter(it -> !it.wrapped().equals(key.wrapped()))
+                    .isPresent());
     return Streams.concat(
         missingFrom(before, now)
             .map(key -> info("Rotated the %s key to key %s.", Json.name(key.purpose()), key.id())),

@@ -128,10 +128,9 @@ record WarningRules(Instant startedAt) {
         ofSize(cluster.members().size(), node.configuredNodes()).stream(),
         cluster.pausedWork().stream().map(WarningRules::ofPause),
         cluster.ring().stream()
-            .flatMap(
-                ring ->
-                    Stream.of(
-                        ofVersions(self.versions()), ofKeks(ring, node.kekIds()), ofRingSize(ring)))
+            .flatMap(ring ->
+                Stream.of(
+                    ofVersions(self.versions()), ofKeks(ring, node.kekIds()), ofRingSize(ring)))
             .flatMap(Optional::stream));
   }
 

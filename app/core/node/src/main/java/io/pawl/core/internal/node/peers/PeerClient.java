@@ -70,9 +70,8 @@ public final class PeerClient implements Peers {
       Collection<String> addresses, Duration timeout) {
     List<CompletableFuture<Stream<MemberStatus>>> responses =
         addresses.stream()
-            .map(
-                address ->
-                    status(address, timeout).handle((status, failure) -> Stream.ofNullable(status)))
+            .map(address ->
+                status(address, timeout).handle((status, failure) -> Stream.ofNullable(status)))
             .toList();
     return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
         .thenApply(all -> responses.stream().flatMap(CompletableFuture::join).toList());
@@ -82,15 +81,14 @@ public final class PeerClient implements Peers {
     return transport
         .send(address, STATUS_EVEN_IF_SUSPENDED, timeout, MemberApi.MemberReport.class)
         .thenApply(MemberApi.MemberReport::toStatus)
-        .whenComplete(
-            (status, failure) -> {
-              if (failure == null) {
-                failures.remove(address);
-                remember(names, address, status.member().node());
-              } else {
-                remember(failures, address, PeerFailure.of(failure));
-              }
-            });
+        .whenComplete((status, failure) -> {
+          if (failure == null) {
+            failures.remove(address);
+            remember(names, address, status.member().node());
+          } else {
+            remember(failures, address, PeerFailure.of(failure));
+          }
+        });
   }
 
   private static <T> void remember(Map<String, T> byAddress, String address, T value) {
@@ -145,14 +143,13 @@ public final class PeerClient implements Peers {
           if (!response.isDone()) {
             var _ =
                 status(member.httpAddress(), SLOW_NODE_TIMEOUT)
-                    .whenComplete(
-                        (status, failure) -> {
-                          if (failure == null) {
-                            probeUntilDone(member, response);
-                          } else {
-                            response.completeExceptionally(failure);
-                          }
-                        });
+                    .whenComplete((status, failure) -> {
+                      if (failure == null) {
+                        probeUntilDone(member, response);
+                      } else {
+                        response.completeExceptionally(failure);
+                      }
+                    });
           }
         };
     Timers.schedule(probe, PROBE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);

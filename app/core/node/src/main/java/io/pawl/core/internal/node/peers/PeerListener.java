@@ -176,11 +176,10 @@ final class PeerListener implements AutoCloseable {
     EventLoopGroup loop =
         new NioEventLoopGroup(1, new DefaultThreadFactory(ThreadRole.PEER_LISTENER.prefix()));
     Thread thread = loop.submit(Thread::currentThread).syncUninterruptibly().getNow();
-    resources.add(
-        () -> {
-          var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-          Uninterruptibles.joinUninterruptibly(thread);
-        });
+    resources.add(() -> {
+      var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+      Uninterruptibles.joinUninterruptibly(thread);
+    });
     return loop;
   }
 
@@ -270,9 +269,8 @@ final class PeerListener implements AutoCloseable {
     public void exceptionCaught(ChannelHandlerContext channel, Throwable cause) {
       Handshakes.refusal(cause)
           .filter(reason -> warnings.permits(source, reason))
-          .ifPresent(
-              reason ->
-                  LOG.warn("A TLS handshake from {} on {} failed: {}.", source, address, reason));
+          .ifPresent(reason ->
+              LOG.warn("A TLS handshake from {} on {} failed: {}.", source, address, reason));
       LOG.debug("Closing the connection from {}.", channel.channel().remoteAddress(), cause);
       var _ = channel.close();
     }

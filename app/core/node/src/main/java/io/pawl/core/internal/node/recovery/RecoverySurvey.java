@@ -169,11 +169,10 @@ final class RecoverySurvey implements RollCall.Network {
         .state()
         .suspended()
         .map(it -> Survey.of(nodeStatus.ofSuspended(it), it.log().members(), responses))
-        .or(
-            () ->
-                supervisor
-                    .runningMember()
-                    .map(it -> Survey.of(it.status(), it.log().members(), responses)))
+        .or(() ->
+            supervisor
+                .runningMember()
+                .map(it -> Survey.of(it.status(), it.log().members(), responses)))
         .orElseThrow(lifecycle::refusal);
   }
 

@@ -165,14 +165,11 @@ public final class NodeStatus {
   }
 
   private Optional<MemberStatus.Certificate> certificate() {
-    return credentials.map(
-        it ->
-            new MemberStatus.Certificate(
-                it.expiry(),
-                it.warning()
-                    .map(
-                        text ->
-                            text
-                                + " `NodeBuilder.tls` sets the certificate and the members' CA.")));
+    return credentials.map(it ->
+        new MemberStatus.Certificate(
+            it.expiry(),
+            it.warning()
+                .map(text ->
+                    text + " `NodeBuilder.tls` sets the certificate and the members' CA.")));
   }
 }

@@ -205,11 +205,10 @@ public final class Supervisor implements Standby, AutoCloseable {
   public NodeObserver.Observation observe() {
     return serving()
         .map(member -> member.monitor().observe())
-        .orElseGet(
-            () ->
-                new NodeObserver.Observation(
-                    List.of(Kind.NOT_SERVING.because(requireNonNull(refusal().getMessage()))),
-                    Optional.empty()));
+        .orElseGet(() ->
+            new NodeObserver.Observation(
+                List.of(Kind.NOT_SERVING.because(requireNonNull(refusal().getMessage()))),
+                Optional.empty()));
   }
 
   /** Observes the node now, and returns the problems in its {@link #vitals}. */

@@ -128,9 +128,8 @@ final class SimulatedRaft {
     return leader.log().last().members().stream()
         .filter(member -> member.node().equals(node.name))
         .findFirst()
-        .flatMap(
-            namesake ->
-                Applicant.refusalToReplace(namesake.id(), List.copyOf(node.membersOnDisk())));
+        .flatMap(namesake ->
+            Applicant.refusalToReplace(namesake.id(), List.copyOf(node.membersOnDisk())));
   }
 
   void remove(SimulatedNode leader, List<SimulatedNode> reachable, String name) {

@@ -93,24 +93,22 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
 
   /** Rejects a number that the type would round, because the next write would make that final. */
   private static ScalarBinding floatingPoint(Function<String, ?> parser) {
-    return number(
-        text -> {
-          Object number = parser.apply(text);
-          checkArgument(
-              SPECIAL_FLOATS.contains(text)
-                  || new BigDecimal(text).compareTo(new BigDecimal(number.toString())) == 0,
-              "Rounded.");
-          return number;
-        });
+    return number(text -> {
+      Object number = parser.apply(text);
+      checkArgument(
+          SPECIAL_FLOATS.contains(text)
+              || new BigDecimal(text).compareTo(new BigDecimal(number.toString())) == 0,
+          "Rounded.");
+      return number;
+    });
   }
 
   /** Binds a number to a string, because many parsers would round it. */
   private static ScalarBinding longNumber(Function<String, ?> parser) {
-    return string(
-        text -> {
-          checkArgument(text.length() <= MAX_NUMBER_LENGTH, "Number too long.");
-          return parser.apply(text);
-        });
+    return string(text -> {
+      checkArgument(text.length() <= MAX_NUMBER_LENGTH, "Number too long.");
+      return parser.apply(text);
+    });
   }
 
   private static ScalarBinding string(Function<String, ?> parser) {

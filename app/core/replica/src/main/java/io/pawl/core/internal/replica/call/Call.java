@@ -100,11 +100,10 @@ final class Call<T> implements Threads {
   /** Starts an attempt. A repair may have replaced the replica since the previous one. */
   <R> CompletableFuture<R> onServingReplica(Function<Replica, CompletableFuture<R>> attempt) {
     return completedFuture(attempt)
-        .thenCompose(
-            it -> {
-              requireNotEnded();
-              return it.apply(host.serving().get());
-            });
+        .thenCompose(it -> {
+          requireNotEnded();
+          return it.apply(host.serving().get());
+        });
   }
 
   /** Passes a read barrier. Completes on a thread that must not block. */
@@ -161,15 +160,14 @@ final class Call<T> implements Threads {
         .flatMap(id -> StateMachine.earlierResult(replica.state(), id))
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> prepare.get().thenCompose(proposal -> send(replica, proposal)))
-        .thenApply(
-            response -> {
-              if (response instanceof Result.Refused refused) {
-                // Any refusal shows that this attempt has had no effect. An earlier attempt may
-                // still have one, unless the state machine itself has refused the request.
-                setProposalInDoubt(isFinal(refused.sentinel()) ? Optional.empty() : earlier);
-              }
-              return response;
-            });
+        .thenApply(response -> {
+          if (response instanceof Result.Refused refused) {
+            // Any refusal shows that this attempt has had no effect. An earlier attempt may
+            // still have one, unless the state machine itself has refused the request.
+            setProposalInDoubt(isFinal(refused.sentinel()) ? Optional.empty() : earlier);
+          }
+          return response;
+        });
   }
 
   private CompletableFuture<Result> send(Replica replica, Proposal proposal) {
@@ -208,14 +206,13 @@ final class Call<T> implements Threads {
     }
     return completedFuture(step)
         .thenCompose(Supplier::get)
-        .whenComplete(
-            (done, thrown) -> {
-              if (thrown != null && !isRetryable(Threads.causeOf(thrown))) {
-                synchronized (this) {
-                  isMembershipChangeInDoubt = wasInDoubt;
-                }
-              }
-            });
+        .whenComplete((done, thrown) -> {
+          if (thrown != null && !isRetryable(Threads.causeOf(thrown))) {
+            synchronized (this) {
+              isMembershipChangeInDoubt = wasInDoubt;
+            }
+          }
+        });
   }
 
   synchronized boolean isInDoubt() {
@@ -268,10 +265,9 @@ final class Call<T> implements Threads {
     String detail = "Gave up after %s ms. %s".formatted(elapsed().toMillis(), awaited).strip();
     Sentinel error = policy.timeoutError();
     return lastFailure
-        .map(
-            last ->
-                error.fault(
-                    last, "%s The last failure was %s: %s", detail, last.sentinel(), last.detail()))
+        .map(last ->
+            error.fault(
+                last, "%s The last failure was %s: %s", detail, last.sentinel(), last.detail()))
         .orElseGet(() -> error.fault(detail));
   }
 
@@ -321,11 +317,10 @@ final class Call<T> implements Threads {
   void onEnd(Runnable action) {
     // With whenComplete, each action would wrap a failure in an exception of its own.
     var _ =
-        outcome.handle(
-            (value, thrown) -> {
-              action.run();
-              return action;
-            });
+        outcome.handle((value, thrown) -> {
+          action.run();
+          return action;
+        });
   }
 
   // Pawl's threads for calls. They may block, and the application cannot interrupt them.
@@ -356,10 +351,9 @@ final class Call<T> implements Threads {
 
   private void execute(Runnable task) {
     var _ =
-        blocking(
-            () -> {
-              task.run();
-              return task;
-            });
+        blocking(() -> {
+          task.run();
+          return task;
+        });
   }
 }

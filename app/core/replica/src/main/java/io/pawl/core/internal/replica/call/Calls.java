@@ -262,12 +262,11 @@ public final class Calls {
     ManagementCall.Body<T> restartingTimeout =
         (replica, proposer) ->
             body.run(replica, proposer)
-                .whenComplete(
-                    (value, failure) -> {
-                      if (failure != null && !hasFailed.getAndSet(true)) {
-                        call.restartTimeout();
-                      }
-                    });
+                .whenComplete((value, failure) -> {
+                  if (failure != null && !hasFailed.getAndSet(true)) {
+                    call.restartTimeout();
+                  }
+                });
     return manage(limit, call, Optional.empty(), restartingTimeout);
   }
 
@@ -316,10 +315,9 @@ public final class Calls {
               completedFuture(step)
                   .thenCompose(
                       it -> abortReason.isEmpty() ? it.get() : failedFuture(abortReason.get()))
-                  .exceptionally(
-                      failure -> {
-                        throw Failures.faultOf(failure);
-                      })
+                  .exceptionally(failure -> {
+                    throw Failures.faultOf(failure);
+                  })
                   .whenComplete((value, thrown) -> slot.release());
           return outcome.whenCompleteAsync((value, thrown) -> {}, slot.heldOn(threads.callbacks()));
         });

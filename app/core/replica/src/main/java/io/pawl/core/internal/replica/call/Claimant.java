@@ -57,9 +57,8 @@ final class Claimant {
     Footprint writes = changes.keysWritten();
     return queue
         .conflictAhead(claimId, reads, writes)
-        .map(
-            ahead ->
-                new WantedKeys(reads.narrowed(ahead.writes()), writes.narrowed(ahead.reads())));
+        .map(ahead ->
+            new WantedKeys(reads.narrowed(ahead.writes()), writes.narrowed(ahead.reads())));
   }
 
   /**
@@ -86,17 +85,15 @@ final class Claimant {
       release(); // The release at the end of the call may have missed this place.
     }
     return granted
-        .whenComplete(
-            (claim, thrown) -> {
-              if (thrown instanceof Fault lineIsFull) {
-                call.fail(lineIsFull); // Retrying would only add to the overload.
-              }
-            })
-        .thenCompose(
-            claim -> {
-              claimId = Optional.of(claim.id());
-              return claim.turn();
-            });
+        .whenComplete((claim, thrown) -> {
+          if (thrown instanceof Fault lineIsFull) {
+            call.fail(lineIsFull); // Retrying would only add to the overload.
+          }
+        })
+        .thenCompose(claim -> {
+          claimId = Optional.of(claim.id());
+          return claim.turn();
+        });
   }
 
   private boolean canClaim(Replica replica) {

@@ -42,11 +42,10 @@ public record ClusterCalls(Calls calls, Supplier<CompletableFuture<List<Report>>
         .runWithBriefRetries(
             Optional.empty(), (replica, proposer) -> replica.consensus().cluster().memberStatuses())
         .thenApply(reports -> new Members(reports, /* isConfirmed= */ true))
-        .exceptionallyCompose(
-            noQuorum ->
-                calls
-                    .runOnce(survey)
-                    .thenApply(reports -> new Members(reports, /* isConfirmed= */ false)));
+        .exceptionallyCompose(noQuorum ->
+            calls
+                .runOnce(survey)
+                .thenApply(reports -> new Members(reports, /* isConfirmed= */ false)));
   }
 
   public CompletableFuture<Void> removeMember(String id) {
@@ -54,9 +53,8 @@ public record ClusterCalls(Calls calls, Supplier<CompletableFuture<List<Report>>
         calls.query(replica -> isSelf(replica.consensus().cluster(), id)),
         isSelf -> {
           CompletableFuture<Void> removal =
-              calls.run(
-                  (replica, proposer) ->
-                      proposer.changeMembers(() -> replica.consensus().cluster().remove(id)));
+              calls.run((replica, proposer) ->
+                  proposer.changeMembers(() -> replica.consensus().cluster().remove(id)));
           return isSelf ? orUntilHalted(removal) : removal;
         });
   }
@@ -74,11 +72,10 @@ public record ClusterCalls(Calls calls, Supplier<CompletableFuture<List<Report>>
    */
   private static CompletableFuture<Void> orUntilHalted(CompletableFuture<Void> removal) {
     CompletableFuture<Void> result =
-        removal.exceptionallyCompose(
-            failure ->
-                Throwables.getCausalChain(failure).stream().anyMatch(ClusterCalls::isRemoval)
-                    ? completedFuture(null)
-                    : failedFuture(failure));
+        removal.exceptionallyCompose(failure ->
+            Throwables.getCausalChain(failure).stream().anyMatch(ClusterCalls::isRemoval)
+                ? completedFuture(null)
+                : failedFuture(failure));
     var _ = result.whenComplete((done, failure) -> removal.cancel(false));
     return result;
   }

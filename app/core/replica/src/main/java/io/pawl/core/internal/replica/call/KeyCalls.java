@@ -32,13 +32,12 @@ public record KeyCalls(Calls calls) {
   }
 
   public CompletableFuture<DekId> active(Purpose purpose) {
-    return calls.run(
-        (replica, proposer) ->
-            completedFuture(
-                KeyRing.storedIn(proposer.state())
-                    .orElseThrow(UnwrappedKeys::noKeysYet)
-                    .active(purpose)
-                    .id()));
+    return calls.run((replica, proposer) ->
+        completedFuture(
+            KeyRing.storedIn(proposer.state())
+                .orElseThrow(UnwrappedKeys::noKeysYet)
+                .active(purpose)
+                .id()));
   }
 
   public CompletableFuture<RingKey> rotate(Purpose purpose) {
@@ -46,11 +45,10 @@ public record KeyCalls(Calls calls) {
   }
 
   public CompletableFuture<Done> scheduleRotation(Duration period) {
-    return calls.run(
-        (replica, proposer) ->
-            proposer
-                .propose(new KeyChange.ScheduleRotation(period.toMillis()))
-                .thenApply(Result::orThrow));
+    return calls.run((replica, proposer) ->
+        proposer
+            .propose(new KeyChange.ScheduleRotation(period.toMillis()))
+            .thenApply(Result::orThrow));
   }
 
   /** Destroys a key. */
@@ -84,12 +82,11 @@ public record KeyCalls(Calls calls) {
     return calls
         .runLong(Set.of(StoreError.DISK_SPACE_LOW), body)
         .thenApply(members -> result)
-        .exceptionally(
-            failure -> {
-              throw ClusterError.COMPACTION_INCOMPLETE.fault(
-                  "The key ring has been updated, but the old keys are not erased yet. %s",
-                  Failures.faultOf(failure).detail());
-            });
+        .exceptionally(failure -> {
+          throw ClusterError.COMPACTION_INCOMPLETE.fault(
+              "The key ring has been updated, but the old keys are not erased yet. %s",
+              Failures.faultOf(failure).detail());
+        });
   }
 
   /**
@@ -120,12 +117,11 @@ public record KeyCalls(Calls calls) {
       running = step;
       var _ =
           step.thenAccept(this::report)
-              .whenComplete(
-                  (reported, failure) -> {
-                    if (failure != null) {
-                      result.completeExceptionally(Threads.causeOf(failure));
-                    }
-                  });
+              .whenComplete((reported, failure) -> {
+                if (failure != null) {
+                  result.completeExceptionally(Threads.causeOf(failure));
+                }
+              });
     }
 
     private void report(Rekey.Progress progress) {

@@ -32,14 +32,13 @@ record ManagementCall<T>(Call<T> call, Optional<RequestId> requestId, Body<T> bo
   void attemptUntilDone() {
     var _ =
         call.onServingReplica(this::attempt)
-            .whenComplete(
-                (value, failure) -> {
-                  if (failure == null) {
-                    call.succeed(value);
-                  } else {
-                    call.retryOrFail(failure, this::attemptUntilDone);
-                  }
-                });
+            .whenComplete((value, failure) -> {
+              if (failure == null) {
+                call.succeed(value);
+              } else {
+                call.retryOrFail(failure, this::attemptUntilDone);
+              }
+            });
   }
 
   private CompletableFuture<T> attempt(Replica replica) {

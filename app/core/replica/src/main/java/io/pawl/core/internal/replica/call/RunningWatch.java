@@ -138,14 +138,13 @@ public final class RunningWatch<T> {
       cleanUp();
     }
     var _ =
-        future.whenComplete(
-            (value, failure) -> {
-              if (failure == null) {
-                executor.execute(() -> runStep(next, value));
-              } else {
-                threads.execute(() -> runStep(this::afterFailure, Threads.causeOf(failure)));
-              }
-            });
+        future.whenComplete((value, failure) -> {
+          if (failure == null) {
+            executor.execute(() -> runStep(next, value));
+          } else {
+            threads.execute(() -> runStep(this::afterFailure, Threads.causeOf(failure)));
+          }
+        });
   }
 
   private <R> void runStep(Step<R> step, R value) {
@@ -214,17 +213,16 @@ public final class RunningWatch<T> {
 
     /** Queues a task, which is then followed by whatever it has passed to {@link #follow}. */
     void execute(Runnable task) {
-      pool.execute(
-          () -> {
-            Queue<Runnable> followUps = new ArrayDeque<>();
-            DEFERRED.set(followUps);
-            try {
-              task.run();
-            } finally {
-              DEFERRED.remove();
-            }
-            followUps.forEach(Runnable::run);
-          });
+      pool.execute(() -> {
+        Queue<Runnable> followUps = new ArrayDeque<>();
+        DEFERRED.set(followUps);
+        try {
+          task.run();
+        } finally {
+          DEFERRED.remove();
+        }
+        followUps.forEach(Runnable::run);
+      });
     }
 
     /** Runs a step after this thread's task, or in the pool if this thread has no such task. */

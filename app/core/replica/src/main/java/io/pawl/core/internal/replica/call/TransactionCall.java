@@ -151,17 +151,16 @@ final class TransactionCall<T> {
   private void attemptUntilDone(boolean isRetry) {
     var _ =
         call.onServingReplica(replica -> attempt(replica, isRetry))
-            .whenComplete(
-                (value, failure) -> {
-                  if (failure == null) {
-                    call.succeed(value);
-                    return;
-                  }
-                  if (pending == null) {
-                    memory.release(); // A run may have failed halfway.
-                  }
-                  call.retryOrFail(failure, () -> attemptUntilDone(/* isRetry= */ true));
-                });
+            .whenComplete((value, failure) -> {
+              if (failure == null) {
+                call.succeed(value);
+                return;
+              }
+              if (pending == null) {
+                memory.release(); // A run may have failed halfway.
+              }
+              call.retryOrFail(failure, () -> attemptUntilDone(/* isRetry= */ true));
+            });
   }
 
   private CompletableFuture<T> attempt(Replica replica, boolean isRetry) {
@@ -189,11 +188,10 @@ final class TransactionCall<T> {
 
   private CompletableFuture<Void> barrierAfterRestart(Replica replica) {
     return barrier(replica)
-        .exceptionally(
-            noQuorum -> {
-              throw LogError.NO_LEADER.fault(
-                  "This node may have lost rows that it has served before its restart or repair. Even a stale read therefore needs a quorum once.");
-            });
+        .exceptionally(noQuorum -> {
+          throw LogError.NO_LEADER.fault(
+              "This node may have lost rows that it has served before its restart or repair. Even a stale read therefore needs a quorum once.");
+        });
   }
 
   // Step 2: the function.
@@ -275,14 +273,13 @@ final class TransactionCall<T> {
   // Steps 3 and 4: seal and propose.
 
   private CompletableFuture<T> commit(Replica replica) {
-    return call.inBackground(
-        () -> {
-          if (!pendingRun().canCommitIn(replica.clusterId())) {
-            return afterRecovery(replica);
-          }
-          return call.propose(replica, () -> seal(replica))
-              .thenCompose(response -> afterResponse(replica, response));
-        });
+    return call.inBackground(() -> {
+      if (!pendingRun().canCommitIn(replica.clusterId())) {
+        return afterRecovery(replica);
+      }
+      return call.propose(replica, () -> seal(replica))
+          .thenCompose(response -> afterResponse(replica, response));
+    });
   }
 
   private CompletableFuture<Proposal> seal(Replica replica) {

@@ -64,18 +64,15 @@ public record ClusterView(
   public CompletableFuture<List<String>> requireOfAll(
       Sentinel sentinel, Function<Member, CompletableFuture<Optional<String>>> request) {
     return memberStatuses()
-        .thenCompose(
-            members ->
-                all(members, report -> objection(report, request))
-                    .thenApply(
-                        outcomes -> {
-                          List<String> objections =
-                              outcomes.stream().flatMap(Optional::stream).toList();
-                          if (!objections.isEmpty()) {
-                            throw new Fault(sentinel, String.join(" ", objections));
-                          }
-                          return members.stream().map(report -> report.member().node()).toList();
-                        }));
+        .thenCompose(members ->
+            all(members, report -> objection(report, request))
+                .thenApply(outcomes -> {
+                  List<String> objections = outcomes.stream().flatMap(Optional::stream).toList();
+                  if (!objections.isEmpty()) {
+                    throw new Fault(sentinel, String.join(" ", objections));
+                  }
+                  return members.stream().map(report -> report.member().node()).toList();
+                }));
   }
 
   private static CompletableFuture<Optional<String>> objection(
@@ -87,12 +84,11 @@ public record ClusterView(
     }
     return request
         .apply(report.member())
-        .exceptionally(
-            failure ->
-                Throwables.getRootCause(failure) instanceof Fault fault
-                    ? Optional.of(
-                        "%s failed with %s: %s".formatted(node, fault.sentinel(), fault.detail()))
-                    : unreachable);
+        .exceptionally(failure ->
+            Throwables.getRootCause(failure) instanceof Fault fault
+                ? Optional.of(
+                    "%s failed with %s: %s".formatted(node, fault.sentinel(), fault.detail()))
+                : unreachable);
   }
 
   /** Fails with {@code MEMBERS_NOT_READY} unless every member responds. */

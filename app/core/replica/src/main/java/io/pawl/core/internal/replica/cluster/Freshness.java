@@ -46,14 +46,13 @@ public final class Freshness {
   public CompletableFuture<Void> catchUp() {
     long start = scheduler.nanos();
     return log.readBarrier()
-        .thenAccept(
-            isCurrent -> {
-              if (!isCurrent) {
-                throw LogError.NO_LEADER.fault("This member cannot catch up with a quorum.");
-              }
-              caughtUpAtNanos = OptionalLong.of(start);
-              canServeStaleReads = true;
-            });
+        .thenAccept(isCurrent -> {
+          if (!isCurrent) {
+            throw LogError.NO_LEADER.fault("This member cannot catch up with a quorum.");
+          }
+          caughtUpAtNanos = OptionalLong.of(start);
+          canServeStaleReads = true;
+        });
   }
 
   /** Records one of this member's commits. A follower learns of it before it can apply it. */

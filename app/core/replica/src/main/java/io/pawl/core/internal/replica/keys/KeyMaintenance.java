@@ -56,12 +56,11 @@ public final class KeyMaintenance {
    */
   public void run() {
     var _ =
-        running.run(
-            () ->
-                Threads.DIRECT
-                    .blocking(this::nextStep)
-                    .thenCompose(step -> step.thenAccept(done -> {}))
-                    .whenComplete((done, failure) -> logUnlessRoutine(failure)));
+        running.run(() ->
+            Threads.DIRECT
+                .blocking(this::nextStep)
+                .thenCompose(step -> step.thenAccept(done -> {}))
+                .whenComplete((done, failure) -> logUnlessRoutine(failure)));
   }
 
   private CompletableFuture<?> nextStep() {

@@ -21,21 +21,19 @@ public record Sealers(State state, UnwrappedKeys keys, WriterSessions sessions) 
   public CompletableFuture<Sealer> active(Threads threads) {
     DekId key = KeyTable.activeRaftKey(state).orElseThrow(UnwrappedKeys::noKeysYet);
     return unwrap(key, threads)
-        .thenCompose(
-            unwrapped -> {
-              CompletableFuture<Sealer> session = sessions.sealer(key);
-              return session.isDone() ? session : threads.resume(session);
-            });
+        .thenCompose(unwrapped -> {
+          CompletableFuture<Sealer> session = sessions.sealer(key);
+          return session.isDone() ? session : threads.resume(session);
+        });
   }
 
   private CompletableFuture<?> unwrap(DekId key, Threads threads) {
     if (keys.keystore().contains(key)) {
       return completedFuture(key);
     }
-    return threads.blocking(
-        () -> {
-          keys.load(KeyRing.storedIn(state).orElseThrow(UnwrappedKeys::noKeysYet));
-          return key;
-        });
+    return threads.blocking(() -> {
+      keys.load(KeyRing.storedIn(state).orElseThrow(UnwrappedKeys::noKeysYet));
+      return key;
+    });
   }
 }

@@ -166,11 +166,10 @@ final class Release5Backup implements Backup {
 
   private SecretBytes unwrap(KeyBinding binding, WrappedDek wrapped) {
     return kek.unwrap(binding, wrapped)
-        .orElseThrow(
-            () ->
-                KekError.KEK_MISMATCH.fault(
-                    "Cannot unwrap key %s of %s. It needs %s, or its header is corrupt.",
-                    binding.id(), file, header.kek().map(id -> "KEK " + id).orElse("another KEK")));
+        .orElseThrow(() ->
+            KekError.KEK_MISMATCH.fault(
+                "Cannot unwrap key %s of %s. It needs %s, or its header is corrupt.",
+                binding.id(), file, header.kek().map(id -> "KEK " + id).orElse("another KEK")));
   }
 
   private void forEachStoredRow(BiConsumer<Bytes, Bytes> visitor, LongConsumer progress) {
@@ -240,10 +239,8 @@ final class Release5Backup implements Backup {
       return Backup.super.neededKeks(configured);
     }
     return configured.all().stream()
-        .filter(
-            one ->
-                stored.keys().stream()
-                    .anyMatch(it -> one.canUnwrap(it.binding(), it.key().wrapped())))
+        .filter(one ->
+            stored.keys().stream().anyMatch(it -> one.canUnwrap(it.binding(), it.key().wrapped())))
         .toList();
   }
 

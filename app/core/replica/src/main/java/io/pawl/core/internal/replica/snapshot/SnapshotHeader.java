@@ -72,10 +72,9 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped, KekId ke
               in.bytes(in.remaining(), "ciphertext");
               return header;
             })
-        .orElse(
-            malformed -> {
-              throw new Fault(malformed.sentinel(), file + ": " + malformed.detail());
-            });
+        .orElse(malformed -> {
+          throw new Fault(malformed.sentinel(), file + ": " + malformed.detail());
+        });
   }
 
   private static SnapshotHeader read(ByteReader in) {
@@ -101,11 +100,10 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped, KekId ke
   FileCipher cipher(String file, KeyUnwrapper keys) {
     try (SecretBytes secret =
         keys.unwrap(new KeyBinding(cluster, key, Purpose.STORAGE), wrapped)
-            .orElseThrow(
-                () ->
-                    KekError.KEK_MISMATCH.fault(
-                        "Cannot unwrap key %s of %s. It needs KEK %s, or its header is corrupt.",
-                        key, file, kek))) {
+            .orElseThrow(() ->
+                KekError.KEK_MISMATCH.fault(
+                    "Cannot unwrap key %s of %s. It needs KEK %s, or its header is corrupt.",
+                    key, file, kek))) {
       return FileCipher.of(secret, encode());
     }
   }

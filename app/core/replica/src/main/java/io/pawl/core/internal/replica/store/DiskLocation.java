@@ -115,18 +115,16 @@ public final class DiskLocation implements StoreLocation {
   @Override
   public void deleteOthers() {
     Path current = directoryOf(current());
-    change(
-        root -> {
-          // The process that switched may have died before the switch was durable.
+    change(root -> {
+      // The process that switched may have died before the switch was durable.
+      DurableFile.sync(root);
+      for (Path path : MoreFiles.listFiles(root)) {
+        if (NUMBER.matcher(String.valueOf(path.getFileName())).matches() && !path.equals(current)) {
+          MoreFiles.deleteRecursively(path, RecursiveDeleteOption.ALLOW_INSECURE);
           DurableFile.sync(root);
-          for (Path path : MoreFiles.listFiles(root)) {
-            if (NUMBER.matcher(String.valueOf(path.getFileName())).matches()
-                && !path.equals(current)) {
-              MoreFiles.deleteRecursively(path, RecursiveDeleteOption.ALLOW_INSECURE);
-              DurableFile.sync(root);
-            }
-          }
-        });
+        }
+      }
+    });
   }
 
   @Override

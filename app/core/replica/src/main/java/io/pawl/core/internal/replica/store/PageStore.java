@@ -199,11 +199,10 @@ final class PageStore {
   /** Like {@link #sync}, for a new store whose commits now add up to a whole state. */
   void complete(Runnable checkCanceled) {
     flush(checkCanceled);
-    runWithFlushLock(
-        () -> {
-          engine.commit(Map.of(CHECKPOINT, Optional.of(encodeCheckpoint(checkpoint))));
-          isComplete = true;
-        });
+    runWithFlushLock(() -> {
+      engine.commit(Map.of(CHECKPOINT, Optional.of(encodeCheckpoint(checkpoint))));
+      isComplete = true;
+    });
     syncCheckpoint();
   }
 
@@ -384,18 +383,17 @@ final class PageStore {
    */
   @CanIgnoreReturnValue
   private boolean flushStep(BooleanSupplier shouldBegin) {
-    return withFlushLock(
-        () -> {
-          if (latest().frozen().isEmpty() && shouldBegin.getAsBoolean()) {
-            freeze();
-          }
-          boolean hasChanges = !latest().frozen().isEmpty();
-          if (hasChanges) {
-            mergeSomeChanges();
-            garbage.collect(LISTS_PER_STEP);
-          }
-          return hasChanges;
-        });
+    return withFlushLock(() -> {
+      if (latest().frozen().isEmpty() && shouldBegin.getAsBoolean()) {
+        freeze();
+      }
+      boolean hasChanges = !latest().frozen().isEmpty();
+      if (hasChanges) {
+        mergeSomeChanges();
+        garbage.collect(LISTS_PER_STEP);
+      }
+      return hasChanges;
+    });
   }
 
   private void freeze() {
@@ -456,11 +454,10 @@ final class PageStore {
 
   private void runWithFlushLock(Runnable step) {
     var _ =
-        withFlushLock(
-            () -> {
-              step.run();
-              return true;
-            });
+        withFlushLock(() -> {
+          step.run();
+          return true;
+        });
   }
 
   // The checkpoint.
@@ -478,10 +475,9 @@ final class PageStore {
             .get(CHECKPOINT)
             .flatMap(stored -> cipher.decrypt(CHECKPOINT, stored.toArray()))
             .map(ByteBuffer::wrap)
-            .orElseThrow(
-                () ->
-                    StoreError.STORE_CORRUPTED.fault(
-                        "The store's checkpoint is missing, or failed authentication."));
+            .orElseThrow(() ->
+                StoreError.STORE_CORRUPTED.fault(
+                    "The store's checkpoint is missing, or failed authentication."));
     long nextId = in.getLong();
     long pageCount = in.getLong();
     Optional<PageRef> root = pageCount == 0 ? Optional.empty() : Optional.of(PageRef.read(in));

@@ -43,10 +43,9 @@ final class CallsTest {
     Run leaked = member.await(calls.transact(Calls.TIMEOUT, run -> run));
 
     assertThat(operations())
-        .allSatisfy(
-            operation ->
-                assertThatThrownBy(() -> operation.accept(leaked))
-                    .hasMessageContaining("has returned"));
+        .allSatisfy(operation ->
+            assertThatThrownBy(() -> operation.accept(leaked))
+                .hasMessageContaining("has returned"));
   }
 
   @Test
@@ -111,11 +110,10 @@ final class CallsTest {
   void a_blind_write_weighs_as_much_as_the_row_that_it_replaces() {
     rows.set("a", "x".repeat(1000));
     List<Integer> weights = new ArrayList<>();
-    member.log.script.add(
-        proposal -> {
-          weights.add(((Commit) proposal.command()).applyWeight());
-          return member.log.commit(proposal);
-        });
+    member.log.script.add(proposal -> {
+      weights.add(((Commit) proposal.command()).applyWeight());
+      return member.log.commit(proposal);
+    });
 
     member.await(RawLedger.put(calls, "a", ""));
 
@@ -149,14 +147,13 @@ final class CallsTest {
 
     assertThat(direct.<String>runAndWait(CallMode.READ, Calls.TIMEOUT, run -> get(run, "a")))
         .isEqualTo("none");
-    assertThatThrownBy(
-            () ->
-                direct.runAndWait(
-                    CallMode.READ,
-                    Calls.TIMEOUT,
-                    run -> {
-                      throw own;
-                    }))
+    assertThatThrownBy(() ->
+            direct.runAndWait(
+                CallMode.READ,
+                Calls.TIMEOUT,
+                run -> {
+                  throw own;
+                }))
         .isSameAs(own);
     member.log.hasQuorum = false;
     assertThatThrownBy(() -> calls.runAndWait(CallMode.READ, Calls.TIMEOUT, run -> true))
@@ -215,11 +212,10 @@ final class CallsTest {
 
   @Test
   void a_conflict_is_counted_and_its_run_is_not_left_in_doubt() {
-    member.log.script.add(
-        proposal -> {
-          member.log.commitElsewhere(rows.put("a", "other"));
-          return member.log.commit(proposal);
-        });
+    member.log.script.add(proposal -> {
+      member.log.commitElsewhere(rows.put("a", "other"));
+      return member.log.commit(proposal);
+    });
 
     String read =
         member.await(

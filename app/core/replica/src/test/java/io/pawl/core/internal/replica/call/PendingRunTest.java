@@ -46,12 +46,11 @@ final class PendingRunTest {
   @Test
   void a_commit_outlasts_the_retirement_of_the_key_that_it_was_registering_under() {
     member.commit(TestStates.rotation(3, Purpose.RAFT));
-    member.log.script.add(
-        registration -> {
-          member.log.commitElsewhere(TestStates.rotation(4, Purpose.RAFT));
-          member.log.commitElsewhere(new KeyChange.Retire(new DekId(3)));
-          return member.log.commit(registration);
-        });
+    member.log.script.add(registration -> {
+      member.log.commitElsewhere(TestStates.rotation(4, Purpose.RAFT));
+      member.log.commitElsewhere(new KeyChange.Retire(new DekId(3)));
+      return member.log.commit(registration);
+    });
 
     assertThat(increment()).isOne();
 
@@ -74,11 +73,10 @@ final class PendingRunTest {
     RemoteKek kek = new RemoteKek();
     member.restart(kek);
     member.register();
-    member.log.loseNextResponse(
-        () -> {
-          member.log.commitElsewhere(TestStates.rotation(3, Purpose.RAFT));
-          kek.isDown = true;
-        });
+    member.log.loseNextResponse(() -> {
+      member.log.commitElsewhere(TestStates.rotation(3, Purpose.RAFT));
+      kek.isDown = true;
+    });
 
     assertThatNoException().isThrownBy(this::increment);
 
@@ -111,11 +109,10 @@ final class PendingRunTest {
     rows.set("a", "1");
     recovered.set("a", "10");
     assertThat(recovered.member.state().revision()).isEqualTo(member.state().revision());
-    member.log.script.add(
-        proposal -> {
-          member.replica = recovered.member.replica;
-          return response;
-        });
+    member.log.script.add(proposal -> {
+      member.replica = recovered.member.replica;
+      return response;
+    });
     return recovered.member;
   }
 

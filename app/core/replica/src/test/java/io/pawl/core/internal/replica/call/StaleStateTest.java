@@ -88,12 +88,10 @@ final class StaleStateTest {
   void a_stale_exception_is_discarded() {
     member.log.commitElsewhere(rows.put("a", "new"));
 
-    assertThatThrownBy(
-            () ->
-                transactAfterRead(
-                    run -> {
-                      throw new IllegalStateException(get(run, "a"));
-                    }))
+    assertThatThrownBy(() ->
+            transactAfterRead(run -> {
+              throw new IllegalStateException(get(run, "a"));
+            }))
         .hasRootCauseMessage("new");
   }
 
@@ -102,12 +100,11 @@ final class StaleStateTest {
     member.log.commitElsewhere(rows.put("a", "new"));
 
     String result =
-        transactAfterRead(
-            run -> {
-              for (int i = 0; get(run, "a").equals("old"); i++) {
-                var _ = get(run, "x".repeat(100_000) + i);
-              }
-            });
+        transactAfterRead(run -> {
+          for (int i = 0; get(run, "a").equals("old"); i++) {
+            var _ = get(run, "x".repeat(100_000) + i);
+          }
+        });
 
     assertThat(result).isEqualTo("new");
   }

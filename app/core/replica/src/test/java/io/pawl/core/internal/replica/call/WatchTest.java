@@ -73,14 +73,13 @@ final class WatchTest {
         };
 
     var _ =
-        watch(
-            run -> {
-              String value = get(run, "a");
-              if (value.equals("none")) {
-                rows.set("a", "during the function");
-              }
-              return value;
-            });
+        watch(run -> {
+          String value = get(run, "a");
+          if (value.equals("none")) {
+            rows.set("a", "during the function");
+          }
+          return value;
+        });
 
     assertThat(events).containsExactly("none", "during the function", "during the listener");
   }
@@ -121,14 +120,13 @@ final class WatchTest {
   void a_function_that_is_stuck_makes_it_stale_and_does_not_run_twice_at_once() {
     AtomicInteger runs = new AtomicInteger();
     var _ =
-        watch(
-            run -> {
-              if (runs.incrementAndGet() == 1) {
-                member.advance(Duration.ofMinutes(5));
-                events.add("returns");
-              }
-              return get(run, "a");
-            });
+        watch(run -> {
+          if (runs.incrementAndGet() == 1) {
+            member.advance(Duration.ofMinutes(5));
+            events.add("returns");
+          }
+          return get(run, "a");
+        });
     member.advance(Duration.ofSeconds(2));
 
     assertThat(events).containsExactly("TRANSACTION_TIMED_OUT", "returns", "none");
@@ -166,10 +164,9 @@ final class WatchTest {
         };
     RunningWatch<String> badListener = watch(run -> "bad");
     RunningWatch<String> badFunction =
-        watch(
-            run -> {
-              throw thrown;
-            });
+        watch(run -> {
+          throw thrown;
+        });
     var _ = watch(run -> get(run, "a"));
 
     set("a", "1");
@@ -200,11 +197,10 @@ final class WatchTest {
   void each_result_is_delivered_before_its_thread_computes_another() {
     for (String name : List.of("first", "second")) {
       var _ =
-          watch(
-              run -> {
-                events.add("runs");
-                return name + " " + get(run, "a");
-              });
+          watch(run -> {
+            events.add("runs");
+            return name + " " + get(run, "a");
+          });
     }
     events.clear();
 

@@ -24,10 +24,9 @@ final class Auditor {
     Bytes whole = Bytes.copyOf(bytes);
     Envelope envelope =
         Envelope.decode(whole)
-            .orElse(
-                malformed -> {
-                  throw new AssertionError(malformed.detail());
-                });
+            .orElse(malformed -> {
+              throw new AssertionError(malformed.detail());
+            });
     Bytes before = seen.putIfAbsent(new Use(envelope.dek(), envelope.nonce()), whole);
     if (before != null) {
       throw new AssertionError(

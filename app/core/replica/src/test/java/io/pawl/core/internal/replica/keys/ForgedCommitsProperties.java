@@ -106,12 +106,11 @@ final class ForgedCommitsProperties {
     return Arbitraries.integers()
         .between(0, Byte.SIZE * encoded.length() - 1)
         .withDistribution(RandomDistribution.uniform())
-        .map(
-            bit -> {
-              byte[] flipped = encoded.toArray();
-              flipped[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
-              return Commands.decodeEntry(Bytes.wrap(flipped)).orElse(malformed -> List.of());
-            })
+        .map(bit -> {
+          byte[] flipped = encoded.toArray();
+          flipped[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
+          return Commands.decodeEntry(Bytes.wrap(flipped)).orElse(malformed -> List.of());
+        })
         .filter(entry -> entry.size() == 1)
         .map(Iterables::getOnlyElement);
   }

@@ -122,12 +122,11 @@ final class SealedCommitsTest {
     Path snapshot = directory.resolve("snapshot");
 
     assertThatNoException()
-        .isThrownBy(
-            () -> {
-              follower.apply(bootstrap);
-              follower.apply(first.append(first.seal(COMMIT)));
-              follower.applier.writeSnapshot(snapshot);
-            });
+        .isThrownBy(() -> {
+          follower.apply(bootstrap);
+          follower.apply(first.append(first.seal(COMMIT)));
+          follower.applier.writeSnapshot(snapshot);
+        });
 
     first.applier.readSnapshot(snapshot);
     assertThat(first.applier.state().get(KEY)).isPresent();

@@ -73,10 +73,9 @@ final class SealingControlsTest {
     public Stream<Runnable> get() {
       // The snapshot fails before its file is created, so this directory need not exist.
       Path nowhere = Path.of("nowhere");
-      return Stream.of(
-          () ->
-              new SealedCommitsTest()
-                  .a_member_that_has_verified_its_first_entry_no_longer_needs_the_kek(nowhere));
+      return Stream.of(() ->
+          new SealedCommitsTest()
+              .a_member_that_has_verified_its_first_entry_no_longer_needs_the_kek(nowhere));
     }
   }
 

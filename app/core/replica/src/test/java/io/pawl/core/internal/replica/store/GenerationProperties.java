@@ -82,12 +82,11 @@ final class GenerationProperties {
     }
     model.changeRing();
     model.store.rewriteIfOutdated(
-        ModelStore.pacer(
-            () -> {
-              model.commit(ModelStore.randomChanges(random));
-              if (random.nextInt(4) == 0) {
-                model.sync();
-              }
-            }));
+        ModelStore.pacer(() -> {
+          model.commit(ModelStore.randomChanges(random));
+          if (random.nextInt(4) == 0) {
+            model.sync();
+          }
+        }));
   }
 }

@@ -54,10 +54,9 @@ final class PageCipherProperties {
     model.sync();
 
     TestStates.rows(model.disk.engineRows())
-        .forEach(
-            (name, row) ->
-                assertThat(new String(name.concat(row).toArray(), StandardCharsets.ISO_8859_1))
-                    .doesNotContain("spare key", "flowerpot"));
+        .forEach((name, row) ->
+            assertThat(new String(name.concat(row).toArray(), StandardCharsets.ISO_8859_1))
+                .doesNotContain("spare key", "flowerpot"));
   }
 
   private static PageCipher cipher(Bytes header) {

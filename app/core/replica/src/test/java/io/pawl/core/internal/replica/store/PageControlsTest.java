@@ -52,7 +52,7 @@ final class PageControlsTest {
   void a_switch_before_the_sync_loses_rows_in_a_crash() throws Exception {
     Patch.of(
             "PageStore",
-            "isComplete = true;\n        });\n    syncCheckpoint();",
+            "isComplete = true;\n    });\n    syncCheckpoint();",
             "isComplete = true; });")
         .assertCaught(Crashes.class, "A crash must leave a whole state", directory);
   }
@@ -84,33 +84,29 @@ final class PageControlsTest {
           .steps()
           .sampleStream()
           .limit(SAMPLES)
-          .map(
-              steps ->
-                  () ->
-                      property.the_store_and_its_views_behave_like_a_sorted_map_and_its_copies(
-                          steps));
+          .map(steps ->
+              () ->
+                  property.the_store_and_its_views_behave_like_a_sorted_map_and_its_copies(steps));
     }
   }
 
   private static final class StalePages implements Supplier<Stream<Runnable>> {
     @Override
     public Stream<Runnable> get() {
-      return trials(
-          seed ->
-              new PageTamperingProperties()
-                  .no_read_returns_or_omits_a_row_wrongly_and_a_scrub_finds_the_change(
-                      PageTamperingProperties.Attack.STALE, seed));
+      return trials(seed ->
+          new PageTamperingProperties()
+              .no_read_returns_or_omits_a_row_wrongly_and_a_scrub_finds_the_change(
+                  PageTamperingProperties.Attack.STALE, seed));
     }
   }
 
   private static final class Crashes implements Supplier<Stream<Runnable>> {
     @Override
     public Stream<Runnable> get() {
-      return trials(
-          seed ->
-              new GenerationProperties()
-                  .a_crash_at_any_point_leaves_a_whole_state(
-                      GenerationProperties.Replacement.REWRITE, seed));
+      return trials(seed ->
+          new GenerationProperties()
+              .a_crash_at_any_point_leaves_a_whole_state(
+                  GenerationProperties.Replacement.REWRITE, seed));
     }
   }
 
