@@ -7,18 +7,29 @@ import static io.pawl.adapters.ratis.RaftRequests.entries;
 import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.pawl.adapters.ratis.disk.StoredEntry;
 import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.adapters.ratis.patches.reflection.RatisField;
+import io.pawl.adapters.ratis.relay.RaftPeers;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -42,6 +53,18 @@ final class DurableMetadataTest {
 
   private static void clear(Path obstacle) throws IOException {
     MoreFiles.deleteRecursively(obstacle, RecursiveDeleteOption.ALLOW_INSECURE);
+  }
+
+  private static boolean isAnyThreadIn(String method, ThreadGroup group) {
+    return Thread.getAllStackTraces().entrySet().stream()
+        .filter(thread -> group.equals(thread.getKey().getThreadGroup()))
+        .flatMap(thread -> Stream.of(thread.getValue()))
+        .anyMatch(frame -> frame.getMethodName().equals(method));
+  }
+
+  private static boolean isAwaitingUpdater(RaftServer.Division division) {
+    var updater = (Supplier<?>) RatisField.UPDATER.get(RatisField.SERVER_STATE.get(division));
+    return ((AtomicReference<?>) RatisField.UPDATER_STOP_INDEX.get(updater.get())).get() != null;
   }
 
   private static void assertHaltsOnItsLog(TestCluster cluster) {
@@ -85,6 +108,49 @@ final class DurableMetadataTest {
       Files.write(configuration, new byte[0]);
       cluster.start("n1");
       cluster.append(1);
+    }
+  }
+
+  @Test
+  @EnabledOnOs(value = LINUX, disabledReason = "Blocks on a pipe from mkfifo.")
+  void a_member_stops_even_if_writing_its_configuration_fails_meanwhile() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 3)) {
+      cluster.append(1);
+      cluster.awaitSameState();
+      String stalled = cluster.awaitFollowers().getFirst();
+      RaftServer.Division division = cluster.log(stalled).division();
+      // Opening a pipe blocks until it has a reader, and syncing it then fails.
+      Path pipe = cluster.stored(stalled).configurationFile().resolveSibling("raft-meta.conf.tmp");
+      Deadline.join(new ProcessBuilder("mkfifo", pipe.toString()).start().onExit());
+      // The next leader's first entry is a configuration.
+      cluster.stop(cluster.awaitLeader());
+      await(() -> isAnyThreadIn("writeRaftConfiguration", division.getThreadGroup()));
+
+      var stopped =
+          CompletableFuture.runAsync(() -> cluster.stop(stalled), Thread.ofPlatform()::start);
+      await(() -> isAwaitingUpdater(division));
+      var _ = Files.readAllBytes(pipe);
+
+      Deadline.join(stopped);
+    }
+  }
+
+  /** A full disk leaves the file empty, and anyone who can write to the disk can forge it. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_new_node_ignores_the_bootstrap_file(boolean isForged) throws IOException {
+    try (TestCluster cluster = new TestCluster(directory, 2)) {
+      cluster.start("n2");
+      cluster.stop("n2");
+      RaftConfigurationProto.Builder members = RaftConfigurationProto.newBuilder();
+      if (isForged) {
+        members.addPeers(RaftPeers.peer(cluster.member("n2")).getRaftPeerProto());
+      }
+      Files.write(cluster.stored("n2").bootstrapFile(), members.build().toByteArray());
+
+      cluster.start("n2");
+
+      assertThat(cluster.log("n2").division().getRaftConf().getCurrentPeers()).isEmpty();
     }
   }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RatisReleaseTest {
   @ParameterizedTest
   @CsvSource({
-    "version=3.3.0, version=3.4.0, 'is 3.4.0, but Pawl needs 3.3.0'",
+    "version=3.3.1, version=3.4.0, 'is 3.4.0, but Pawl needs 3.3.1'",
     "asyncStub, otherStub, RaftServerProtocolServiceStub asyncStub",
     "rollOpenSegment, shutOpenSegment, rollOpenSegment(boolean)",
     "initLogEntry, makeLogEntry, 'initLogEntry(long, long)'"

@@ -110,6 +110,11 @@ public record StoredLog(Path directory) {
     return directory.resolve(SEGMENT_DIRECTORY).resolve("raft-meta.conf");
   }
 
+  /** The file in which Ratis keeps a new group's members until it has a configuration entry. */
+  public Path bootstrapFile() {
+    return directory.resolve(SEGMENT_DIRECTORY).resolve("raft-meta.bootstrap");
+  }
+
   /**
    * Reads the {@link #configurationFile}, if there is one. Ratis leaves it empty if the disk is
    * full, and the entry is then still in the log.
@@ -137,15 +142,9 @@ public record StoredLog(Path directory) {
   }
 
   /**
-   * Makes the configuration that Ratis has just written durable. Ratis neither syncs the directory
-   * nor reports a failed write.
-   *
-   * @throws IOException if the file lacks the configuration at this index
+   * Makes the configuration that Ratis has just written durable. Ratis does not sync the directory.
    */
-  public void syncConfiguration(long index) throws IOException {
-    if (readConfiguration().filter(entry -> entry.index() >= index).isEmpty()) {
-      throw new IOException("Cannot write %s.".formatted(configurationFile()));
-    }
+  public void syncConfiguration() throws IOException {
     DurableFile.sync(directory.resolve(SEGMENT_DIRECTORY));
   }
 

@@ -125,6 +125,7 @@ public final class RatisPatches {
       LongSupplier commitLimit,
       Consumer<RaftLog> onOpen) {
     threads.watch(division);
+    HangingShutdownPatch.install(division);
     LostWakeupPatch.installInUpdater(division);
     RedeliveryPatch.install(division);
     SlowHeartbeatPatch.install(division);
@@ -148,11 +149,6 @@ public final class RatisPatches {
   /** Returns a data API through which Ratis reports its syncs and truncations. */
   public static StateMachine.DataApi reportingSyncsTo(SyncMarkWriter mark) {
     return new MissingSyncHookPatch(mark);
-  }
-
-  /** Must be called before the state machine throws on the thread that applies entries. */
-  public static void allowShutdown(RaftServer.Division division) {
-    HangingShutdownPatch.allowExit(division);
   }
 
   /** Returns the last index that Ratis has delivered to the state machine. Never blocks. */

@@ -31,7 +31,7 @@ public final class DataFiles {
               GROUP + "/discarded/\\d+-log_.*\\.gz",
               GROUP + "/in_use\\.lock",
               GROUP
-                  + "/current/(raft-meta|raft-meta\\.conf|sync-mark|log_\\d+-\\d+|log_inprogress_\\d+)",
+                  + "/current/(raft-meta|raft-meta\\.(conf|bootstrap)|sync-mark|log_\\d+-\\d+|log_inprogress_\\d+)",
               GROUP + "/sm/snapshot\\.\\d+_\\d+(\\.md5)?"));
 
   private DataFiles() {}

@@ -127,15 +127,6 @@ public final class PatchedLog extends ForwardingLog {
     return appending(() -> log.append(entries));
   }
 
-  @Override
-  public void close() throws IOException {
-    try {
-      SlowClosePatch.stopWorker(log);
-    } finally {
-      log.close();
-    }
-  }
-
   private <T, X extends Exception> T appending(CheckedSupplier<T, X> append) throws X {
     if (!vote.isTermDurable()) {
       try {

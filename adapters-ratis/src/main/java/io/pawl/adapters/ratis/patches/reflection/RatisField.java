@@ -23,6 +23,7 @@ public enum RatisField {
   LOG("server.impl.ServerState", "MemoizedSupplier log"),
   UPDATER("server.impl.ServerState", "MemoizedSupplier stateMachineUpdater"),
   UPDATER_INDEX("server.impl.StateMachineUpdater", "RaftLogIndex appliedIndex"),
+  UPDATER_LOG("server.impl.StateMachineUpdater", "RaftLog raftLog"),
   UPDATER_SIGNAL("server.impl.StateMachineUpdater", "AwaitForSignal awaitForSignal"),
   UPDATER_STOP_INDEX("server.impl.StateMachineUpdater", "AtomicReference stopIndex"),
   UPDATER_STATE("server.impl.StateMachineUpdater", "State state"),

@@ -37,10 +37,6 @@ public enum RatisMethod {
   ROLL_OPEN_SEGMENT("server.raftlog.segmented.SegmentedRaftLogCache", "rollOpenSegment(boolean)"),
   CLOSE_LOG_SEGMENT(
       "server.raftlog.segmented.SegmentedRaftLogWorker", "closeLogSegment(LogSegment)"),
-  PURGE("server.raftlog.segmented.SegmentedRaftLogWorker", "purge(TruncationSegments)"),
-  NEW_TRUNCATION_SEGMENTS(
-      "server.raftlog.segmented.SegmentedRaftLogCache$TruncationSegments",
-      "new(String, SegmentFileInfo, List)"),
   HAS_ENTRIES("server.raftlog.segmented.LogSegment", "hasEntries()"),
 
   // Methods that an Interceptor handles.

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public final class RatisRelease {
   /** Raise this only after reviewing every patch against the new release. */
-  private static final String VERSION = "3.3.0";
+  private static final String VERSION = "3.3.1";
 
   private static final List<String> ARTIFACTS =
       List.of("ratis-common", "ratis-grpc", "ratis-proto", "ratis-server", "ratis-server-api");

@@ -1,21 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches.updater;
 
+import io.pawl.adapters.ratis.patches.reflection.Interceptor;
 import io.pawl.adapters.ratis.patches.reflection.RatisField;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * A shutdown waits until Ratis' updater thread has applied all committed entries. If the state
- * machine throws during that wait, the thread neither applies them nor exits, and spins forever.
+ * A shutdown waits until Ratis' updater thread has applied all committed entries. If applying one
+ * fails during that wait, the thread neither applies the rest nor exits, and spins forever.
+ *
+ * <p>The failure need not pass through the state machine, because Ratis writes configurations
+ * itself. However, the spinning thread keeps reading the log's commit index, so this patch gives it
+ * a view of the log that lets it exit once it has failed.
  */
 public final class HangingShutdownPatch {
   private HangingShutdownPatch() {}
 
-  /** Lets the thread exit without applying more entries. Call this before throwing on it. */
-  public static void allowExit(RaftServer.Division division) {
-    Object updater = Updater.of(division);
+  /** Patches a division that has not started yet. */
+  public static void install(RaftServer.Division division) {
+    Updater.onCreation(
+        division,
+        updater -> {
+          Interceptor.Handler exitIfFailed =
+              call -> {
+                if (hasFailed(updater)) {
+                  allowExit(updater);
+                }
+                return call.proceed();
+              };
+          RaftLog log = (RaftLog) RatisField.UPDATER_LOG.get(updater);
+          RatisField.UPDATER_LOG.set(
+              updater, new Interceptor<>(RaftLog.class, Map.of(), exitIfFailed).wrap(log));
+        });
+  }
+
+  private static boolean hasFailed(Object updater) {
+    return ((Enum<?>) RatisField.UPDATER_STATE.get(updater)).name().equals("EXCEPTION");
+  }
+
+  private static void allowExit(Object updater) {
     @SuppressWarnings("unchecked") // This is the field's declared type.
     var stopIndex = (AtomicReference<Long>) RatisField.UPDATER_STOP_INDEX.get(updater);
     stopIndex.set(RaftLog.INVALID_LOG_INDEX);
