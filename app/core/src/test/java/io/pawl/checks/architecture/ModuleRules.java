@@ -81,7 +81,7 @@ final class ModuleRules {
                           "java..",
                           "javax..",
                           "com.sun.nio.file..",
-                          "com.fasterxml.jackson..",
+                          "tools.jackson..",
                           "com.github.benmanes.caffeine..",
                           "com.google.common..",
                           "com.google.crypto.tink..",

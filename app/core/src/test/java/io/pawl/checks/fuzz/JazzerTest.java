@@ -31,7 +31,7 @@ final class JazzerTest {
   private static final String TARGETS = System.getProperty("pawl.fuzz.targets", ".*");
   private static final Path DICTIONARY = Path.of("src/test/resources/fuzz/dictionary");
   private static final String INSTRUMENTED =
-      String.join(File.pathSeparator, "io.pawl.**", "com.fasterxml.jackson.core.json.**");
+      String.join(File.pathSeparator, "io.pawl.**", "tools.jackson.core.json.**");
 
   @TempDir Path temporary;
 

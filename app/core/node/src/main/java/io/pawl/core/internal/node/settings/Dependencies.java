@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.settings;
 
-import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.LogEngine;
 import java.time.InstantSource;
@@ -25,6 +24,5 @@ public record Dependencies(
   public void check(NodeSettings settings) {
     log.check();
     settings.engine().check();
-    Json.checkLibrary();
   }
 }

@@ -1,18 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.google.common.base.Utf8;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,6 +12,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Parses a document into maps, lists and scalars. Jackson's exceptions quote the input, so they
@@ -50,9 +49,9 @@ final class JsonReader {
   }
 
   private static JsonFactory factory(StreamReadConstraints.Builder limits) {
-    return new JsonFactoryBuilder()
+    return JsonFactory.builder()
         // Field names can be secret, and Jackson would keep them in a shared symbol table.
-        .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+        .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
         .streamReadConstraints(
             limits.maxNestingDepth(MAX_DEPTH).maxNumberLength(MAX_DIGITS).build())
         .build();
@@ -71,10 +70,8 @@ final class JsonReader {
   }
 
   private static @Nullable Object read(JsonFactory factory, String json) {
-    try (JsonParser parser = factory.createParser(json)) {
+    try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), json)) {
       return new JsonReader(parser).document();
-    } catch (IOException e) {
-      throw new UncheckedIOException("Opening or closing a string cannot fail.", e);
     }
   }
 
@@ -90,12 +87,12 @@ final class JsonReader {
       return value;
     } catch (StreamConstraintsException e) {
       throw malformedHere("Document too large or too deeply nested, or name or number too long,");
-    } catch (IOException | NumberFormatException e) {
+    } catch (JacksonException | NumberFormatException e) {
       throw malformedHere("Syntax error");
     }
   }
 
-  private @Nullable Object value() throws IOException {
+  private @Nullable Object value() {
     return switch (parser.currentToken()) {
       case START_OBJECT -> object();
       case START_ARRAY -> array();
@@ -109,7 +106,7 @@ final class JsonReader {
     };
   }
 
-  private Map<String, @Nullable Object> object() throws IOException {
+  private Map<String, @Nullable Object> object() {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String name = string();
@@ -122,7 +119,7 @@ final class JsonReader {
     return Collections.unmodifiableMap(fields);
   }
 
-  private List<@Nullable Object> array() throws IOException {
+  private List<@Nullable Object> array() {
     List<@Nullable Object> elements = new ArrayList<>();
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       elements.add(value());
@@ -131,8 +128,8 @@ final class JsonReader {
   }
 
   /** Reads a string. Rejects unpaired surrogates, which UTF-8 would turn into question marks. */
-  private String string() throws IOException {
-    String string = parser.getText();
+  private String string() {
+    String string = parser.getString();
     try {
       var _ = Utf8.encodedLength(string);
       return string;
@@ -141,13 +138,13 @@ final class JsonReader {
     }
   }
 
-  private Number integer() throws IOException {
+  private Number integer() {
     return parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
         ? decimal()
         : Long.valueOf(parser.getLongValue());
   }
 
-  private BigDecimal decimal() throws IOException {
+  private BigDecimal decimal() {
     BigDecimal number = parser.getDecimalValue();
     if (number.scale() < -MAX_SCALE || number.scale() > MAX_SCALE) {
       throw malformedHere("Exponent out of range");
