@@ -15,7 +15,7 @@ import org.h2.engine.Constants;
  */
 final class H2Release {
   /** Raise this only after the store's contract has passed. Releases 2.3 and 2.5 fail it. */
-  private static final String VERSION = "2.4.240";
+  private static final String VERSION = "2.6.260";
 
   private static final String CLASS_FILE = "org/h2/mvstore/MVStore.class";
   private static final String ADVICE =

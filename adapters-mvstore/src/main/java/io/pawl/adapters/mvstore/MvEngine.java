@@ -45,7 +45,7 @@ public final class MvEngine implements WriterRegistryStore.Engine {
       ShutdownMarker marker = new ShutdownMarker(directory, FILE);
       requireCleanShutdown(marker, directory.resolve(FILE));
       MVStore store = open(directory.resolve(FILE).toString());
-      resources.add(store::closeImmediately);
+      resources.add(() -> abandon(store));
       return new GuardedStore(new MvStore(store, lock, marker, resources));
     } catch (MVStoreException e) {
       resources.closeAfter(e);
@@ -85,5 +85,15 @@ public final class MvEngine implements WriterRegistryStore.Engine {
     store.setRetentionTime(0);
     store.setVersionsToKeep(0);
     return store;
+  }
+
+  /** Closes the file without writing to it, unless it has been closed cleanly. */
+  private static void abandon(MVStore store) {
+    try {
+      store.closeImmediately();
+    } catch (MVStoreException _) {
+      // Closing verifies the file, which is pointless here: the next open checks it against its
+      // marker.
+    }
   }
 }
