@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -78,17 +79,31 @@ public final class HangReport implements PreInterruptCallback {
     return !jvm.info().commandLine().orElse("").contains("-XX:+DisableAttachMechanism");
   }
 
+  /**
+   * Collects the dump in a file. A JVM pauses until it has written its whole dump, so this JVM
+   * could not drain a pipe that carries its own.
+   */
   private static String threadsOf(ProcessHandle jvm) {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     try {
-      Process dump =
-          new ProcessBuilder(jcmd, Long.toString(jvm.pid()), "Thread.print")
-              .redirectErrorStream(true)
-              .start();
-      CompletableFuture.delayedExecutor(QUERY_TIMEOUT_SECONDS, SECONDS).execute(dump::destroy);
-      return new String(dump.getInputStream().readAllBytes(), UTF_8);
+      Path output = Files.createTempFile("pawl-threads", ".txt");
+      try {
+        Process dump =
+            new ProcessBuilder(jcmd, Long.toString(jvm.pid()), "Thread.print")
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        CompletableFuture.delayedExecutor(QUERY_TIMEOUT_SECONDS, SECONDS).execute(dump::destroy);
+        var _ = dump.waitFor();
+        return new String(Files.readAllBytes(output), UTF_8);
+      } finally {
+        Files.delete(output);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("Interrupted while waiting for jcmd.", e);
     }
   }
 

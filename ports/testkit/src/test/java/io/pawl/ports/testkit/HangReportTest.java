@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,35 @@ final class HangReportTest {
     }
 
     private Child() {}
+  }
+
+  /** Reports on itself, with far more threads than a pipe has room for. */
+  static final class Crowded {
+    public static void main(String[] arguments) {
+      for (int i = 0; i < 2000; i++) {
+        Thread.ofPlatform().daemon().name("crowd-" + i).start(LockSupport::park);
+      }
+      System.exit(HangReport.threads().contains("crowd-1999") ? 0 : 1);
+    }
+
+    private Crowded() {}
+  }
+
+  private static Process start(Class<?> main) throws IOException {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    return new ProcessBuilder(java, "-cp", System.getProperty("java.class.path"), main.getName())
+        .start();
+  }
+
+  @Test
+  @Tag("faults")
+  void a_long_report_does_not_freeze_the_jvm_that_requests_it() throws IOException {
+    Process crowded = start(Crowded.class);
+    try {
+      assertThat(Deadline.join(crowded.onExit()).exitValue()).isZero();
+    } finally {
+      crowded.destroyForcibly();
+    }
   }
 
   @Test
@@ -36,11 +66,7 @@ final class HangReportTest {
   @Test
   @Tag("faults")
   void the_threads_of_child_processes_are_included() throws IOException {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    Process child =
-        new ProcessBuilder(
-                java, "-cp", System.getProperty("java.class.path"), Child.class.getName())
-            .start();
+    Process child = start(Child.class);
     try {
       assertThat(child.getInputStream().read()).isPositive();
 
