@@ -8,8 +8,17 @@ import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.Daemon;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +69,28 @@ final class DeadThreadTest {
     threadNamed("-SegmentedRaftLogWorker").interrupt();
 
     assertThat(awaitHalt()).hasMessageContaining("thread that writes the log has died");
+  }
+
+  /** An append holds the log's lock while it waits for room in the writer's queue. */
+  @Test
+  void an_append_does_not_wait_for_a_writer_that_has_died() {
+    threadNamed("-SegmentedRaftLogWorker").interrupt();
+    var _ = awaitHalt();
+    RaftLog log = division.getRaftLog();
+    TermIndex last = log.getLastEntryTermIndex();
+    List<LogEntryProto> entries =
+        LongStream.rangeClosed(1, 2L * RaftServerConfigKeys.Log.QUEUE_ELEMENT_LIMIT_DEFAULT)
+            .mapToObj(n ->
+                LogProtoUtils.toLogEntryProto(
+                    /* commitIndex= */ 0, last.getTerm(), last.getIndex() + n))
+            .toList();
+
+    List<CompletableFuture<Long>> writes =
+        Deadline.join(
+            CompletableFuture.supplyAsync(
+                () -> log.append(entries), Thread.ofPlatform().daemon()::start));
+
+    assertThat(writes).hasSameSizeAs(entries).noneMatch(CompletableFuture::isDone);
   }
 
   private Thread threadNamed(String suffix) {

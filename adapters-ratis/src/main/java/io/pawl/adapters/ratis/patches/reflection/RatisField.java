@@ -29,6 +29,7 @@ public enum RatisField {
   UPDATER_STATE("server.impl.StateMachineUpdater", "State state"),
   LOG_CACHE("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogCache cache"),
   LOG_WORKER("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogWorker fileLogWorker"),
+  WORKER_QUEUE("server.raftlog.segmented.SegmentedRaftLogWorker", "DataBlockingQueue queue"),
   WORKER_RUNNING("server.raftlog.segmented.SegmentedRaftLogWorker", "boolean running"),
   WORKER_EXECUTOR(
       "server.raftlog.segmented.SegmentedRaftLogWorker", "ExecutorService workerThreadExecutor"),
