@@ -30,10 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Which handshakes a node accepts on its Raft port and on its HTTP port. The defaults of TLS differ
- * between JDKs, so CI also runs this class on the latest one.
- */
+/** Which handshakes a node accepts on its Raft port and on its HTTP port. */
 final class MutualTlsTest {
   @TempDir static Path home;
   private static TestCa ca;
