@@ -17,8 +17,9 @@ final class DeadWorkerPatch {
   private DeadWorkerPatch() {}
 
   /**
-   * Fails the log if an {@link Error} ends the loop. This method queues a second task, which runs
-   * when the loop ends, and reports a failure unless the loop was told to stop.
+   * Fails the log if the loop ends without being told to, for example because of an {@link Error}.
+   * This method queues a second task, which runs when the loop ends. After a failure, that task
+   * lasts until the log closes.
    */
   static void watch(RaftLog log, StateMachine.EventApi events) {
     Object worker = RatisField.LOG_WORKER.get(log);
