@@ -108,9 +108,4 @@ abstract class ForwardingLog implements RaftLog {
   public String toString() {
     return log.toString();
   }
-
-  @Override
-  public void close() throws IOException {
-    log.close();
-  }
 }

@@ -127,6 +127,12 @@ public final class PatchedLog extends ForwardingLog {
     return appending(() -> log.append(entries));
   }
 
+  @Override
+  public void close() throws IOException {
+    EvictionDeadlockPatch.stopEviction(log);
+    log.close();
+  }
+
   private <T, X extends Exception> T appending(CheckedSupplier<T, X> append) throws X {
     if (!vote.isTermDurable()) {
       try {

@@ -28,6 +28,7 @@ public enum RatisField {
   UPDATER_STOP_INDEX("server.impl.StateMachineUpdater", "AtomicReference stopIndex"),
   UPDATER_STATE("server.impl.StateMachineUpdater", "State state"),
   LOG_CACHE("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogCache cache"),
+  LOG_EVICTION("server.raftlog.segmented.SegmentedRaftLog", "AwaitToRun cacheEviction"),
   LOG_WORKER("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogWorker fileLogWorker"),
   WORKER_QUEUE("server.raftlog.segmented.SegmentedRaftLogWorker", "DataBlockingQueue queue"),
   WORKER_RUNNING("server.raftlog.segmented.SegmentedRaftLogWorker", "boolean running"),
