@@ -3,6 +3,7 @@ package example.cards;
 
 import io.pawl.domain.fault.Fault;
 import java.util.concurrent.CompletionException;
+import org.apache.tomcat.util.http.InvalidParameterException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.TypeMismatchException;
@@ -35,6 +36,7 @@ class ErrorHandler {
       return respond(statusOf(fault), fault.sentinel().name(), fault.sentinel().description());
     }
     if (cause instanceof HttpMessageNotReadableException
+        || cause instanceof InvalidParameterException
         || cause instanceof TypeMismatchException) {
       return respond(HttpStatus.BAD_REQUEST, "INVALID", "Check the JSON body and the parameters.");
     }
