@@ -119,9 +119,7 @@ final class DurableMetadataTest {
       cluster.awaitSameState();
       String stalled = cluster.awaitFollowers().getFirst();
       RaftServer.Division division = cluster.log(stalled).division();
-      // Opening a pipe blocks until it has a reader, and syncing it then fails.
-      Path pipe = cluster.stored(stalled).configurationFile().resolveSibling("raft-meta.conf.tmp");
-      Deadline.join(new ProcessBuilder("mkfifo", pipe.toString()).start().onExit());
+      Path pipe = cluster.stallNextConfiguration(stalled);
       // The next leader's first entry is a configuration.
       cluster.stop(cluster.awaitLeader());
       await(() -> isAnyThreadIn("writeRaftConfiguration", division.getThreadGroup()));

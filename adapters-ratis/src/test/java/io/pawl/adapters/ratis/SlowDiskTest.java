@@ -126,9 +126,7 @@ final class SlowDiskTest {
       String stalled = cluster.awaitFollowers().get(0);
       RatisLog log = cluster.log(stalled);
       RatisLog previous = cluster.log(cluster.awaitLeader());
-      Path pipe = cluster.stored(stalled).configurationFile().resolveSibling("raft-meta.conf.tmp");
-      // Opening a pipe blocks until it has a reader.
-      Deadline.join(new ProcessBuilder("mkfifo", pipe.toString()).start().onExit());
+      Path pipe = cluster.stallNextConfiguration(stalled);
       long term = log.status().term();
       while (log.status().term() == term) {
         Deadline.join(previous.transferLeadership(Set.of(cluster.member(stalled).id())));
