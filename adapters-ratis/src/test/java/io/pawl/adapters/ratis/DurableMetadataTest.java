@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +113,7 @@ final class DurableMetadataTest {
   }
 
   @Test
+  @Tag("faults")
   @EnabledOnOs(value = LINUX, disabledReason = "Blocks on a pipe from mkfifo.")
   void a_member_stops_even_if_writing_its_configuration_fails_meanwhile() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
