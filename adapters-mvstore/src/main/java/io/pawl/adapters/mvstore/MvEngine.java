@@ -87,13 +87,12 @@ public final class MvEngine implements WriterRegistryStore.Engine {
     return store;
   }
 
-  /** Closes the file without writing to it, unless it has been closed cleanly. */
+  /** Releases the file without writing to it. Does nothing after a clean close. */
   private static void abandon(MVStore store) {
     try {
       store.closeImmediately();
     } catch (MVStoreException _) {
-      // Closing verifies the file, which is pointless here: the next open checks it against its
-      // marker.
+      // Closing fails if the file is corrupt. The next open finds that too, and reports it.
     }
   }
 }
