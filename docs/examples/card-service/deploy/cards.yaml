@@ -8,8 +8,9 @@ spec:
   serviceName: members
   # No pod is ready without a quorum, so the pods must not wait for each other to start.
   podManagementPolicy: Parallel
-  # Lets a new pod join the Service before a rollout stops the next one.
-  minReadySeconds: 5
+  # A new pod is ready once the leader reaches it. Before a rollout stops the next pod, the other
+  # member must reach it too, and may use a DNS server that caches the old address for 30 seconds.
+  minReadySeconds: 30
   selector:
     matchLabels: {app: cards}
   template:

@@ -5,6 +5,7 @@ import io.pawl.core.KekSource;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
 import java.nio.file.Path;
+import java.security.Security;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -57,7 +58,18 @@ public class CardService {
   record Addresses(String raft, String http) {}
 
   public static void main(String[] args) {
+    disableDnsCache();
     SpringApplication.run(CardService.class, args);
+  }
+
+  /**
+   * Lets all members learn a replaced pod's new address together. With a cache in each JVM, the
+   * followers could keep the old address for 30 seconds longer than the leader, and could elect no
+   * successor if a rollout stopped the leader meanwhile. Must precede the JVM's first lookup.
+   */
+  private static void disableDnsCache() {
+    Security.setProperty("networkaddress.cache.ttl", "0");
+    Security.setProperty("networkaddress.cache.negative.ttl", "0");
   }
 
   /** Spring closes the node after the web server has drained and the scheduler has stopped. */
