@@ -4,7 +4,6 @@ package io.pawl.core;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.Objects.requireNonNull;
 
-import com.google.common.base.Throwables;
 import com.google.common.base.Utf8;
 import com.google.common.primitives.Longs;
 import io.pawl.core.internal.protocol.json.RecordFormat;
@@ -146,19 +145,16 @@ public sealed class Codec<T> permits PairCodec {
   private static <R> R convert(Callable<R> conversion, String problem) {
     try {
       return conversion.call();
-    } catch (Throwable thrown) {
-      throw failure(problem, thrown);
+    } catch (Exception | AssertionError e) {
+      throw failure(problem, e);
     }
   }
 
   /**
    * Reports where a codec has failed, but only Pawl's own messages, because parsers and assertions
    * quote their input.
-   *
-   * @throws VirtualMachineError if that was thrown, because a lack of memory is no fault of a value
    */
   static Fault failure(String problem, Throwable thrown) {
-    Throwables.throwIfInstanceOf(thrown, VirtualMachineError.class);
     String reason;
     if (thrown instanceof RecordFormat.MismatchException) {
       reason = String.valueOf(thrown.getMessage());

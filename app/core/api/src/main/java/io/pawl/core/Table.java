@@ -121,8 +121,8 @@ public final class Table<K, V> {
       return conversion.call();
     } catch (KeyRange.PairCodecRequiredException e) {
       throw e;
-    } catch (Throwable thrown) {
-      throw Codec.failure("Table %s cannot %s".formatted(name, action), thrown);
+    } catch (Exception | AssertionError e) {
+      throw Codec.failure("Table %s cannot %s".formatted(name, action), e);
     }
   }
 
