@@ -58,18 +58,19 @@ public class CardService {
   record Addresses(String raft, String http) {}
 
   public static void main(String[] args) {
-    disableDnsCache();
+    shortenDnsCache();
     SpringApplication.run(CardService.class, args);
   }
 
   /**
-   * Lets all members learn a replaced pod's new address together. With a cache in each JVM, the
-   * followers could keep the old address for 30 seconds longer than the leader, and could elect no
-   * successor if a rollout stopped the leader meanwhile. Must precede the JVM's first lookup.
+   * Makes the JVM notice within a second that a member has a new IP address. By default, a follower
+   * could keep the old one for 30 seconds longer than the leader, and no successor could be elected
+   * if the leader stopped meanwhile. Must precede the JVM's first lookup.
    */
-  private static void disableDnsCache() {
-    Security.setProperty("networkaddress.cache.ttl", "0");
-    Security.setProperty("networkaddress.cache.negative.ttl", "0");
+  private static void shortenDnsCache() {
+    Security.setProperty("networkaddress.cache.ttl", "1");
+    // While DNS is down, keep using the last known addresses, for up to an hour.
+    Security.setProperty("networkaddress.cache.stale.ttl", "3600");
   }
 
   /** Spring closes the node after the web server has drained and the scheduler has stopped. */
