@@ -7,6 +7,7 @@ import static org.assertj.core.api.SoftAssertions.assertSoftly;
 import io.pawl.campaign.check.DataFiles;
 import io.pawl.campaign.cluster.Machine;
 import io.pawl.campaign.cluster.Testbed;
+import io.pawl.campaign.soak.SoakProcess.Schedule;
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
@@ -44,14 +45,13 @@ final class SoakCluster implements AutoCloseable {
   /**
    * Creates a database, and starts the members.
    *
-   * @param snapshotEvery the number of log entries between snapshots
    * @param overlay classes that replace those under test
    */
-  void start(int snapshotEvery, Path... overlay) {
+  void start(Schedule schedule, Path... overlay) {
     Machine first = testbed.nextMember();
     String database = builder(first.data()).name(first.name()).store(first.engine()).create();
-    testbed.install(machine ->
-        SoakProcess.program(testbed, machine, database, snapshotEvery, List.of(overlay)));
+    testbed.install(
+        machine -> SoakProcess.program(testbed, machine, database, schedule, List.of(overlay)));
     testbed.growToFullSize();
   }
 

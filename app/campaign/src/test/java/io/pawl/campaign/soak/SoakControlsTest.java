@@ -4,6 +4,8 @@ package io.pawl.campaign.soak;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.condition.OS.LINUX;
 
+import io.pawl.campaign.cluster.Machine;
+import io.pawl.campaign.soak.SoakProcess.Schedule;
 import io.pawl.core.internal.replica.CoreBugs;
 import io.pawl.core.internal.replica.Patch;
 import java.io.IOException;
@@ -22,8 +24,9 @@ final class SoakControlsTest {
   private static final int CONTENDED_ROUNDS = 5;
   private static final int SMALL_MESSAGE = 1;
 
-  /** Fewer entries than a round has, so that each sample follows a new snapshot. */
-  private static final int SNAPSHOT_EVERY = 25;
+  /** A round has more entries than this interval, so that each sample follows a new snapshot. */
+  private static final Schedule SCHEDULE =
+      new Schedule(/* snapshotEvery= */ 25, Machine.BACKUP_INTERVAL);
 
   /** Large enough that a round leaks in seconds what the soak's messages would in minutes. */
   private static final int LARGE_MESSAGE = 300_000;
@@ -83,7 +86,7 @@ final class SoakControlsTest {
   void every_leak_and_a_logged_error_are_reported() throws IOException {
     try (SoakCluster cluster = newCluster("rocksdb")) {
       cluster.start(
-          SNAPSHOT_EVERY,
+          SCHEDULE,
           LEAKY_SNAPSHOTS.and(UNPURGED_LOG).and(CoreBugs.DROPPED_REMOVALS).compile(directory));
 
       for (int i = 0; i < SAMPLES; i++) {
@@ -104,7 +107,7 @@ final class SoakControlsTest {
   @Test
   void a_read_of_the_wrong_content_is_reported() throws IOException {
     try (SoakCluster cluster = newCluster("mvstore")) {
-      cluster.start(SNAPSHOT_EVERY, TRUNCATED_READS.compile(directory));
+      cluster.start(SCHEDULE, TRUNCATED_READS.compile(directory));
 
       assertThatThrownBy(() -> cluster.runRound(SMALL_MESSAGE))
           .hasMessageContaining("The value of n1/0 after its write");
@@ -114,7 +117,7 @@ final class SoakControlsTest {
   @Test
   void a_watch_that_misses_a_write_is_reported() throws IOException {
     try (SoakCluster cluster = newCluster("mvstore")) {
-      cluster.start(SNAPSHOT_EVERY, CoreBugs.MISSED_CHANGES.compile(directory));
+      cluster.start(SCHEDULE, CoreBugs.MISSED_CHANGES.compile(directory));
 
       assertThatThrownBy(() -> cluster.runRound(SMALL_MESSAGE))
           .hasMessageContainingAll("the watch of n1/", "has seen the write");
@@ -124,7 +127,7 @@ final class SoakControlsTest {
   @Test
   void a_lost_update_is_reported() throws IOException {
     try (SoakCluster cluster = newCluster("mvstore", "mvstore")) {
-      cluster.start(SNAPSHOT_EVERY, CoreBugs.LOST_UPDATES.compile(directory));
+      cluster.start(SCHEDULE, CoreBugs.LOST_UPDATES.compile(directory));
 
       for (int i = 0; i < CONTENDED_ROUNDS; i++) {
         cluster.runRound(SMALL_MESSAGE);
@@ -137,7 +140,7 @@ final class SoakControlsTest {
   @Test
   void an_outdated_backup_is_reported() throws IOException {
     try (SoakCluster cluster = newCluster("mvstore")) {
-      cluster.start(SNAPSHOT_EVERY, STALE_BACKUPS.compile(directory));
+      cluster.start(SCHEDULE, STALE_BACKUPS.compile(directory));
       cluster.awaitNextBackup();
       cluster.runRound(SMALL_MESSAGE);
       cluster.assertContents();

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -53,6 +54,13 @@ final class SoakProcess {
   /** One for a round, and one for a rotation at the same time. */
   private static final int HTTP_THREADS = 2;
 
+  /**
+   * How often a member takes snapshots and backups.
+   *
+   * @param snapshotEvery the number of log entries between snapshots
+   */
+  record Schedule(int snapshotEvery, Duration backupInterval) {}
+
   private final Node node;
   private final SoakLoad load;
 
@@ -67,7 +75,7 @@ final class SoakProcess {
    * @param overlay classes that replace those under test
    */
   static Program program(
-      Testbed cluster, Machine machine, String database, int snapshotEvery, List<Path> overlay) {
+      Testbed cluster, Machine machine, String database, Schedule schedule, List<Path> overlay) {
     int port = PortRange.OF_THIS_JVM.next();
     String settings =
         Json.write(
@@ -84,17 +92,24 @@ final class SoakProcess {
           return ImmutableList.<String>builder()
               .add("env", FEW_ARENAS)
               .addAll(Jvm.withOverlay(SoakProcess.class, all, overlay))
-              .add(settings, Integer.toString(snapshotEvery))
+              .add(
+                  settings,
+                  Integer.toString(schedule.snapshotEvery()),
+                  schedule.backupInterval().toString())
               .build();
         },
         new MemberClient(port, /* tls= */ null),
         /* finalExitCodes= */ Set.of());
   }
 
-  /** The arguments are the settings as JSON, and the number of log entries between snapshots. */
+  /** The arguments are the settings as JSON, and the two parts of the {@link Schedule}. */
   public static void main(String[] args) throws IOException {
     BankProcess.Settings settings = Json.read(args[0], BankProcess.Settings.class);
-    Node node = BankProcess.builder(settings).snapshotEvery(Integer.parseInt(args[1])).start();
+    Node node =
+        BankProcess.builder(settings)
+            .snapshotEvery(Integer.parseInt(args[1]))
+            .backups(Path.of(settings.backups()), Duration.parse(args[2]), Machine.BACKUPS_KEPT)
+            .start();
     node.awaitReady(Deadline.TIMEOUT);
 
     HttpServer server =

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.RateLimiter;
+import io.pawl.campaign.soak.SoakProcess.Schedule;
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.harness.Background;
 import io.pawl.ports.testkit.Deadline;
@@ -31,7 +32,13 @@ final class SoakTest {
   private static final int SAMPLES_PER_ROTATION = 3;
   private static final int ROUNDS_PER_SECOND = 1;
   private static final int MESSAGE_BYTES = 8192;
-  private static final int SNAPSHOT_EVERY = 500;
+
+  /**
+   * A member logs an error if a backup outlasts its interval. On two busy cores, a backup of this
+   * much data takes several seconds.
+   */
+  private static final Schedule SCHEDULE =
+      new Schedule(/* snapshotEvery= */ 500, /* backupInterval= */ Duration.ofSeconds(45));
 
   /** More data than MVStore buffers in memory. With less, it would never write to its file. */
   private static final int ARCHIVED_ROWS = 5000;
@@ -43,7 +50,7 @@ final class SoakTest {
       throws IOException {
     try (SoakCluster cluster =
         new SoakCluster(directory.resolve("cluster"), "rocksdb", "mvstore", "rocksdb")) {
-      cluster.start(SNAPSHOT_EVERY);
+      cluster.start(SCHEDULE);
       cluster.fillArchive(ARCHIVED_ROWS);
 
       Stopwatch running = Stopwatch.createStarted();
