@@ -24,7 +24,7 @@ final class SoakControlsTest {
   private static final int CONTENDED_ROUNDS = 5;
   private static final int SMALL_MESSAGE = 1;
 
-  /** A round has more entries than this interval, so that each sample follows a new snapshot. */
+  /** A round writes enough entries for a snapshot, so that each sample follows a new one. */
   private static final Schedule SCHEDULE =
       new Schedule(/* snapshotEvery= */ 25, Machine.BACKUP_INTERVAL);
 
