@@ -109,6 +109,11 @@
             <artifactId>pitest-maven</artifactId>
             <configuration>
               <targetClasses>io.pawl.core.internal.replica.*</targetClasses>
+              <!-- These take half of the tests' time, and would run for most of the store's mutants. -->
+              <excludedTestClasses>
+                <excludedTestClass>*.GenerationProperties</excludedTestClass>
+                <excludedTestClass>*.PageTamperingProperties</excludedTestClass>
+              </excludedTestClasses>
               <mutationThreshold>85</mutationThreshold>
             </configuration>
           </plugin>

@@ -46,7 +46,7 @@ final class PageStoreProperties {
 
   private record Reader(ReadView view, NavigableMap<Bytes, Bytes> rows) {}
 
-  @Property(tries = 100)
+  @Property
   void the_store_and_its_views_behave_like_a_sorted_map_and_its_copies(
       @ForAll("steps") List<Step> steps) {
     ModelStore model = new ModelStore();
