@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.relay.RaftPeers;
 import io.pawl.ports.log.Member;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -82,7 +83,7 @@ final class RaftRequests {
         .setLeaderTerm(OLD_TERM)
         .setSnapshotChunk(
             SnapshotChunkProto.newBuilder()
-                .setRequestId("whole")
+                .setRequestId(UUID.randomUUID().toString())
                 .setTermIndex(SlowDisk.SNAPSHOT.toProto())
                 .setDone(true))
         .build();
@@ -122,6 +123,25 @@ final class RaftRequests {
                 .setSnapshotChunk(chunk(last, content, index).setRequestId(transfer))
                 .build())
         .toList();
+  }
+
+  /**
+   * A chunk that writes a file beside a group's directory. Its transfer's ID leads there from
+   * {@code tmp/snapshot-x}, which must exist for that path to resolve, so its first file creates
+   * it.
+   */
+  static InstallSnapshotRequestProto chunkThatEscapes(Path group, String fileName) {
+    InstallSnapshotRequestProto.Builder request = snapshot().toBuilder();
+    SnapshotChunkProto.Builder chunk =
+        request.getSnapshotChunkBuilder().setRequestId("x/../../..").setDone(false);
+    chunk
+        .addFileChunksBuilder()
+        .setFilename("sm/%s/tmp/snapshot-x/f".formatted(group.getFileName()));
+    chunk
+        .addFileChunksBuilder()
+        .setFilename("sm/" + fileName)
+        .setData(ByteString.copyFromUtf8("planted"));
+    return request.build();
   }
 
   private static SnapshotChunkProto.Builder chunk(TermIndex last, ByteString content, int index) {

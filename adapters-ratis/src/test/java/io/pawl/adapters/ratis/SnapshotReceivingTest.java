@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis;
 
 import static io.pawl.adapters.ratis.RaftRequests.NEW_TERM;
 import static io.pawl.adapters.ratis.RaftRequests.OLD_TERM;
+import static io.pawl.adapters.ratis.RaftRequests.chunkThatEscapes;
 import static io.pawl.adapters.ratis.RaftRequests.snapshotChunks;
 import static io.pawl.ports.testkit.Deadline.await;
 import static java.util.Objects.requireNonNull;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The follower's side of a snapshot transfer. The test plays the leader. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -148,6 +151,45 @@ final class SnapshotReceivingTest {
 
     send(chunks.subList(2, chunks.size()));
     awaitLoaded(SECOND);
+  }
+
+  @Test
+  void a_chunk_cannot_write_outside_the_inbox() throws Exception {
+    Path outside = Files.writeString(group.resolveSibling("settings"), "original");
+
+    leader.sendChunk(chunkThatEscapes(group, "settings"));
+
+    assertRefusedWithoutWriting();
+    assertThat(outside).hasContent("original");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "replaced", "x/..", "00000000-0000-0000-0000-000000000000/.."})
+  void the_id_of_a_transfer_must_be_a_uuid(String id) throws Exception {
+    InstallSnapshotRequestProto.Builder request =
+        snapshotChunks(OLD_TERM, FIRST).get(0).toBuilder();
+    request.getSnapshotChunkBuilder().setRequestId(id);
+
+    leader.sendChunk(request.build());
+
+    assertRefusedWithoutWriting();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sm/snapshot.1_11", "sm/more/snapshot.1_10", "sm/../snapshot.1_10"})
+  void every_file_of_a_chunk_must_be_named_after_the_snapshot(String name) throws Exception {
+    InstallSnapshotRequestProto.Builder request =
+        snapshotChunks(OLD_TERM, FIRST).get(0).toBuilder();
+    request.getSnapshotChunkBuilder().addFileChunksBuilder().setFilename(name);
+
+    leader.sendChunk(request.build());
+
+    assertRefusedWithoutWriting();
+  }
+
+  private void assertRefusedWithoutWriting() throws Exception {
+    assertThat(leader.failure()).hasMessageContaining("invalid transfer ID or file name");
+    assertThat(snapshotFiles()).isEmpty();
   }
 
   @Test

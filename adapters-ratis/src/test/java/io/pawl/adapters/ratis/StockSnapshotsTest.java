@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis;
 
 import static io.pawl.adapters.ratis.RaftRequests.NEW_TERM;
 import static io.pawl.adapters.ratis.RaftRequests.OLD_TERM;
+import static io.pawl.adapters.ratis.RaftRequests.chunkThatEscapes;
 import static io.pawl.adapters.ratis.RaftRequests.entries;
 import static io.pawl.adapters.ratis.RaftRequests.snapshot;
 import static io.pawl.adapters.ratis.RaftRequests.snapshotChunks;
@@ -219,6 +220,20 @@ final class StockSnapshotsTest {
       var vote = follower.division().getRaftServer().requestVote(voteRequest(NEW_TERM));
 
       assertThat(vote.getServerReply().getSuccess()).isTrue();
+    }
+  }
+
+  @Test
+  @Justifies("PathTraversalPatch")
+  void a_peer_can_overwrite_a_file_outside_the_storage_directory() throws Exception {
+    try (TestFollower follower = follower();
+        LeaderConnection leader = follower.connect()) {
+      Path group = storage(follower).getRoot().toPath();
+      Path outside = Files.writeString(group.resolveSibling("settings"), "original");
+
+      leader.installAll(List.of(chunkThatEscapes(group, "settings")));
+
+      assertThat(outside).hasContent("planted");
     }
   }
 

@@ -12,6 +12,7 @@ import io.pawl.adapters.ratis.patches.replication.EarlyAckPatch;
 import io.pawl.adapters.ratis.patches.replication.SlowHeartbeatPatch;
 import io.pawl.adapters.ratis.patches.snapshot.EarlyConfigurationPatch;
 import io.pawl.adapters.ratis.patches.snapshot.PartialSnapshotPatch;
+import io.pawl.adapters.ratis.patches.snapshot.PathTraversalPatch;
 import io.pawl.ports.support.WarningLimit;
 import java.io.IOException;
 import java.util.Map;
@@ -152,6 +153,7 @@ final class PatchedServer {
   private Object installSnapshot(Invocation invocation) throws IOException {
     var request = invocation.firstArgument(InstallSnapshotRequestProto.class);
     Group group = group(request.getServerRequest());
+    checkPath(request);
     CheckedSupplier<InstallSnapshotReplyProto, IOException> install =
         () ->
             group
@@ -170,6 +172,17 @@ final class PatchedServer {
         group.elections().restartTimer(request.getLeaderTerm());
       }
     }
+  }
+
+  private void checkPath(InstallSnapshotRequestProto request) throws IOException {
+    if (PathTraversalPatch.hasExpectedPath(request.getSnapshotChunk())) {
+      return;
+    }
+    if (warnings.permits("snapshot path")) {
+      LOG.warn(
+          "Refused a snapshot chunk with an invalid path. No member sends one, so check who can connect.");
+    }
+    throw new IOException("The snapshot chunk has an invalid transfer ID or file name.");
   }
 
   private Object startLeaderElection(Invocation invocation) throws IOException {

@@ -11,8 +11,8 @@ import java.util.UUID;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.storage.FileInfo;
-import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
@@ -62,19 +62,17 @@ final class SnapshotReader implements Closeable {
         || (isLast && !MD5Hash.newInstance(digest.digest()).equals(file.getFileDigest()))) {
       throw source.onChanged(file.getPath());
     }
+    TermIndexProto last = snapshot.getTermIndex().toProto();
     SnapshotChunkProto chunk =
         SnapshotChunkProto.newBuilder()
             .setRequestId(transferId)
             .setRequestIndex(index)
-            .setTermIndex(snapshot.getTermIndex().toProto())
+            .setTermIndex(last)
             .setTotalSize(file.getFileSize())
             .setDone(isLast)
             .addFileChunks(
                 FileChunkProto.newBuilder()
-                    .setFilename(
-                        RaftStorageDirectory.STATE_MACHINE_DIR_NAME
-                            + "/"
-                            + file.getPath().getFileName())
+                    .setFilename(PathTraversalPatch.fileNameOf(last))
                     .setFileDigest(ByteString.copyFrom(file.getFileDigest().getDigest()))
                     .setChunkIndex(index)
                     .setOffset(offset)
