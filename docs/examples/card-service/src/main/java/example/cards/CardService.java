@@ -69,6 +69,8 @@ public class CardService {
    */
   private static void shortenDnsCache() {
     Security.setProperty("networkaddress.cache.ttl", "1");
+    // Members that start together may look each other up before their names exist.
+    Security.setProperty("networkaddress.cache.negative.ttl", "1");
     // While DNS is down, keep using the last known addresses, for up to an hour.
     Security.setProperty("networkaddress.cache.stale.ttl", "3600");
   }
