@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a function may do, and how its call ends. In virtual time. */
@@ -71,6 +72,7 @@ final class CallsTest {
         run -> run.get(KEY),
         run -> run.scan(ALL, Direction.ASCENDING, 1),
         run -> run.count(ALL),
+        Run::countByTable,
         run -> run.put(KEY, KEY, () -> {}),
         run -> run.remove(KEY),
         run -> run.fireOnChange(new CompletableFuture<>()));
@@ -81,6 +83,7 @@ final class CallsTest {
     List<Run.Function<Object>> nesting =
         List.of(
             run -> calls.read(Calls.TIMEOUT, inner -> true),
+            run -> calls.await(() -> CompletableFuture.completedFuture(true)),
             run -> calls.runAndWait(CallMode.READ, Calls.TIMEOUT, inner -> true));
 
     for (Run.Function<Object> function : nesting) {
@@ -159,6 +162,63 @@ final class CallsTest {
     assertThatThrownBy(() -> calls.runAndWait(CallMode.READ, Calls.TIMEOUT, run -> true))
         .isInstanceOf(Fault.class)
         .hasMessageStartingWith("TRANSACTION_TIMED_OUT");
+  }
+
+  @Test
+  void a_blocking_call_throws_its_functions_error_unchanged() {
+    Error own = new AssertionError();
+
+    assertThatThrownBy(() ->
+            calls.runAndWait(
+                CallMode.READ,
+                Calls.TIMEOUT,
+                _ -> {
+                  throw own;
+                }))
+        .isSameAs(own);
+  }
+
+  @Test
+  void each_blocked_caller_gets_a_copy_of_a_shared_fault() {
+    Fault reason = StoreError.STORE_CLOSED.fault("Stopped.");
+    assertThat(calls.await(member.keys::list)).isNotNull();
+
+    calls.abort(reason);
+
+    assertThatThrownBy(() -> calls.await(member.keys::list))
+        .isNotSameAs(reason)
+        .hasMessage(reason.getMessage());
+  }
+
+  @Test
+  void the_members_are_listed_without_a_quorum_but_not_after_an_abort() {
+    ClusterCalls cluster = new ClusterCalls(calls);
+    assertThat(member.await(cluster.members()).isConfirmed()).isTrue();
+
+    member.log.hasQuorum = false;
+    assertThat(member.await(cluster.members()).isConfirmed()).isFalse();
+
+    calls.abort(StoreError.STORE_CLOSED.fault("Stopped."));
+    assertThatThrownBy(() -> member.await(cluster.members())).hasMessageContaining("STORE_CLOSED");
+  }
+
+  @Test
+  void at_the_limit_only_stale_reads_are_admitted_and_each_call_that_ends_makes_room() {
+    member.await(member.replica.consensus().catchUp());
+    // None of these can end until the test lets time pass.
+    List<CompletableFuture<?>> running = new ArrayList<>(List.of(member.keys.list()));
+    while (running.size() < Calls.MAX_CALLS) {
+      running.add(calls.read(Calls.TIMEOUT, _ -> true));
+    }
+
+    assertThat(calls.read(Calls.TIMEOUT, _ -> true).exceptionNow())
+        .hasMessageStartingWith("OVERLOADED");
+    String stale = member.await(calls.readStale(Calls.TIMEOUT, run -> get(run, "a")));
+    assertThat(stale).isEqualTo("none");
+
+    running.forEach(member::await);
+    assertThat(Stream.generate(() -> calls.read(Calls.TIMEOUT, _ -> true)).limit(Calls.MAX_CALLS))
+        .noneMatch(CompletableFuture::isCompletedExceptionally);
   }
 
   @Test
