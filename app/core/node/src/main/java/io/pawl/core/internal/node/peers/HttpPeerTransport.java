@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.peers;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
@@ -73,7 +74,7 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
     HttpRequest built;
     try {
       built =
-          HttpRequest.newBuilder(URI.create(url(address) + target(request)))
+          HttpRequest.newBuilder(uriOf(address, request))
               .method(request.route().method(), content)
               .timeout(timeout)
               .build();
@@ -90,6 +91,13 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
     // A caller that gives up must not leave a thread and a socket behind.
     var _ = result.whenComplete((body, failure) -> exchange.cancel(false));
     return result;
+  }
+
+  /** A peer chooses its own address, but must not choose what this member asks for. */
+  private URI uriOf(String address, PeerRequest request) {
+    URI uri = URI.create(url(address) + target(request));
+    checkArgument(address.equals(uri.getRawAuthority()), "The address is not HOST:PORT.");
+    return uri;
   }
 
   private static String target(PeerRequest request) {

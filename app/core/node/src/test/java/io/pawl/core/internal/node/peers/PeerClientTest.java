@@ -4,6 +4,7 @@ package io.pawl.core.internal.node.peers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.io.ByteStreams;
 import com.sun.net.httpserver.HttpServer;
@@ -17,8 +18,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class PeerClientTest {
   /** A peer's response can contain such an address. */
@@ -29,6 +35,33 @@ final class PeerClientTest {
 
     assertThat(peers.status(member)).isCompletedExceptionally();
     assertThat(peers.digest(member, 1)).isCompletedExceptionally();
+  }
+
+  /** A peer could otherwise make this member send a request of the peer's choice. */
+  @ParameterizedTest
+  @ValueSource(strings = {"/v1/snapshot#", "/v1/snapshot?ignored=", "?force=true#"})
+  void no_request_is_sent_to_an_address_with_a_path_or_a_query(String suffix) throws IOException {
+    List<URI> received = new CopyOnWriteArrayList<>();
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        request -> {
+          received.add(request.getRequestURI());
+          request.sendResponseHeaders(503, -1);
+          request.close();
+        });
+    server.start();
+    try (HttpPeerTransport transport = new HttpPeerTransport(null)) {
+      String address = "127.0.0.1:" + server.getAddress().getPort() + suffix;
+
+      Throwable failure = catchThrowable(new PeerClient(transport).keyRing(address)::join);
+
+      assertThat(received).isEmpty();
+      assertThat(failure).hasMessageContaining("HOST:PORT");
+    } finally {
+      server.stop(0);
+    }
   }
 
   @Test
