@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -192,6 +194,31 @@ final class LeadershipTest {
 
       assertThat(Deadline.join(read)).isFalse();
     }
+  }
+
+  /** It stores its new term last, and the directory may belong to another server by then. */
+  @Test
+  void closing_waits_for_a_leader_that_is_stepping_down() throws IOException {
+    CompletableFuture<Thread> steppingDown = new CompletableFuture<>();
+    try (TestLeader leader = leader(1, LONG_ELECTION_TIMEOUT)) {
+      RaftServer server = leader.division().getRaftServer();
+      FakeFollower follower = leader.follower(0);
+      follower.delayReplies();
+      var _ =
+          leader
+              .append()
+              .whenComplete((_, _) -> {
+                steppingDown.complete(Thread.currentThread());
+                await(() -> server.getLifeCycleState() == LifeCycle.State.CLOSED);
+              });
+      await(() -> follower.delayed() > 0);
+
+      follower.followAnother(1);
+      follower.sendDelayed();
+      assertThat(Deadline.join(steppingDown).getName()).endsWith("LeaderStateImpl");
+    }
+
+    assertThat(steppingDown.join().isAlive()).isFalse();
   }
 
   /** The leader cannot wait for the next entry, because clients are waiting for this one. */

@@ -229,6 +229,6 @@ final class TestLeader implements AutoCloseable {
   @Override
   public void close() throws IOException {
     followers.forEach(FakeFollower::close);
-    server.close();
+    patches.close(division);
   }
 }

@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches.runtime;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 
 /** Closes a Ratis server, and ends the threads that Ratis would leave running. */
 public final class IncompleteShutdownPatch {
+  /** Limits the wait for a thread that a hung disk has blocked. */
+  private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(5);
+
   private IncompleteShutdownPatch() {}
 
   public static void close(RaftServer.Division division) throws IOException {
@@ -17,14 +22,17 @@ public final class IncompleteShutdownPatch {
     LifeCycle lifeCycle = (LifeCycle) RatisField.SERVER_LIFE_CYCLE.get(server);
     lifeCycle.compareAndTransition(LifeCycle.State.NEW, LifeCycle.State.STARTING);
     server.close();
-    wakeLeaderThread(division);
+    stopLeaderThread(division);
   }
 
   /**
    * A leader's event thread notices that it has been stopped only after an election timeout. An
    * interrupt could fail a write to the log, so this must wait until the division is closed.
+   *
+   * <p>If the thread is stepping down, it has yet to store the new term. It must finish before the
+   * directory is used again.
    */
-  private static void wakeLeaderThread(RaftServer.Division division) {
+  private static void stopLeaderThread(RaftServer.Division division) {
     String name = division.getMemberId() + "-LeaderStateImpl";
     // The group also has threads of shared pools, if one of the division's threads started them.
     ThreadGroup group = division.getThreadGroup();
@@ -32,6 +40,9 @@ public final class IncompleteShutdownPatch {
     int count = group.enumerate(threads);
     Arrays.stream(threads, 0, count)
         .filter(thread -> thread.getName().equals(name))
-        .forEach(Thread::interrupt);
+        .forEach(thread -> {
+          thread.interrupt();
+          Uninterruptibles.joinUninterruptibly(thread, JOIN_TIMEOUT);
+        });
   }
 }
