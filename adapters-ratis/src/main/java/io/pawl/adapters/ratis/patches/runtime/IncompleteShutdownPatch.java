@@ -29,7 +29,7 @@ public final class IncompleteShutdownPatch {
    * A leader's event thread notices that it has been stopped only after an election timeout. An
    * interrupt could fail a write to the log, so this must wait until the division is closed.
    *
-   * <p>If the thread is stepping down, it has yet to store the new term. It must finish before the
+   * <p>If the thread is stepping down, it may still be writing the new term. It must end before the
    * directory is used again.
    */
   private static void stopLeaderThread(RaftServer.Division division) {
