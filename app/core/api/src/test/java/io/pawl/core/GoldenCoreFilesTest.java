@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.replica.GoldenStates;
-import io.pawl.domain.machine.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +31,7 @@ final class GoldenCoreFilesTest {
   }
 
   static Stream<GoldenCoreFiles> restorableVersions() {
-    return IntStream.rangeClosed(VERSION_OF_PAWL_5_1, ClusterVersion.SUPPORTED.value())
+    return IntStream.rangeClosed(VERSION_OF_PAWL_5_1, GoldenStates.FROZEN.value())
         .mapToObj(GoldenCoreFiles::of);
   }
 
@@ -71,7 +70,6 @@ final class GoldenCoreFilesTest {
     String id = empty.store("rocksdb").restore(golden.backup());
 
     try (Node node = empty.database(id).start()) {
-
       join(node.database().run(GoldenCoreFiles::assertHasRows));
     }
   }
