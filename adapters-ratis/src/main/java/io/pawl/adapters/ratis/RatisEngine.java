@@ -8,6 +8,7 @@ import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.LogFiles;
+import io.pawl.ports.log.LogSettings;
 import io.pawl.ports.log.RunningLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ public final class RatisEngine implements LogEngine {
 
   @Override
   public RunningLog start(
-      Settings settings, Applier applier, LogCipher cipher, Consumer<Fault> halt) {
+      LogSettings settings, Applier applier, LogCipher cipher, Consumer<Fault> halt) {
     check();
     return RatisLog.start(settings, applier, cipher, halt);
   }

@@ -8,7 +8,7 @@ import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.disk.LogInspection;
 import io.pawl.adapters.ratis.patches.RatisPatches;
 import io.pawl.adapters.ratis.timing.Timeouts;
-import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogSettings;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
@@ -29,7 +29,7 @@ final class RatisProperties {
 
   private RatisProperties() {}
 
-  static RaftProperties of(LogEngine.Settings settings) {
+  static RaftProperties of(LogSettings settings) {
     RaftProperties properties = new RaftProperties();
     RaftServerConfigKeys.setStorageDir(properties, List.of(settings.files().directory().toFile()));
     settings.bind().ifPresent(address -> listenOn(properties, address));
@@ -124,7 +124,7 @@ final class RatisProperties {
     // large entries call for one sooner.
     RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(
         properties,
-        snapshotEvery == LogEngine.Settings.AUTOMATIC_SNAPSHOTS
+        snapshotEvery == LogSettings.AUTOMATIC_SNAPSHOTS
             ? SNAPSHOT_CHECK_EVERY
             : Math.min(snapshotEvery, SNAPSHOT_CHECK_EVERY));
     // A final snapshot would only delay shutdown, since the entries are in the log.

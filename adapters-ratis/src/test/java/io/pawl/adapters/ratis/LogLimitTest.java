@@ -9,7 +9,7 @@ import io.pawl.adapters.ratis.snapshot.SnapshotDirectory;
 import io.pawl.adapters.ratis.snapshot.Snapshotter;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Applier;
-import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogSettings;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -31,7 +31,7 @@ final class LogLimitTest {
   @CsvSource({"1, 32", "100, 100", "1000, 256", "4000, 1000"})
   void a_snapshot_is_due_when_the_log_outgrows_the_last_one(long snapshotMib, int limitMib)
       throws IOException {
-    LogEngine.Settings settings = new TestCluster(directory, 1).settings("n1", null);
+    LogSettings settings = new TestCluster(directory, 1).settings("n1", null);
     SnapshotDirectory snapshots = new SnapshotDirectory(StoredLog.of(settings.files()).directory());
     try (Snapshotter snapshotter =
         new Snapshotter(settings, new MemoryApplier(), snapshots, recently -> Long.MAX_VALUE)) {
@@ -47,7 +47,7 @@ final class LogLimitTest {
   @Test
   void by_default_a_snapshot_is_not_due_after_a_few_entries() {
     TestCluster cluster = new TestCluster(directory, 1);
-    cluster.setSnapshotEvery(LogEngine.Settings.AUTOMATIC_SNAPSHOTS);
+    cluster.setSnapshotEvery(LogSettings.AUTOMATIC_SNAPSHOTS);
     try (cluster) {
       cluster.start("n1");
       cluster.append(1);
@@ -61,7 +61,7 @@ final class LogLimitTest {
   @Test
   void the_entries_that_a_leader_keeps_for_a_slow_follower_must_fit_in_its_heap()
       throws IOException {
-    LogEngine.Settings settings = new TestCluster(directory, 1).settings("n1", null);
+    LogSettings settings = new TestCluster(directory, 1).settings("n1", null);
     SnapshotDirectory snapshots = new SnapshotDirectory(StoredLog.of(settings.files()).directory());
     Files.createDirectories(snapshots.path());
     MemoryApplier applier = new MemoryApplier();

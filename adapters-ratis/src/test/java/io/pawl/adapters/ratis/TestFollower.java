@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.patches.RatisPatches;
-import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +43,7 @@ final class TestFollower implements AutoCloseable {
       boolean isMember)
       throws IOException {
     TestCluster cluster = new TestCluster(directory, 3);
-    LogEngine.Settings settings = cluster.settings("n2", null);
+    LogSettings settings = cluster.settings("n2", null);
     RaftProperties properties = RatisProperties.of(settings);
     Parameters parameters = TestLeader.parameters(new RatisPatches(settings));
     disableElections(properties);

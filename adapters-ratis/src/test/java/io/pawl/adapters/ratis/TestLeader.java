@@ -10,13 +10,12 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
-import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogSettings;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,17 +70,11 @@ final class TestLeader implements AutoCloseable {
       BiConsumer<RaftProperties, Parameters> overrides)
       throws IOException {
     Member leader = new Member("n0-1", TestCluster.HOST + ":" + TestCluster.freePort(), "http");
-    LogEngine.Settings settings =
-        new LogEngine.Settings(
-            leader,
-            Optional.of(HostAndPort.fromString(leader.address())),
-            true,
-            new OfflineLog(directory, TestCluster.CLUSTER),
-            1,
-            Optional::empty,
-            null,
-            proposal -> Optional.empty(),
-            InstantSource.system());
+    LogSettings settings =
+        LogSettings.builder(leader, new OfflineLog(directory, TestCluster.CLUSTER))
+            .bind(HostAndPort.fromString(leader.address()))
+            .snapshotEvery(1)
+            .build();
     List<RaftPeer> members = new ArrayList<>(List.of(RaftPeers.peer(leader)));
     for (int i = 0; i < followerCount; i++) {
       members.add(register(new FakeFollower(TestCluster.HOST)));

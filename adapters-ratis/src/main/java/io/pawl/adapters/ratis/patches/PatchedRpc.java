@@ -10,12 +10,11 @@ import io.pawl.adapters.ratis.patches.transport.UnsafeTrailerPatch;
 import io.pawl.adapters.ratis.transport.ExpiringTls;
 import io.pawl.adapters.ratis.transport.MemberTls;
 import io.pawl.adapters.ratis.transport.NetworkThreads;
-import java.time.InstantSource;
+import io.pawl.ports.log.LogSettings;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -27,7 +26,6 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Installs the patches of Ratis' RPCs. A custom RPC type is the only way to replace Ratis' log
@@ -44,15 +42,12 @@ public final class PatchedRpc implements RpcType {
    * The dependencies of the patches, which reach them through Ratis' {@link Parameters}.
    *
    * @param notReadyReason the reason why this member cannot lead, or empty if it can
-   * @param tls must trust only member certificates; null disables TLS
-   * @param clock used to detect that the certificate of an open connection has expired
    * @param services registers additional gRPC services on the member port
    */
   record Dependencies(
       StaleReadPatch confirmation,
       Supplier<Optional<String>> notReadyReason,
-      @Nullable SSLContext tls,
-      InstantSource clock,
+      Optional<LogSettings.Tls> tls,
       NetworkThreads threads,
       Consumer<NettyServerBuilder> services) {
 
@@ -84,12 +79,15 @@ public final class PatchedRpc implements RpcType {
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
-      SSLContext tls = dependencies.tls();
       PatchedServer patched = new PatchedServer(server);
       GrpcServicesImpl.Builder builder =
           GrpcServicesImpl.newBuilder()
               .setServer(patched.proxy())
-              .setServerSslContextForClient(tls == null ? null : MemberTls.clientContext(tls))
+              .setServerSslContextForClient(
+                  dependencies
+                      .tls()
+                      .map(tls -> MemberTls.clientContext(tls.context()))
+                      .orElse(null))
               .setCustomizer((netty, types) -> customize(netty));
       GrpcServicesImpl services = builder.build();
       // Set the event loops after build(). Ratis then uses them for each new channel, but does not
@@ -101,10 +99,10 @@ public final class PatchedRpc implements RpcType {
     }
 
     private NettyServerBuilder customize(NettyServerBuilder builder) {
-      SSLContext tls = dependencies.tls();
-      if (tls != null) {
+      if (dependencies.tls().isPresent()) {
+        LogSettings.Tls tls = dependencies.tls().get();
         builder.protocolNegotiator(
-            new ExpiringTls(MemberTls.serverContext(tls), dependencies.clock()));
+            new ExpiringTls(MemberTls.serverContext(tls.context()), tls.clock()));
       }
       dependencies.threads().configure(builder);
       dependencies.services().accept(builder);

@@ -26,7 +26,7 @@ import io.pawl.adapters.ratis.patches.updater.RedeliveryPatch;
 import io.pawl.adapters.ratis.replication.Followers;
 import io.pawl.adapters.ratis.transport.NetworkThreads;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogSettings;
 import io.pawl.ports.support.FileIdentity;
 import java.io.IOException;
 import java.util.Optional;
@@ -52,12 +52,12 @@ import org.jspecify.annotations.Nullable;
  * <p>An instance patches one member's server. The static methods need no state of their own.
  */
 public final class RatisPatches {
-  private final LogEngine.Settings settings;
+  private final LogSettings settings;
   private final DeadThreadPatch threads;
   private final StaleReadPatch reads = new StaleReadPatch();
   private final BlockedStatusPatch status = new BlockedStatusPatch();
 
-  public RatisPatches(LogEngine.Settings settings) {
+  public RatisPatches(LogSettings settings) {
     this.settings = settings;
     this.threads = new DeadThreadPatch(settings.self().id());
   }
@@ -101,8 +101,7 @@ public final class RatisPatches {
       NetworkThreads network,
       Consumer<NettyServerBuilder> services,
       Supplier<Optional<String>> notReadyReason) {
-    return new PatchedRpc.Dependencies(
-            reads, notReadyReason, settings.tls(), settings.clock(), network, services)
+    return new PatchedRpc.Dependencies(reads, notReadyReason, settings.tls(), network, services)
         .parameters();
   }
 

@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis.snapshot;
 
 import com.google.common.primitives.Longs;
-import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogSettings;
 
 /**
  * How much log may accumulate before the next snapshot is due. Both limits grow in proportion to a
@@ -30,14 +30,14 @@ record LogLimit(long bytes, long entries) {
   /**
    * Returns the limits that follow a snapshot.
    *
-   * @param snapshotEvery see {@link LogEngine.Settings}
+   * @param snapshotEvery see {@link LogSettings}
    */
   static LogLimit after(long snapshotBytes, long snapshotEvery, long heapBytes) {
     long bytes =
         Math.max(
             Longs.constrainToRange(snapshotBytes, MIN_BYTES, CHEAP_BYTES),
             snapshotBytes / SNAPSHOT_BYTES_PER_LOG_BYTE);
-    if (snapshotEvery != LogEngine.Settings.AUTOMATIC_SNAPSHOTS) {
+    if (snapshotEvery != LogSettings.AUTOMATIC_SNAPSHOTS) {
       return new LogLimit(bytes, snapshotEvery);
     }
     long entries =

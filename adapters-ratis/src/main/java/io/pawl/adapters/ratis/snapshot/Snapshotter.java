@@ -8,7 +8,7 @@ import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Applier;
-import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogSettings;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
 import java.io.IOException;
@@ -76,7 +76,7 @@ public final class Snapshotter implements AutoCloseable {
       CompletableFuture.failedFuture(new IllegalStateException("No snapshot has been started."));
 
   public Snapshotter(
-      LogEngine.Settings settings,
+      LogSettings settings,
       Applier applier,
       SnapshotDirectory directory,
       ToLongFunction<Duration> lowestMatchIndex) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.snapshot;
 
-import static io.pawl.ports.log.LogEngine.Settings.AUTOMATIC_SNAPSHOTS;
+import static io.pawl.ports.log.LogSettings.AUTOMATIC_SNAPSHOTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;

@@ -31,7 +31,7 @@ import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.State;
-import io.pawl.ports.log.LogEngine;
+import io.pawl.ports.log.LogSettings;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.support.Halts;
@@ -196,18 +196,17 @@ public final class MemberAssembly {
       Replica.LogContext context,
       Admission admission,
       Consumer<Fault> fail) {
-    LogEngine.Settings logSettings =
-        new LogEngine.Settings(
-            settings.self(identity.id()),
-            settings.raftBind(),
-            context.bootstraps(),
-            directory.logOf(identity),
-            settings.limits().snapshotEvery(),
-            () -> status.shutdown().map(ReadinessProblem::message).or(context.notReadyReason()),
-            credentials.map(it -> it.members().context()).orElse(null),
-            proposal -> admission.admit(proposal, context.stored()),
-            dependencies.wallClock());
-    return dependencies.log().start(logSettings, context.applier(), context.cipher(), fail);
+    Member self = settings.self(identity.id());
+    LogSettings.Builder log =
+        LogSettings.builder(self, directory.logOf(identity))
+            .initialMembers(context.bootstraps() ? List.of(self) : List.of())
+            .snapshotEvery(settings.limits().snapshotEvery())
+            .notReadyReason(
+                () -> status.shutdown().map(ReadinessProblem::message).or(context.notReadyReason()))
+            .admission(proposal -> admission.admit(proposal, context.stored()));
+    settings.raftBind().ifPresent(log::bind);
+    credentials.ifPresent(it -> log.tls(it.members().context(), dependencies.wallClock()));
+    return dependencies.log().start(log.build(), context.applier(), context.cipher(), fail);
   }
 
   /**
