@@ -10,6 +10,7 @@ import io.pawl.ports.log.LogEngine;
 import io.pawl.ports.log.LogFiles;
 import io.pawl.ports.log.LogSettings;
 import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.log.Snapshots;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -38,8 +39,12 @@ public final class RatisEngine implements LogEngine {
 
   @Override
   public RunningLog start(
-      LogSettings settings, Applier applier, LogCipher cipher, Consumer<Fault> halt) {
+      LogSettings settings,
+      Applier applier,
+      Snapshots snapshots,
+      LogCipher cipher,
+      Consumer<Fault> halt) {
     check();
-    return RatisLog.start(settings, applier, cipher, halt);
+    return RatisLog.start(settings, applier, snapshots, cipher, halt);
   }
 }

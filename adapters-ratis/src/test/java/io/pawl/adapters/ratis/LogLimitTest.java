@@ -33,8 +33,9 @@ final class LogLimitTest {
       throws IOException {
     LogSettings settings = new TestCluster(directory, 1).settings("n1", null);
     SnapshotDirectory snapshots = new SnapshotDirectory(StoredLog.of(settings.files()).directory());
+    MemoryApplier applier = new MemoryApplier();
     try (Snapshotter snapshotter =
-        new Snapshotter(settings, new MemoryApplier(), snapshots, recently -> Long.MAX_VALUE)) {
+        new Snapshotter(settings, applier, applier, snapshots, recently -> Long.MAX_VALUE)) {
       snapshotter.report(sparseSnapshot(snapshotMib << 20));
 
       snapshotter.onEntryApplied((limitMib << 20) - 1);
@@ -66,7 +67,8 @@ final class LogLimitTest {
     Files.createDirectories(snapshots.path());
     MemoryApplier applier = new MemoryApplier();
     var _ = applier.apply(new Applier.Entry(new LogPosition(1, 5), List.of()));
-    try (Snapshotter snapshotter = new Snapshotter(settings, applier, snapshots, recently -> 0)) {
+    try (Snapshotter snapshotter =
+        new Snapshotter(settings, applier, applier, snapshots, recently -> 0)) {
       long written = snapshotter.write().index();
 
       assertThat(snapshotter.poll(10_000)).isNegative();

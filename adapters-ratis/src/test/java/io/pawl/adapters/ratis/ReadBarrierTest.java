@@ -150,6 +150,7 @@ final class ReadBarrierTest {
     return new LogStateMachine(
         new TestCluster(directory, 1).settings("n1", null),
         applier,
+        applier,
         new FakeCipher(),
         new StaleReadPatch(),
         halt -> {});

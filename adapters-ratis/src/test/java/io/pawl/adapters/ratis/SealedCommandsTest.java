@@ -139,7 +139,7 @@ final class SealedCommandsTest {
       cluster.stop("n1");
       MemoryApplier rebuilt = new MemoryApplier();
 
-      cluster.files("n1").replay(rebuilt, cipher);
+      cluster.files("n1").replay(rebuilt, rebuilt, cipher);
 
       assertThat(rebuilt.proposals()).containsExactly(1L);
     }

@@ -74,6 +74,7 @@ final class TestLeader implements AutoCloseable {
         LogSettings.builder(leader, new OfflineLog(directory, TestCluster.CLUSTER))
             .bind(HostAndPort.fromString(leader.address()))
             .snapshotEvery(1)
+            .clusterVersion(() -> applier.clusterVersion())
             .build();
     List<RaftPeer> members = new ArrayList<>(List.of(RaftPeers.peer(leader)));
     for (int i = 0; i < followerCount; i++) {
@@ -98,7 +99,7 @@ final class TestLeader implements AutoCloseable {
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachine(
                     new LogStateMachine(
-                        settings, applier, new FakeCipher(), patches.followers(), _ -> {}))
+                        settings, applier, applier, new FakeCipher(), patches.followers(), _ -> {}))
                 .setGroup(RaftGroup.valueOf(TestCluster.GROUP, members))
                 .build();
     server = newServer.get();
@@ -168,7 +169,11 @@ final class TestLeader implements AutoCloseable {
   /** Proposes a command the way a member does. */
   CompletableFuture<Result> propose(Command command) {
     return new LocalLeader(
-            division, patches.followers(), new FakeCipher(), admitted -> Optional.empty(), applier)
+            division,
+            patches.followers(),
+            new FakeCipher(),
+            admitted -> Optional.empty(),
+            applier::clusterVersion)
         .propose(new Proposal(new RequestId(0, 0, CallId.getAndIncrement()), command));
   }
 

@@ -167,7 +167,7 @@ final class TornLogTest {
 
     assertThatThrownBy(() ->
             new OfflineLog(cluster.directory("n1"), TestCluster.CLUSTER)
-                .replay(store, cluster.cipher("n1")))
+                .replay(store, store, cluster.cipher("n1")))
         .hasMessageContaining("Entry " + ends.size() + " is corrupt or missing");
   }
 

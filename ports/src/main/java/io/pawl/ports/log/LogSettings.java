@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
 import java.time.InstantSource;
@@ -26,7 +27,8 @@ public record LogSettings(
     Optional<Tls> tls,
     long snapshotEvery,
     Supplier<Optional<String>> notReadyReason,
-    Function<Proposal, Optional<Result>> admission) {
+    Function<Proposal, Optional<Result>> admission,
+    Supplier<ClusterVersion> clusterVersion) {
 
   /** Lets the number of entries between snapshots grow with the size of the state. */
   public static final long AUTOMATIC_SNAPSHOTS = 0;
@@ -58,6 +60,7 @@ public record LogSettings(
     private long snapshotEvery = AUTOMATIC_SNAPSHOTS;
     private Supplier<Optional<String>> notReadyReason = Optional::empty;
     private Function<Proposal, Optional<Result>> admission = _ -> Optional.empty();
+    private Supplier<ClusterVersion> clusterVersion = () -> ClusterVersion.INITIAL;
 
     private Builder(Member self, LogFiles files) {
       this.self = self;
@@ -117,9 +120,29 @@ public record LogSettings(
       return this;
     }
 
+    /**
+     * Supplies the cluster version of the applied state, without blocking. The log admits no node
+     * that lacks support for that version. Once the version is past {@link ClusterVersion#INITIAL},
+     * the log also gives each entry a {@linkplain Applier.Entry#lineage lineage}, with which it
+     * detects a fork of its history. By default, it does neither.
+     */
+    @CanIgnoreReturnValue
+    public Builder clusterVersion(Supplier<ClusterVersion> version) {
+      clusterVersion = version;
+      return this;
+    }
+
     public LogSettings build() {
       return new LogSettings(
-          self, files, bind, initialMembers, tls, snapshotEvery, notReadyReason, admission);
+          self,
+          files,
+          bind,
+          initialMembers,
+          tls,
+          snapshotEvery,
+          notReadyReason,
+          admission,
+          clusterVersion);
     }
   }
 }

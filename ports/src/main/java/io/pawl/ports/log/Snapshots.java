@@ -9,12 +9,17 @@ import java.util.function.LongConsumer;
 
 /**
  * Copies a member's state to and from a file, which can replace the log entries that produced the
- * state.
+ * state. The log uses snapshots to stay short, and to bring a lagging member up to date.
+ *
+ * <p>The file must be authenticated, and also encrypted if the state holds a secret.
+ *
+ * <p>{@link #writeSnapshot} may run concurrently with {@link Applier#apply}. {@link #readSnapshot}
+ * runs concurrently with neither.
  */
 public interface Snapshots {
   /**
-   * Writes a consistent, encrypted snapshot of the entire state to a new file, without blocking new
-   * entries. Both the file and the store are durable when this method returns.
+   * Writes a consistent snapshot of the entire state to a new file, without blocking new entries.
+   * Both the file and the store are durable when this method returns.
    *
    * @return the position of the last entry in the snapshot. The log may be purged up to it
    */
@@ -50,11 +55,14 @@ public interface Snapshots {
   AppliedEntry verifySnapshot(Path file, LongConsumer progress);
 
   /**
-   * Like {@link #verifySnapshot}, but reads and authenticates only the start of the file. The rest
-   * may be damaged or forged.
+   * Like {@link #verifySnapshot}, but need only read and authenticate the start of the file. The
+   * rest may be damaged or forged. Override this if a snapshot is too large to read at every
+   * startup.
    */
-  AppliedEntry peekSnapshot(Path file);
+  default AppliedEntry peekSnapshot(Path file) {
+    return verifySnapshot(file, _ -> {});
+  }
 
-  /** Returns the key that a snapshot claims to be encrypted under. Reads only its header. */
+  /** Returns the key that a snapshot claims to be protected by, without authenticating it. */
   DekId keyOfSnapshot(Path file);
 }

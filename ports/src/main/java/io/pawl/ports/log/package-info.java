@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The ports around consensus. A {@link io.pawl.ports.log.LogEngine} starts a member's log, which
- * drives an {@link io.pawl.ports.log.Applier}.
+ * drives an {@link io.pawl.ports.log.Applier}, and compacts itself with {@link
+ * io.pawl.ports.log.Snapshots}.
  */
 @Internal
 @NullMarked

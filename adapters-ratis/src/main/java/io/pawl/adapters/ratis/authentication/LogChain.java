@@ -33,6 +33,7 @@ public final class LogChain {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private final Applier applier;
+  private final Supplier<ClusterVersion> clusterVersion;
   private final Supplier<RaftServer.Division> division;
 
   /** The lineage of each configuration that this member has found on its disk, or received. */
@@ -50,8 +51,12 @@ public final class LogChain {
     }
   }
 
-  public LogChain(Applier applier, Supplier<RaftServer.Division> division) {
+  public LogChain(
+      Applier applier,
+      Supplier<ClusterVersion> clusterVersion,
+      Supplier<RaftServer.Division> division) {
     this.applier = applier;
+    this.clusterVersion = clusterVersion;
     this.division = division;
   }
 
@@ -64,7 +69,7 @@ public final class LogChain {
   /** Returns the link for the next entry with proposals. The caller holds the server's lock. */
   public Link next() throws IOException {
     Link tip = tip();
-    if (!tip.isAbsent() || applier.clusterVersion().equals(ClusterVersion.INITIAL)) {
+    if (!tip.isAbsent() || clusterVersion.get().equals(ClusterVersion.INITIAL)) {
       return tip;
     }
     // The first link contains the digest of the state just before its entry. That digest is unknown

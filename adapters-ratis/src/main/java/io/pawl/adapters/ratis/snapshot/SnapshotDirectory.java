@@ -284,7 +284,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
    * Installs a snapshot, and checks it against its file name, which is not authenticated. Ratis
    * trusts the name, and would skip the entries between the two positions.
    *
-   * @param installation the applier's method that reads the snapshot
+   * @param installation reads the snapshot into the applier's state
    */
   public static void install(Path file, Applier applier, Consumer<Path> installation) {
     long index = positionOf(file).getIndex();

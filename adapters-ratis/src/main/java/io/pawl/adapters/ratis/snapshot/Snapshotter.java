@@ -9,6 +9,7 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.log.LogSettings;
+import io.pawl.ports.log.Snapshots;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
 import java.io.IOException;
@@ -47,6 +48,7 @@ public final class Snapshotter implements AutoCloseable {
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
   private final Applier applier;
+  private final Snapshots snapshots;
   private final ToLongFunction<Duration> lowestMatchIndex;
   private final SnapshotDirectory directory;
   private final StoredLog storedLog;
@@ -78,9 +80,11 @@ public final class Snapshotter implements AutoCloseable {
   public Snapshotter(
       LogSettings settings,
       Applier applier,
+      Snapshots snapshots,
       SnapshotDirectory directory,
       ToLongFunction<Duration> lowestMatchIndex) {
     this.applier = applier;
+    this.snapshots = snapshots;
     this.lowestMatchIndex = lowestMatchIndex;
     this.directory = directory;
     this.storedLog = StoredLog.of(settings.files());
@@ -319,7 +323,7 @@ public final class Snapshotter implements AutoCloseable {
       try {
         directory.deleteOldSnapshots();
         long covered = bytesAfterSnapshot.get();
-        LogPosition position = applier.writeSnapshot(tempFile);
+        LogPosition position = snapshots.writeSnapshot(tempFile);
         directory.publish(tempFile, position);
         bytesAfterSnapshot.addAndGet(-covered);
         return position;
@@ -334,7 +338,7 @@ public final class Snapshotter implements AutoCloseable {
   /** Replaces the state with a snapshot, after waiting for any snapshot in progress. */
   public void read(Path snapshot) {
     synchronized (snapshotLock) {
-      SnapshotDirectory.install(snapshot, applier, applier::readSnapshot);
+      SnapshotDirectory.install(snapshot, applier, snapshots::readSnapshot);
     }
   }
 

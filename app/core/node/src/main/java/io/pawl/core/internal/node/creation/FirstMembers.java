@@ -155,7 +155,7 @@ public record FirstMembers(
       boolean isComplete = true;
       RaftCipher cipher = RaftCipher.of(keys, new State(replayed));
       try {
-        directory.logOf(member).replay(replay, cipher);
+        directory.logOf(member).replay(replay, /* snapshots= */ replay, cipher);
       } catch (Fault fault) {
         if (!force || !Damage.isDamage(fault) || replay.applied().index() == 0) {
           throw fault;

@@ -201,12 +201,15 @@ public final class MemberAssembly {
         LogSettings.builder(self, directory.logOf(identity))
             .initialMembers(context.bootstraps() ? List.of(self) : List.of())
             .snapshotEvery(settings.limits().snapshotEvery())
+            .clusterVersion(context.clusterVersion())
             .notReadyReason(
                 () -> status.shutdown().map(ReadinessProblem::message).or(context.notReadyReason()))
             .admission(proposal -> admission.admit(proposal, context.stored()));
     settings.raftBind().ifPresent(log::bind);
     credentials.ifPresent(it -> log.tls(it.members().context(), dependencies.wallClock()));
-    return dependencies.log().start(log.build(), context.applier(), context.cipher(), fail);
+    return dependencies
+        .log()
+        .start(log.build(), context.applier(), context.snapshots(), context.cipher(), fail);
   }
 
   /**
