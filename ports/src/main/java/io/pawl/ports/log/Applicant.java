@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.log;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.ClusterVersion;
@@ -20,6 +22,8 @@ import java.util.Optional;
 public record Applicant(
     Member member, ClusterVersion supported, boolean wasMember, List<String> predecessors) {
   public Applicant {
+    checkArgument(
+        !member.httpAddress().isEmpty(), "Member %s needs an HTTP address to join.", member.id());
     predecessors = List.copyOf(predecessors);
   }
 

@@ -8,20 +8,23 @@ import io.pawl.domain.registry.NodeName;
 /**
  * A cluster member and its addresses.
  *
- * @param id the node name plus a random suffix that is unique to the data directory, such as {@code
- *     n1-5f2a9c41}
+ * @param id a name and a suffix, which together are unique. In the library, that is the node's name
+ *     and a random number that belongs to its data directory, such as {@code n1-5f2a9c41}
  * @param address the Raft address, as {@code HOST:PORT}
- * @param httpAddress the address for HTTP requests from members and operators, as {@code HOST:PORT}
+ * @param httpAddress the address for HTTP requests from members and operators, as {@code
+ *     HOST:PORT}, or empty if the member serves none. The log only replicates it
  */
 public record Member(String id, String address, String httpAddress) {
   private static final char SEPARATOR = '-';
 
   public Member {
     checkArgument(id.lastIndexOf(SEPARATOR) > 0, "Invalid member id '%s'.", id);
-    checkArgument(
-        !address.isEmpty() && !httpAddress.isEmpty(),
-        "Member %s must have a Raft address and an HTTP address.",
-        id);
+    checkArgument(!address.isEmpty(), "Member %s must have a Raft address.", id);
+  }
+
+  /** Creates a member that serves no HTTP requests. */
+  public Member(String id, String address) {
+    this(id, address, "");
   }
 
   /** Returns the member id for a node with a new data directory. */
