@@ -11,5 +11,10 @@ package io.pawl.domain.machine;
  */
 public record AppliedEntry(LogPosition position, long digest, long lineage) {
   /** The value for a state that has applied no entry. */
-  public static final AppliedEntry NONE = new AppliedEntry(new LogPosition(0, 0), 0, 0);
+  public static final AppliedEntry NONE = new AppliedEntry(new LogPosition(0, 0));
+
+  /** Describes a state that keeps no digest, and whose log assigns no lineage. */
+  public AppliedEntry(LogPosition position) {
+    this(position, 0, 0);
+  }
 }

@@ -6,19 +6,19 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Opcode;
-import io.pawl.domain.machine.Refusal;
-import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.registry.RegistrationOutcome.Acceptance;
 import io.pawl.domain.registry.RegistrationOutcome.Accepted;
-import io.pawl.domain.registry.RegistrationOutcome.Denied;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.Optional;
 
 /**
- * The command with which a writer registers an epoch, before it encrypts anything under a key. It
- * reads the writer's row, lets the {@link WriterRegistry} decide, and writes the row back.
+ * The command with which a writer registers an epoch, before it encrypts anything under a key.
+ *
+ * <p>{@link #decide} is how the library's state machine applies it: it reads the writer's row, lets
+ * the {@link WriterRegistry} decide, and writes the row back. The application in {@code
+ * app/registry} has no state machine, and takes those steps in its applier.
  *
  * <pre>
  * 03 register   version u8 = 2 | writer
@@ -29,36 +29,15 @@ public record Register(Registration registration) implements Command {
   public StoredResult decide(CommandTransaction tx) {
     Optional<KeyRing> ring = KeyRing.storedIn(tx);
     if (ring.isEmpty() || !ring.get().acceptsWriters(registration.dek())) {
-      return unknownKey();
+      return RegistrationResults.unknownKey(registration);
     }
 
     Optional<WriterRow> stored = WriterTable.get(tx, registration.rowKey());
     RegistrationOutcome outcome = WriterRegistry.decide(stored, registration);
-    if (outcome instanceof Denied refused) {
-      return refusal(refused);
-    }
-
-    Accepted accepted = (Accepted) outcome;
-    if (accepted.acceptance() != Acceptance.REPLAYED) {
+    if (outcome instanceof Accepted accepted && accepted.acceptance() != Acceptance.REPLAYED) {
       WriterTable.put(tx, registration.rowKey(), accepted.row());
     }
-    return RegistrationResults.of(tx.newRevision(), accepted);
-  }
-
-  private Refusal unknownKey() {
-    return Refusal.of(
-        RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), registration.dek().value());
-  }
-
-  /** A refusal stores a code and numbers, from which each member formats the error message. */
-  private Refusal refusal(Denied refused) {
-    return Refusal.of(
-        refused.code(),
-        registration.node().bits(),
-        registration.dek().value(),
-        registration.epoch().value(),
-        refused.row().owner().bits(),
-        refused.row().lastEpoch().value());
+    return RegistrationResults.of(tx.newRevision(), registration, outcome);
   }
 
   @Override

@@ -1,19 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.registry;
 
+import io.pawl.domain.machine.Refusal;
+import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Rows;
+import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.registry.RegistrationOutcome.Accepted;
+import io.pawl.domain.registry.RegistrationOutcome.Denied;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 
-/** Encodes an accepted registration in its command's stored result. */
+/** Turns the outcome of a registration into the result that its writer receives, and back. */
 public final class RegistrationResults {
   private static final int INSERTED = 3;
   private static final int ADVANCED = 4;
   private static final int REPLAYED = 5;
 
   private RegistrationResults() {}
+
+  /**
+   * Returns {@code Done} if the writer may use its epoch, and a refusal otherwise.
+   *
+   * @param revision when the registration was decided
+   */
+  public static StoredResult of(
+      long revision, Registration registration, RegistrationOutcome outcome) {
+    return switch (outcome) {
+      case Accepted accepted -> of(revision, accepted);
+      case Denied denied -> refusal(registration, denied);
+    };
+  }
 
   public static Result.Done of(long revision, Accepted outcome) {
     int kind =
@@ -24,6 +41,23 @@ public final class RegistrationResults {
         };
     Bytes row = StoredRowCodec.encodeValue(outcome.row());
     return new Result.Done(revision, Optional.of(new Result.RegisteredWriter(kind, row)));
+  }
+
+  /** A refusal has a code and numbers, from which each member formats the error message. */
+  private static Refusal refusal(Registration registration, Denied outcome) {
+    return Refusal.of(
+        outcome.code(),
+        registration.node().bits(),
+        registration.dek().value(),
+        registration.epoch().value(),
+        outcome.row().owner().bits(),
+        outcome.row().lastEpoch().value());
+  }
+
+  /** Refuses a registration under a key that has no writers. */
+  public static Refusal unknownKey(Registration registration) {
+    return Refusal.of(
+        RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), registration.dek().value());
   }
 
   /** The inverse of {@link #of}, for the result of a {@link Register}. */
