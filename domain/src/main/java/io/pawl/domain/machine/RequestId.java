@@ -20,6 +20,11 @@ public record RequestId(long seenRevision, long high, long low) {
     checkArgument(seenRevision >= 0, "Negative revision %s.", seenRevision);
   }
 
+  /** Creates an id that names no revision, for an applier that retains no results. */
+  public RequestId(long high, long low) {
+    this(0, high, low);
+  }
+
   public static RequestId read(ByteReader in) {
     return new RequestId(in.u64("seen"), in.u64("digest"), in.u64("digest"));
   }

@@ -1,15 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.registry;
 
+import static io.pawl.domain.fault.CoreError.EPOCH_ROLLBACK;
+import static io.pawl.domain.fault.CoreError.SLOT_TAKEN;
+import static io.pawl.domain.fault.CoreError.WRITER_CLONED;
+
 import io.pawl.domain.machine.Refusal;
 import io.pawl.domain.machine.RefusalCode;
 import io.pawl.domain.machine.Result;
+import io.pawl.domain.machine.Result.Refused;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.registry.RegistrationOutcome.Accepted;
+import io.pawl.domain.registry.RegistrationOutcome.Cloned;
 import io.pawl.domain.registry.RegistrationOutcome.Denied;
+import io.pawl.domain.registry.RegistrationOutcome.EpochRollback;
+import io.pawl.domain.registry.RegistrationOutcome.SlotCollision;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Turns the outcome of a registration into the result that its writer receives, and back. */
 public final class RegistrationResults {
@@ -60,7 +69,23 @@ public final class RegistrationResults {
         RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), registration.dek().value());
   }
 
-  /** The inverse of {@link #of}, for the result of a {@link Register}. */
+  /**
+   * The inverse of {@link #of}, for the result of a {@link Register}.
+   *
+   * @param currentRow reads the slot's row, which a refusal does not carry
+   * @throws io.pawl.domain.fault.Fault if the result is not a decision of the registry's dispatch
+   */
+  public static RegistrationOutcome outcomeOf(Result result, Supplier<WriterRow> currentRow) {
+    return switch (result) {
+      case Refused refused when refused.sentinel() == EPOCH_ROLLBACK ->
+          new EpochRollback(currentRow.get());
+      case Refused refused when refused.sentinel() == SLOT_TAKEN ->
+          new SlotCollision(currentRow.get());
+      case Refused refused when refused.sentinel() == WRITER_CLONED -> new Cloned(currentRow.get());
+      default -> outcomeOf(result.orThrow());
+    };
+  }
+
   public static Accepted outcomeOf(Result.Done result) {
     Result.RegisteredWriter writer = result.writer().orElseThrow();
     WriterRow row = Rows.parse(writer.row(), StoredRowCodec::readValue);

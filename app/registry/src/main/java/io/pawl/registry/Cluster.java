@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.registry;
+
+import static io.pawl.domain.fault.CoreError.INPUT_MALFORMED;
+
+import com.google.common.collect.Range;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.adapters.ratis.RatisEngine;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.seal.SecretBytes;
+import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteWriter;
+import io.pawl.domain.wire.Bytes;
+import io.pawl.domain.wire.Decoded;
+import io.pawl.ports.log.LogFiles;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.SystemEntropy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What the members agree on before they start: the cluster's id, its key, and who they are. None of
+ * that ever changes. All members run on one machine, and have their files in one directory:
+ *
+ * <pre>
+ * cluster                  id 16 | key 32 | for each member: port u16
+ * member-1/log             its Raft log, its vote and its snapshots
+ * member-1/store-rocksdb   its rows, in a directory named after its engine
+ * </pre>
+ *
+ * <p>The registry protects writers whose disks are restored or cloned, but not itself. Never
+ * restore or clone these files, because the copy would grant the same epochs again.
+ */
+public record Cluster(Path home, ClusterId id, ClusterKey key, List<Member> members) {
+  private static final int SIZE = 3;
+  private static final Range<Integer> PORTS = Range.closed(1, 0xFFFF);
+  private static final String FILE = "cluster";
+
+  /** Creates a cluster with a new key, in a new directory. Each member needs a loopback port. */
+  @CanIgnoreReturnValue
+  public static Cluster create(Path home, List<Integer> ports) throws IOException {
+    if (ports.size() != SIZE || Set.copyOf(ports).size() != SIZE || !PORTS.containsAll(ports)) {
+      throw INPUT_MALFORMED.fault("Expected three different ports, but got %s.", ports);
+    }
+    if (Files.exists(home)) {
+      throw INPUT_MALFORMED.fault("%s already exists. A new cluster needs a new directory.", home);
+    }
+    byte[] idAndKey = new SystemEntropy().nextBytes(2 * Long.BYTES + SecretBytes.LENGTH).array();
+    ByteWriter content = new ByteWriter().bytes(Bytes.wrap(idAndKey));
+    ports.forEach(content::u16);
+
+    Cluster cluster = decode(home, content.toBytes());
+    cluster.members.forEach(member -> cluster.logOf(member).create());
+    // This file is written last, so that a cluster that was only partly created cannot be opened.
+    DurableFile.create(home.resolve(FILE), content.toBytes());
+    return cluster;
+  }
+
+  /** Opens an existing cluster. It never creates one, because the path may just be wrong. */
+  public static Cluster open(Path home) throws IOException {
+    if (!Files.exists(home.resolve(FILE))) {
+      throw INPUT_MALFORMED.fault("No cluster has been created in %s.", home);
+    }
+    return decode(home, Bytes.wrap(Files.readAllBytes(home.resolve(FILE))));
+  }
+
+  private static Cluster decode(Path home, Bytes content) {
+    return Decoded.parse(content, INPUT_MALFORMED, in -> read(home, in)).orElseThrow();
+  }
+
+  private static Cluster read(Path home, ByteReader in) {
+    ClusterId id = ClusterId.read(in);
+    ClusterKey key = new ClusterKey(id, in.bytes(SecretBytes.LENGTH, "key").toArray());
+    List<Member> members = new ArrayList<>();
+    for (int number = 1; number <= SIZE; number++) {
+      members.add(new Member("member-" + number, "127.0.0.1:" + in.u16("port")));
+    }
+    return new Cluster(home, id, key, List.copyOf(members));
+  }
+
+  Path directoryOf(Member member) {
+    return home.resolve(member.id());
+  }
+
+  LogFiles logOf(Member member) {
+    return new RatisEngine().files(directoryOf(member).resolve("log"), id);
+  }
+}

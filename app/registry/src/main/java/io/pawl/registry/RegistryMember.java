@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.registry;
+
+import static io.pawl.domain.fault.LogError.NO_LEADER;
+import static io.pawl.domain.fault.LogError.OVERLOADED;
+
+import com.google.common.base.Stopwatch;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import com.google.common.net.HostAndPort;
+import com.google.common.util.concurrent.Uninterruptibles;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.adapters.ratis.RatisEngine;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Faults;
+import io.pawl.domain.fault.Kind;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.registry.Incarnation;
+import io.pawl.domain.registry.Register;
+import io.pawl.domain.registry.Registration;
+import io.pawl.domain.registry.RegistrationOutcome;
+import io.pawl.domain.registry.RegistrationResults;
+import io.pawl.domain.registry.WriterKey;
+import io.pawl.domain.registry.WriterRow;
+import io.pawl.ports.log.LogSettings;
+import io.pawl.ports.log.MacOnlyCipher;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RunningLog;
+import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
+import io.pawl.ports.support.DirectoryLock;
+import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.ResourceStack;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One running member of the registry. It connects the log to an applier, and the applier to a
+ * store, and it lets writers register. Thread-safe.
+ *
+ * <pre>
+ *           propose            apply                    commit
+ * register ---------> Ratis ---------> RegistryApplier --------> RocksDB or MVStore
+ * </pre>
+ *
+ * <p>The log and its snapshots are the source of truth, and the store is only their outcome. A
+ * member can therefore start on any engine, and the log fills in whatever that store lacks.
+ */
+public final class RegistryMember implements Writer.Registry, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RegistryMember.class);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(50);
+
+  private final RunningLog log;
+  private final RegistryApplier applier;
+  private final ResourceStack resources;
+
+  /** Completes with the reason once this member has halted, or has been closed. */
+  private final CompletableFuture<Fault> stopped;
+
+  private RegistryMember(
+      RunningLog log,
+      RegistryApplier applier,
+      ResourceStack resources,
+      CompletableFuture<Fault> stopped) {
+    this.log = log;
+    this.applier = applier;
+    this.resources = resources;
+    this.stopped = stopped;
+  }
+
+  /** Starts a member from its files. It can serve once a majority of the members is running. */
+  public static RegistryMember start(Cluster cluster, Member self, Engine engine)
+      throws IOException {
+    ResourceStack resources = new ResourceStack();
+    try {
+      if (cluster.logOf(self).isErased()) {
+        // With a new log, it could help to elect a leader that lacks a committed registration.
+        throw LogError.VOTE_LOST.fault("The log of %s is missing.", self.id());
+      }
+      resources.add(DirectoryLock.acquire(cluster.directoryOf(self), "lock"));
+      WriterRegistryStore store = resources.add(openStore(engine, cluster.directoryOf(self)));
+      RegistryApplier applier = new RegistryApplier(store);
+      CompletableFuture<Fault> stopped = new CompletableFuture<>();
+      RunningLog log =
+          new RatisEngine()
+              .start(
+                  LogSettings.builder(self, cluster.logOf(self))
+                      .bind(HostAndPort.fromString(self.address()))
+                      .initialMembers(cluster.members())
+                      .build(),
+                  applier,
+                  new RegistrySnapshots(store, cluster.key()),
+                  new MacOnlyCipher(cluster.key()),
+                  fault -> halt(self, fault, stopped));
+      resources.add(log);
+
+      RegistryMember member = new RegistryMember(log, applier, resources, stopped);
+      stopped.thenRun(member::close);
+      return member;
+    } catch (IOException | RuntimeException e) {
+      resources.closeAfter(e);
+      if (e instanceof Fault fault) {
+        throw withOwnRemedy(fault);
+      }
+      throw e;
+    }
+  }
+
+  /** Opens a member's store. If the engine does not trust its files, starts with an empty store. */
+  private static WriterRegistryStore openStore(Engine engine, Path member) throws IOException {
+    Path directory = member.resolve("store-" + engine.name());
+    DurableFile.createDirectories(directory);
+    try {
+      return engine.open(directory);
+    } catch (Fault fault) {
+      if (fault.sentinel() != StoreError.STORE_CORRUPTED) {
+        throw fault;
+      }
+      // MVStore reports this after every crash.
+      LOG.warn("Rebuilding the store from the snapshot and the log. {}", fault.detail());
+      MoreFiles.deleteDirectoryContents(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+      return engine.open(directory);
+    }
+  }
+
+  /**
+   * Appends a registration to the log, and waits until the registry has decided it.
+   *
+   * <p>If the response is lost, nobody here knows whether the registration was committed, so it is
+   * proposed again. That is safe, because the dispatch recognizes a retry by its incarnation.
+   */
+  @Override
+  public RegistrationOutcome register(Registration registration) {
+    Incarnation id = registration.incarnation();
+    Proposal proposal =
+        new Proposal(new RequestId(id.high(), id.low()), new Register(registration));
+    Result result = retry(() -> log.propose(proposal), RegistryMember::isDecided);
+    return RegistrationResults.outcomeOf(result, () -> find(registration.rowKey()).orElseThrow());
+  }
+
+  private static boolean isDecided(Result result) {
+    return switch (result) {
+      case Result.Done _ -> true;
+      case Result.Refused(var reason, _) -> reason != NO_LEADER && reason != OVERLOADED;
+      case Result.Unknown _ -> false;
+    };
+  }
+
+  /** Reads a slot's row from this member's store, once that has every committed registration. */
+  public Optional<WriterRow> find(WriterKey key) {
+    retry(log::readBarrier, isCurrent -> isCurrent);
+    return applier.find(key);
+  }
+
+  /** Replaces the log with a snapshot. The log also does so by itself when it has grown large. */
+  void compact() {
+    log.compact();
+  }
+
+  /** Repeats a request to the log until it succeeds, for example through an election. */
+  @CanIgnoreReturnValue
+  private <T> T retry(Supplier<CompletableFuture<T>> request, Predicate<T> hasSucceeded) {
+    Stopwatch waiting = Stopwatch.createStarted();
+    while (waiting.elapsed().compareTo(TIMEOUT) < 0) {
+      if (stopped.isDone()) {
+        throw stopped.join();
+      }
+      T response = request.get().join();
+      if (hasSucceeded.test(response)) {
+        return response;
+      }
+      Uninterruptibles.sleepUninterruptibly(RETRY_DELAY);
+    }
+    throw Faults.withRemedy(
+        NO_LEADER.fault("No leader has responded for %s seconds.", TIMEOUT.toSeconds()),
+        "Check that two of the three members are running, and try again.");
+  }
+
+  /** The log calls this if it cannot continue, for example because the applier has thrown. */
+  private static void halt(Member self, Fault cause, CompletableFuture<Fault> stopped) {
+    Fault reason = withOwnRemedy(cause);
+    LOG.error("{} has halted. {}", self.id(), reason.getMessage());
+    stopped.complete(reason);
+  }
+
+  /** The usual remedies for damage promise the library's repair, which this application lacks. */
+  private static Fault withOwnRemedy(Fault fault) {
+    boolean isDamage =
+        fault.sentinel().kind() == Kind.CORRUPT || fault.sentinel() == StoreError.STORE_CORRUPTED;
+    return isDamage
+        ? Faults.withRemedy(
+            fault,
+            "If the store is damaged, delete its directory and restart the member. If the log is damaged, leave the member stopped: the other two are a majority.")
+        : fault;
+  }
+
+  /** Stops the log, and then closes the store. */
+  @Override
+  public synchronized void close() {
+    stopped.complete(StoreError.STORE_CLOSED.fault("This member has been closed."));
+    resources.close();
+  }
+}
