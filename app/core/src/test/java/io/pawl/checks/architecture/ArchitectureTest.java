@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class ArchitectureTest extends ArchitectureContract {
   ArchitectureTest() {
     super(
-        "{domain,ports/src,ports/support,adapters-*,app/core}",
+        "{domain,ports/src,ports/support,adapters-*,app/core,app/registry}",
         ImmutableList.<Class<?>>builder()
             .add(HexagonRules.class, DeterminismRules.class, ModuleRules.class, ThreadRules.class)
             .addAll(GENERAL_RULES)
@@ -33,7 +33,9 @@ final class ArchitectureTest extends ArchitectureContract {
             "DomainViolations.port()",
             "PortViolations.adapter()",
             "AdapterViolations.replica()",
-            "CoreViolations.outsider()");
+            "CoreViolations.outsider()",
+            "CoreViolations.otherApplication()",
+            "RegistryViolations.library()");
     assertThat(violationsOf(ModuleRules.modules_depend_only_on_lower_ones))
         .contains("CoreViolations.node()", "PortViolations> is not contained");
   }

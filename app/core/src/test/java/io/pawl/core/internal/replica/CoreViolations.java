@@ -9,6 +9,7 @@ import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
+import io.pawl.registry.Writer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -20,6 +21,8 @@ public interface CoreViolations {
   OfflineLog adapter();
 
   NodeViolations node();
+
+  Writer otherApplication();
 
   /** Stands for any code outside the library. */
   Sources outsider();
