@@ -1,52 +1,71 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.demo;
 
-import io.pawl.app.demo.CounterWriter.Message;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.demo.Line.Tone;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.registry.Writer;
+import io.pawl.registry.Writer.Message;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
+import javax.crypto.SecretKey;
 
 /**
  * Tries to recover a password without the key. AES-GCM XORs a plaintext with a keystream that
  * depends only on the key and the nonce, so one known message reveals any other with its nonce.
  *
- * @param startup what the writer does before it encrypts, which is all that a defense may change
+ * <p>The victim is the {@link Writer} of {@code app/registry}. Unlike the library, it uses no salt,
+ * so nothing but a registry can protect it.
+ *
+ * @param epochFile is all that the writer has on its disk
+ * @param startup what the writer asks for an epoch, which is all that a defense may change
  */
-record Attack(Startup startup, Transcript transcript) {
+record Attack(Path epochFile, SecretKey key, Startup startup, Transcript transcript) {
+  static final NodeName WRITER = new NodeName("alpha");
+
   private static final String PASSWORD = "tr0ub4dor&3";
   private static final String KNOWN = "hello world";
 
-  /** Starts a writer from its directory. */
+  /** Supplies the registry for one start of the writer, and shows that event. */
   @FunctionalInterface
   interface Startup {
-    void start(String event, CounterWriter writer) throws IOException;
+    Writer.Registry registryFor(String event);
   }
 
-  /** Restores a backup of a running writer, and returns whether the password leaked. */
-  boolean afterRestore(CounterWriter writer) throws IOException {
-    CounterWriter backup = writer.copy();
-    transcript.say("Back up the writer's directory");
-    startup.start("Restart", writer);
-    Message password = encrypt("A = encrypt(password)", writer, PASSWORD);
-    startup.start("Restart", writer);
-    writer.restore(backup);
-    startup.start("Restore the backup, and start", writer);
-    return recovers(password, writer);
+  /** Restores a backup of the writer's disk, and returns whether the password leaked. */
+  boolean afterRestore() throws IOException {
+    Path backup = copyDisk("backup");
+    transcript.say("Back up the writer's disk");
+    Message password = encrypt("A = encrypt(password)", start("Restart", epochFile), PASSWORD);
+    start("Restart", epochFile);
+    Files.copy(backup, epochFile, StandardCopyOption.REPLACE_EXISTING);
+    return recovers(password, start("Restore the backup, and start", epochFile));
   }
 
-  /** Runs a writer beside a clone of its disk, and returns whether the password leaked. */
-  boolean afterClone(CounterWriter writer) throws IOException {
-    CounterWriter clone = writer.copy();
-    transcript.say("Clone the writer's directory");
-    startup.start("Start the original", writer);
-    Message password = encrypt("A = encrypt(password)", writer, PASSWORD);
-    startup.start("Start the clone", clone);
-    return recovers(password, clone);
+  /** Runs the writer beside a clone of its disk, and returns whether the password leaked. */
+  boolean afterClone() throws IOException {
+    Path clone = copyDisk("clone");
+    transcript.say("Clone the writer's disk");
+    Message password =
+        encrypt("A = encrypt(password)", start("Start the original", epochFile), PASSWORD);
+    return recovers(password, start("Start the clone", clone));
   }
 
-  private boolean recovers(Message password, CounterWriter writer) throws IOException {
+  private Path copyDisk(String purpose) throws IOException {
+    return Files.copy(epochFile, Path.of(epochFile + "." + purpose));
+  }
+
+  @CanIgnoreReturnValue
+  private Writer start(String event, Path disk) throws IOException {
+    return Writer.start(WRITER, disk, key, startup.registryFor(event));
+  }
+
+  private boolean recovers(Message password, Writer writer) {
     Message known = encrypt("B = encrypt(\"%s\")".formatted(KNOWN), writer, KNOWN);
     Bytes keystream = xor(known.ciphertext(), Bytes.utf8(KNOWN));
     Bytes guess = xor(password.ciphertext(), keystream);
@@ -62,14 +81,17 @@ record Attack(Startup startup, Transcript transcript) {
     return leaked;
   }
 
-  private Message encrypt(String action, CounterWriter writer, String text) throws IOException {
-    Message message = writer.encrypt(text);
+  /** Returns the message without its tag, which the attack does not need. */
+  private Message encrypt(String action, Writer writer, String text) {
+    Bytes plaintext = Bytes.utf8(text);
+    Message message = writer.encrypt(plaintext);
     Nonce nonce = message.nonce();
+    Bytes ciphertext = message.ciphertext().prefix(plaintext.length());
     transcript.show(
         action,
         "nonce %s | %s | %s   ciphertext %s"
-            .formatted(nonce.slot(), nonce.epoch(), nonce.counter(), hex(message.ciphertext())));
-    return message;
+            .formatted(nonce.slot(), nonce.epoch(), nonce.counter(), hex(ciphertext)));
+    return new Message(nonce, ciphertext);
   }
 
   private static Bytes xor(Bytes left, Bytes right) {

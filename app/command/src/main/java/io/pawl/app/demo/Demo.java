@@ -1,45 +1,45 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.demo;
 
-import static com.google.common.base.Preconditions.checkState;
-
-import io.pawl.core.DataKey.Purpose;
-import io.pawl.core.Node;
-import io.pawl.domain.registry.NodeName;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Shows an attack on a repeated nonce, how the writer registry prevents it, and what the cluster
- * behind the registry survives. Every result comes from the run, which fails if a defense does.
+ * Shows an attack on a repeated nonce, how the writer registry prevents it, and what the library
+ * around the registry survives. Every result comes from the run, which fails if a defense does.
  */
 public final class Demo {
-  private static final NodeName WRITER = new NodeName("alpha");
+  private final AtomicBoolean isInterrupted = new AtomicBoolean();
+  private final Transcript transcript;
 
-  private Demo() {}
+  private Demo(Transcript transcript) {
+    this.transcript = transcript;
+  }
 
-  /** Runs the demo on a temporary cluster. */
+  /** Runs the demo on temporary clusters. */
   public static void play(Shell shell, Consumer<Line> listener) throws IOException {
-    Transcript transcript = new Transcript(listener);
-    AtomicBoolean isInterrupted = new AtomicBoolean();
-    try (DemoCluster cluster = new DemoCluster()) {
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(cluster, isInterrupted)));
-      transcript.heading("1. The attack: a writer keeps its AES-GCM counter in a file");
-      attack(CounterWriter.create(WRITER, cluster.home().path()), transcript);
+    new Demo(new Transcript(listener)).play(shell);
+  }
 
-      transcript.heading("2. The defense: the same writer takes its epochs from Pawl's registry");
-      cluster.start();
-      defend(CounterWriter.create(WRITER, cluster.home().path()), cluster.node("n1"), transcript);
-      Operator operator = new Operator(shell, cluster);
-      showRegistry(operator, cluster.node("n1"), transcript);
-
-      transcript.heading("3. The cluster behind the registry: an application on Pawl");
-      new ClusterTour(cluster, operator, transcript).play();
+  private void play(Shell shell) throws IOException {
+    try {
+      try (RegistryTour registry = closeAtExit(new RegistryTour(transcript))) {
+        transcript.heading("1. The attack: a writer keeps its AES-GCM epoch in a file");
+        registry.attack();
+        transcript.heading("2. The defense: the same writer takes its epochs from the registry");
+        registry.defend();
+      }
+      try (DemoCluster cluster = closeAtExit(new DemoCluster())) {
+        transcript.heading("3. The library: encrypted tables around the same registry");
+        cluster.start();
+        new ClusterTour(cluster, new Operator(shell, cluster), transcript).play();
+      }
     } catch (IOException | RuntimeException e) {
       if (isInterrupted.get()) {
-        return; // The shutdown hook has closed the cluster, which is no failure of a defense.
+        return; // A shutdown hook has closed the cluster, which is no failure of a defense.
       }
       throw e;
     }
@@ -50,42 +50,23 @@ public final class Demo {
     transcript.show("Browse the documentation", "docs/README.md");
   }
 
-  private static void cleanUp(DemoCluster cluster, AtomicBoolean isInterrupted) {
+  /** Deletes a cluster's files even if the user interrupts the demo. */
+  private <T extends Closeable> T closeAtExit(T cluster) throws IOException {
+    try {
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(cluster)));
+      return cluster;
+    } catch (IllegalStateException alreadyExiting) {
+      cluster.close();
+      throw alreadyExiting;
+    }
+  }
+
+  private void cleanUp(Closeable cluster) {
     isInterrupted.set(true);
     try {
       cluster.close();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private static void attack(CounterWriter writer, Transcript transcript) throws IOException {
-    transcript.say("A nonce is slot | epoch | counter, and must never repeat under one key.");
-    Attack.Startup trustTheFile =
-        (event, started) ->
-            transcript.show(event, "the file says: counter " + started.lastNonce().counter());
-    checkState(new Attack(trustTheFile, transcript).afterRestore(writer), "The attack failed.");
-  }
-
-  private static void defend(CounterWriter writer, Node member, Transcript transcript)
-      throws IOException {
-    transcript.say(
-        "The registry is replicated on %s members, and grants each epoch of a slot only once."
-            .formatted(member.database().members().join().size()));
-    RegisteredStartup startup = new RegisteredStartup(member, transcript);
-    startup.startWithRetry(writer);
-    Attack attack = new Attack(startup, transcript);
-    checkState(!attack.afterRestore(writer), "A restore leaked the password.");
-    transcript.skipLine();
-    checkState(!attack.afterClone(writer), "A clone leaked the password.");
-    transcript.skipLine();
-    startup.collideWith(writer.name());
-  }
-
-  private static void showRegistry(Operator operator, Node member, Transcript transcript) {
-    long key = member.database().keys().active(Purpose.RAFT).join();
-    transcript.show(
-        "$ pawl writers list",
-        "%s has %s".formatted(WRITER.value(), operator.findWriter(WRITER, key)));
   }
 }

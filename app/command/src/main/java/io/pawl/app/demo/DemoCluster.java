@@ -9,11 +9,10 @@ import com.google.common.collect.ImmutableMap;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
 import io.pawl.core.NodeBuilder;
-import io.pawl.ports.support.ResourceStack;
+import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Three nodes of an application, in this process and on loopback. They keep their data in a
  * temporary directory, which closing the cluster deletes.
  */
-final class DemoCluster implements AutoCloseable {
+final class DemoCluster implements Closeable {
   static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private static final ImmutableMap<String, String> FIRST_ENGINES =
@@ -135,19 +134,12 @@ final class DemoCluster implements AutoCloseable {
     return requireNonNull(builders.get(name));
   }
 
-  /** Keeps every socket open until the end, so that the ports are distinct. */
   private static Map<String, Addresses> freeAddresses() throws IOException {
+    Iterator<Integer> ports = FreePorts.find(2 * FIRST_ENGINES.size()).iterator();
     Map<String, Addresses> addresses = new LinkedHashMap<>();
-    try (ResourceStack sockets = new ResourceStack()) {
-      for (String name : FIRST_ENGINES.keySet()) {
-        addresses.put(name, new Addresses(reserveAddress(sockets), reserveAddress(sockets)));
-      }
+    for (String name : FIRST_ENGINES.keySet()) {
+      addresses.put(name, new Addresses("127.0.0.1:" + ports.next(), "127.0.0.1:" + ports.next()));
     }
     return addresses;
-  }
-
-  private static String reserveAddress(ResourceStack sockets) throws IOException {
-    ServerSocket socket = sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-    return "127.0.0.1:" + socket.getLocalPort();
   }
 }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The script of {@code pawl demo}, and the temporary cluster on which it runs. {@code DemoCluster}
- * and {@code ClusterTour} use Pawl as an application does.
+ * The script of {@code pawl demo}, and the temporary clusters on which it runs. {@code
+ * RegistryTour} runs the application in {@code app/registry}. {@code DemoCluster} and {@code
+ * ClusterTour} use the library as an application does.
  */
 @NullMarked
 package io.pawl.app.demo;

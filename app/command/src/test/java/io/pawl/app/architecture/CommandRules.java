@@ -34,6 +34,8 @@ final class CommandRules {
               "io.pawl.core.internal.kek..",
               "io.pawl.core.internal.node..",
               "io.pawl.core.internal.replica..")
+          .optionalLayer("registry")
+          .definedBy("io.pawl.registry..")
           .layer("operator")
           .definedBy("io.pawl.operator..")
           .layer("command")
@@ -41,7 +43,7 @@ final class CommandRules {
           .whereLayer("operator")
           .mayOnlyAccessLayers("shared")
           .whereLayer("command")
-          .mayOnlyAccessLayers("shared", "node", "operator");
+          .mayOnlyAccessLayers("shared", "node", "registry", "operator");
 
   /** The offline commands read a member's log. */
   static final ArchRule only_the_subcommands_depend_on_adapters =

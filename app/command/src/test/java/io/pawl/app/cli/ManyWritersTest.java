@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.demo;
+package io.pawl.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.app.cli.ApplicationCluster;
-import io.pawl.app.cli.Output;
 import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.ExposedLog;
 import io.pawl.core.Node;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.Proposal;
+import io.pawl.domain.machine.RequestId;
+import io.pawl.domain.machine.Result;
 import io.pawl.domain.registry.Incarnation;
 import io.pawl.domain.registry.LocalEpoch;
 import io.pawl.domain.registry.NodeId;
 import io.pawl.domain.registry.NodeSlot;
+import io.pawl.domain.registry.Register;
 import io.pawl.domain.registry.Registration;
 import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
@@ -21,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Only the demo's access to the registry can register more writers than a response holds. */
+/** Lists more writers than one response holds. */
 @Tag("faults")
 final class ManyWritersTest {
   private static final Incarnation INCARNATION = new Incarnation(1, 2);
@@ -33,12 +36,16 @@ final class ManyWritersTest {
             .mapToObj(slot -> new NodeId((1L << 32) | slot))
             .toList();
     try (ApplicationCluster cluster = new ApplicationCluster(home, 1)) {
-      cluster.startAll(cluster::builder);
+      ExposedLog log = new ExposedLog();
+      cluster.startAll(n -> log.installIn(cluster.builder(n)));
       Node node = cluster.node(0);
       DekId key = new DekId(Deadline.join(node.database().keys().active(Purpose.RAFT)));
-      ReplicatedRegistry registry = ReplicatedRegistry.of(node);
+
       for (NodeId writer : writers) {
-        registry.register(new Registration(key, writer, new LocalEpoch(7), INCARNATION)).orThrow();
+        Register command =
+            new Register(new Registration(key, writer, new LocalEpoch(7), INCARNATION));
+        Proposal proposal = new Proposal(new RequestId(0, writer.bits()), command);
+        Deadline.await(() -> log.propose(proposal) instanceof Result.Done);
       }
 
       Output listing = cluster.run("writers", "list", "--dek=" + key);
