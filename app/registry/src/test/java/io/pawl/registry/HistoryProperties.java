@@ -55,13 +55,14 @@ final class HistoryProperties {
   enum Event {
     /** The writer starts or restarts, and encrypts. */
     START,
-    /** The writer's disk is copied, and both the original and the copy start. */
-    CLONE,
     /** The writer starts, but each registration is committed twice, as after a lost response. */
     RETRY,
-    BACK_UP,
+    /** The writer's disk is copied, and both the original and the copy start. */
+    CLONE,
     /** The writer's disk returns to its last backup, or to being empty, and the writer starts. */
     RESTORE,
+    /** The writer's disk is copied, for a later restore. */
+    BACK_UP,
     /** The members reopen their stores, and receive the whole log again. */
     RESTART_MEMBERS,
     /** Each member moves to the other engine, by way of a snapshot. */
