@@ -124,7 +124,7 @@ final class DocumentationTest {
   @Test
   void the_code_in_the_readme_is_quoted_from_tested_sources() {
     CharMatcher space = CharMatcher.whitespace();
-    String quoted = sourcesMatching(".*/(WriterRegistryTest|Visits|NotebookTest)\\.java");
+    String quoted = sourcesMatching(".*/(Visits|NotebookTest)\\.java");
 
     assertThat(Page.read(Path.of("README.md")).blocks())
         .filteredOn(block -> block.language().equals("java"))
