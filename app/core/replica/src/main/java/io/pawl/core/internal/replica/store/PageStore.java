@@ -11,6 +11,7 @@ import io.pawl.core.internal.replica.store.PageTree.PageSource;
 import io.pawl.core.internal.replica.store.TreePage.Cell;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.nio.ByteBuffer;
@@ -303,7 +304,7 @@ final class PageStore {
       byte[] key = change.getKey().toArray();
       if (change.getValue().isPresent()) {
         result = result.with(Cell.inline(key, change.getValue().get().toArray()));
-      } else if (key.length <= WriterRegistryStore.MAX_KEY_BYTES) {
+      } else if (key.length <= WriteLimits.MAX_KEY_BYTES) {
         // The state machine lets a command remove a longer key, which no row can have.
         result = result.with(Cell.removal(key));
       }

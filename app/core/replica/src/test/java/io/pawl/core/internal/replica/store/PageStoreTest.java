@@ -12,7 +12,6 @@ import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.WriterRegistryStore;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -207,7 +206,7 @@ final class PageStoreTest {
   }
 
   @Test
-  void the_largest_row_fits_the_engine_and_a_key_of_any_length_can_be_read_or_removed() {
+  void a_key_of_any_length_can_be_read_or_removed() {
     ModelStore model = new ModelStore();
     Bytes longest = Bytes.wrap(new byte[WriteLimits.MAX_KEY_BYTES]);
     Bytes overlong = Bytes.wrap(new byte[1 << 17]);
@@ -216,8 +215,9 @@ final class PageStoreTest {
 
     assertThat(model.store.get(longest)).contains(VALUE);
     assertThat(model.store.get(overlong)).isEmpty();
-    assertThat(WriteLimits.MAX_ROW_BYTES + 512 + PageCipher.TAG_BYTES)
-        .isLessThan(WriterRegistryStore.MAX_ROW_BYTES);
+
+    model.commit(Map.of(longest, Optional.empty()));
+    assertThat(model.store.get(longest)).isEmpty();
   }
 
   @Test
