@@ -60,19 +60,28 @@ import java.util.function.IntConsumer;
  */
 public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
   /**
-   * The length of the longest key that is stored, looked up or used to start a scan. Only a scan
-   * may have an empty key.
+   * The length of the longest key, which is that of a registry row. The library's keys have at most
+   * 17 bytes. The limit also applies to lookups and scans, and only a scan may have an empty key.
    */
-  int MAX_KEY_BYTES = 1 << 10;
+  int MAX_KEY_BYTES = 27;
 
-  /** The length of the largest row. A full key ring can come close to it. */
-  int MAX_ROW_BYTES = 17 << 20;
+  /**
+   * The length of the largest row: the library's largest value, of 17,000,000 bytes, once it is
+   * padded and encrypted.
+   */
+  int MAX_ROW_BYTES = 17_000_464;
 
-  /** The total length of the keys and rows in the largest commit. */
-  int MAX_COMMIT_BYTES = 128 << 20;
+  /**
+   * The total length of the keys and rows in one commit. The library writes its pages in steps of
+   * about 128 KiB, and a step ends after a larger value, so this is the largest row and a margin.
+   */
+  int MAX_COMMIT_BYTES = 17 << 20;
 
-  /** The number of keys in the largest commit. */
-  int MAX_COMMIT_CHANGES = 1 << 20;
+  /**
+   * The number of keys in one commit. The registry application installs a snapshot in one commit,
+   * of up to 65,536 slots and the position. The library changes fewer than 20,000 keys at once.
+   */
+  int MAX_COMMIT_CHANGES = 65_537;
 
   /** A storage engine, discovered through {@link java.util.ServiceLoader}. */
   interface Engine {

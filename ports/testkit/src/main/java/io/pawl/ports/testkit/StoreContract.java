@@ -220,6 +220,14 @@ public abstract class StoreContract extends StoreFilesContract {
       AtomicInteger found = new AtomicInteger();
       store.scan(Bytes.EMPTY, (key, row) -> found.incrementAndGet() > 0);
       assertThat(found).as("the number of rows after the commit").hasValue(MAX_COMMIT_CHANGES);
+
+      // Those rows fall just short of the limit in bytes. These two reach it, with 1-byte keys.
+      Bytes largest = bytes("r".repeat(MAX_ROW_BYTES));
+      Bytes rest = bytes("r".repeat(MAX_COMMIT_BYTES - MAX_ROW_BYTES - 2));
+      store.commit(Map.of(bytes("a"), Optional.of(largest), bytes("b"), Optional.of(rest)));
+      store.sync();
+      assertGet(store, bytes("a"), Optional.of(largest));
+      assertGet(store, bytes("b"), Optional.of(rest));
     }
   }
 

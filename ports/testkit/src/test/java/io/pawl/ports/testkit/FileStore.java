@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static io.pawl.ports.testkit.EngineFixture.scanAll;
 
 import io.pawl.domain.fault.Fault;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
@@ -31,6 +33,8 @@ import java.util.zip.InflaterInputStream;
  * The correct store into which {@link BrokenStores} injects defects. It keeps its rows in memory,
  * and saves them to a compressed file, whose format has a checksum. The file is in a subdirectory,
  * where the contract must find it.
+ *
+ * <p>It rejects everything beyond the port's limits, which shows that no rule demands more.
  */
 final class FileStore extends ForwardingStore {
   private final Path file;
@@ -92,6 +96,45 @@ final class FileStore extends ForwardingStore {
     } catch (IOException e) {
       throw new Fault(StoreError.STORE_CORRUPTED, file + " is corrupt.", e);
     }
+  }
+
+  @Override
+  public Optional<Bytes> get(Bytes key) {
+    checkKey(key);
+    return super.get(key);
+  }
+
+  @Override
+  public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+    checkLimit("key", from.length(), MAX_KEY_BYTES);
+    super.scan(from, visitor);
+  }
+
+  @Override
+  public void commit(Map<Bytes, Optional<Bytes>> changes) {
+    checkLimit("number of changes", changes.size(), MAX_COMMIT_CHANGES);
+    checkLimit("commit", sizeOf(changes), MAX_COMMIT_BYTES);
+    changes.forEach((key, row) -> {
+      checkKey(key);
+      checkLimit("row", row.orElse(Bytes.EMPTY).length(), MAX_ROW_BYTES);
+    });
+    super.commit(changes);
+  }
+
+  /** The total length of a commit's keys and rows. */
+  static long sizeOf(Map<Bytes, Optional<Bytes>> changes) {
+    return changes.entrySet().stream()
+        .mapToLong(it -> (long) it.getKey().length() + it.getValue().orElse(Bytes.EMPTY).length())
+        .sum();
+  }
+
+  private static void checkKey(Bytes key) {
+    checkArgument(!key.isEmpty(), "Only a scan may have an empty key.");
+    checkLimit("key", key.length(), MAX_KEY_BYTES);
+  }
+
+  private static void checkLimit(String subject, long size, int limit) {
+    checkArgument(size <= limit, "The %s exceeds its limit: %s > %s.", subject, size, limit);
   }
 
   @Override

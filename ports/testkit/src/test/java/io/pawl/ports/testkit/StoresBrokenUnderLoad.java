@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.testkit;
 
+import static io.pawl.ports.store.WriterRegistryStore.MAX_COMMIT_BYTES;
+import static io.pawl.ports.store.WriterRegistryStore.MAX_COMMIT_CHANGES;
+import static io.pawl.ports.store.WriterRegistryStore.MAX_KEY_BYTES;
+import static io.pawl.ports.store.WriterRegistryStore.MAX_ROW_BYTES;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
@@ -58,26 +62,35 @@ final class StoresBrokenUnderLoad {
   }
 
   @Breaks("the_largest_key_and_row_fit")
-  static final class LimitsKeysTo511Bytes extends RejectsCommits {
+  static final class RejectsTheLongestKey extends RejectsCommits {
     @Override
     boolean isTooLarge(Map<Bytes, Optional<Bytes>> changes) {
-      return changes.keySet().stream().anyMatch(key -> key.length() > 511);
+      return changes.keySet().stream().anyMatch(key -> key.length() >= MAX_KEY_BYTES);
     }
   }
 
   @Breaks("the_largest_key_and_row_fit")
-  static final class LimitsRowsTo16Mebibytes extends RejectsCommits {
+  static final class RejectsTheLargestRow extends RejectsCommits {
     @Override
     boolean isTooLarge(Map<Bytes, Optional<Bytes>> changes) {
-      return changes.values().stream().anyMatch(row -> row.orElse(Bytes.EMPTY).length() > 16 << 20);
+      return changes.values().stream()
+          .anyMatch(row -> row.orElse(Bytes.EMPTY).length() >= MAX_ROW_BYTES);
     }
   }
 
   @Breaks("the_largest_commit_fits")
-  static final class LimitsCommitsToAMillionChanges extends RejectsCommits {
+  static final class RejectsTheMostChanges extends RejectsCommits {
     @Override
     boolean isTooLarge(Map<Bytes, Optional<Bytes>> changes) {
-      return changes.size() > 1_000_000;
+      return changes.size() >= MAX_COMMIT_CHANGES;
+    }
+  }
+
+  @Breaks("the_largest_commit_fits")
+  static final class RejectsTheMostBytes extends RejectsCommits {
+    @Override
+    boolean isTooLarge(Map<Bytes, Optional<Bytes>> changes) {
+      return FileStore.sizeOf(changes) >= MAX_COMMIT_BYTES;
     }
   }
 
