@@ -25,6 +25,12 @@ public final class TestLocation implements StoreLocation {
   /** Receives the name of each operation on the files or an engine, and may throw to fail it. */
   public volatile Consumer<String> beforeOperation = operation -> {};
 
+  /** Receives each key that an engine looks up, or starts a scan from. */
+  public volatile Consumer<Bytes> beforeRead = key -> {};
+
+  /** Receives the changes of each commit to an engine. */
+  public volatile Consumer<Map<Bytes, Optional<Bytes>>> beforeCommit = changes -> {};
+
   private final List<Files> generations = new CopyOnWriteArrayList<>();
   private volatile Optional<Files> current = Optional.empty();
 
@@ -110,18 +116,21 @@ public final class TestLocation implements StoreLocation {
           @Override
           public Optional<Bytes> get(Bytes key) {
             beforeOperation.accept("get");
+            beforeRead.accept(key);
             return files.rows.get(key);
           }
 
           @Override
           public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
             beforeOperation.accept("scan");
+            beforeRead.accept(from);
             files.rows.scan(from, visitor);
           }
 
           @Override
           public void commit(Map<Bytes, Optional<Bytes>> changes) {
             beforeOperation.accept("commit");
+            beforeCommit.accept(changes);
             synchronized (files) {
               files.rows.commit(changes);
             }
