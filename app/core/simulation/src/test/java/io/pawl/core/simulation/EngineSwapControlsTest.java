@@ -26,6 +26,13 @@ final class EngineSwapControlsTest {
             Patch.of("MvStore", "() -> rows.remove(key.toArray())", "() -> {}"),
             "keeps garbage on mvstore"),
         argumentSet(
+            "an engine drops rows above 4 KiB",
+            Patch.of(
+                "MvStore",
+                "row.ifPresentOrElse(",
+                "row.filter(it -> it.length() <= 4096).ifPresentOrElse("),
+            "of the store is missing"),
+        argumentSet(
             "an engine compares keys as signed bytes",
             Patch.of(
                 "ExactBytesType",

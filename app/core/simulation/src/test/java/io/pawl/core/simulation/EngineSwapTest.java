@@ -27,6 +27,9 @@ import net.jqwik.api.Provide;
 final class EngineSwapTest {
   private static final Table<String, String> STORY = Table.of("story", Codec.UTF_8, Codec.UTF_8);
 
+  /** A large value has a page of its own, so it reaches the engine as one large row. */
+  private static final String PADDING = " ".repeat(10_000);
+
   @Property(tries = 20)
   void engines_are_interchangeable(@ForAll("words") Scenario<String> words) {
     Simulation.of(3)
@@ -49,14 +52,18 @@ final class EngineSwapTest {
         Incident.of(ENGINE_SWITCH, CRASH, CLONE, RAFT_KEY_ROTATION, REKEY));
   }
 
-  /** Moves the story to a row named after its last word, so that it scans, removes and puts. */
+  /**
+   * Moves the story to a row named after its last word, so that it scans, removes and puts. Only
+   * the words from A to F pad the row, because large values make a run slower.
+   */
   private static String append(Transaction tx, String word) {
     StringBuilder story = new StringBuilder();
     for (Row<String, String> row : tx.scan(STORY, KeyRange.all())) {
-      story.append(row.value()).append(' ');
+      story.append(row.value().stripTrailing()).append(' ');
       tx.remove(STORY, row.key());
     }
-    tx.put(STORY, word, story.append(word).toString());
+    story.append(word);
+    tx.put(STORY, word, story + (word.compareTo("G") < 0 ? PADDING : ""));
     return story.toString();
   }
 }
