@@ -26,8 +26,8 @@ public final class MvEngine implements WriterRegistryStore.Engine {
   private static final int CACHE_MEGABYTES = 16;
 
   /**
-   * A quarter of MVStore's default. Encrypted keys are in random order, so nearly every changed row
-   * rewrites a whole page.
+   * A quarter of MVStore's default. Changing a row rewrites its whole page, and the library's rows
+   * have about 4 KiB each.
    */
   private static final int KEYS_PER_PAGE = 12;
 

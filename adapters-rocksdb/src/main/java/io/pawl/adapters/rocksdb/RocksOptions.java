@@ -26,7 +26,7 @@ final class RocksOptions implements AutoCloseable {
   private static final int DEFAULT_SHARDS = -1;
   private static final boolean STRICT_CAPACITY_LIMIT = false;
 
-  /** Mostly for indexes and filters. Pawl caches the rows itself, once it has decrypted them. */
+  /** Mostly for indexes and filters. The library caches its pages itself, once decrypted. */
   private final Cache blockCache =
       new HyperClockCache(8 * MIB, AUTO_ENTRY_CHARGE, DEFAULT_SHARDS, STRICT_CAPACITY_LIMIT);
 

@@ -5,9 +5,12 @@ import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 
 /**
- * What a command may write, so that any storage engine can commit it. The limits leave room for
- * what the state machine and the store's encryption add. The limits determine which commands are
- * refused, and all members must agree on that, so changing a limit needs a new cluster version.
+ * What a command may write, so that every member can apply it. These limits apply to the state
+ * machine's rows. A storage engine has limits of its own, because the library gives it encrypted
+ * pages instead of those rows.
+ *
+ * <p>The limits determine which commands are refused, and all members must agree on that, so
+ * changing a limit needs a new cluster version.
  */
 public final class WriteLimits {
   /** The length of the longest key. The shortest has one byte. */
@@ -26,7 +29,7 @@ public final class WriteLimits {
 
   private WriteLimits() {}
 
-  /** The size of a change. It includes a fixed overhead, which covers the encryption. */
+  /** The size of a change. It includes a fixed overhead, so that an empty row counts too. */
   public static long sizeOf(Bytes key, Optional<Bytes> row) {
     return (long) OVERHEAD_BYTES + key.length() + row.orElse(Bytes.EMPTY).length();
   }

@@ -9,51 +9,46 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /**
- * One member's on-disk copy of the replicated state: an ordered map of byte strings, whose values
- * are called <em>rows</em>. This is the port that a storage engine implements.
+ * One member's state on disk: an ordered map of byte strings, whose values are called
+ * <em>rows</em>. This is the port that a storage engine implements.
  *
- * <h2>Why a map of bytes</h2>
- *
- * <p>The store is named for the state it must never get wrong. The writer registry records the
- * epochs that each writer has used, and a lost or stale registry row could let a nonce repeat. Even
- * so, this interface has no notion of a writer or an epoch, for two reasons:
+ * <h2>What is stored</h2>
  *
  * <ul>
- *   <li>The registry's rules belong to the domain. Engines only store the outcome, so members that
- *       use different engines cannot decide differently.
- *   <li>One log entry can change the registry, the keys and any other table, and all of those
- *       changes must be committed atomically with the entry's position. Because all of them are
- *       rows in the same map, a single {@link #commit} does that, and a new table needs no change
- *       to any engine.
+ *   <li>The registry application, {@code app/registry}, stores the writer registry directly. Each
+ *       slot has one row, which records the epochs that its writer has used. One more row holds the
+ *       position of the last applied log entry. These rows contain no secret, and are not
+ *       encrypted.
+ *   <li>The library, {@code app/core}, keeps the registry and all other tables in a B+ tree of its
+ *       own. The engine holds that tree's encrypted pages, and a few rows of bookkeeping.
  * </ul>
+ *
+ * <p>The interface has no notion of a writer or an epoch, because the registry's rules belong to
+ * the domain. An engine only stores the outcome, so members on different engines cannot decide
+ * differently.
  *
  * <h2>Durability</h2>
  *
  * <p>The replicated log serves as the write-ahead log, so an engine needs none of its own. A crash
- * may lose commits made since the last {@link #sync}; the stored position tells Pawl where to
- * resume. What survives must be a <em>prefix</em> of the commits, with no gaps and no partial
- * commit. An engine that cannot guarantee this must report {@code STORE_CORRUPTED} when it is
- * opened after a crash, and the member rebuilds the store.
+ * may lose the commits since the last {@link #sync}, and the member then replays the log from the
+ * stored position. What survives must be a <em>prefix</em> of the commits, with no gaps and no
+ * partial commit. Otherwise, the replay could miss a registration, and a nonce could repeat. An
+ * engine that cannot guarantee this must report {@code STORE_CORRUPTED} when it is opened after a
+ * crash, and the member rebuilds the store.
  *
  * <h2>Limits</h2>
  *
- * <p>A committed entry cannot be skipped, so an engine that rejects its changes halts the member,
- * and does so again after every restart. An engine must therefore accept everything up to the
- * limits below. They include the encryption's overhead. The state machine refuses commands that
- * exceed them.
- *
- * <h2>Memory</h2>
- *
- * <p>The memory that a commit needs may depend on the size of its changes, but not on the rows that
- * they replace or lie next to. Only the former is limited, and every member must be able to apply
- * every committed entry.
+ * <p>A member cannot skip a log entry, so it halts if its engine rejects a commit. An engine must
+ * therefore accept everything up to the four limits below, which neither application exceeds. The
+ * memory for a commit may depend on the size of its changes, but not on the rows that they replace
+ * or lie next to, because those can add up to gigabytes.
  *
  * <h2>Concurrency and failures</h2>
  *
- * <p>One thread commits, while any number of threads read. A scan's visitor may itself read, commit
- * or throw. Failures are reported as a {@link io.pawl.domain.fault.Fault}: {@code STORE_CORRUPTED}
- * if the files are corrupted, {@code STORE_UNAVAILABLE} if they cannot be read or written, and
- * {@code STORE_CLOSED} after {@link #close}.
+ * <p>One thread commits at a time, while any number of threads read. A scan's visitor may itself
+ * read, commit or throw. Failures are reported as a {@link io.pawl.domain.fault.Fault}: {@code
+ * STORE_CORRUPTED} if the files are corrupted, {@code STORE_UNAVAILABLE} if they cannot be read or
+ * written, and {@code STORE_CLOSED} after {@link #close}.
  *
  * <p>{@code docs/guides/add-a-storage-engine.md} shows a complete engine and the contract tests it
  * must pass.
@@ -136,10 +131,10 @@ public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
   void sync();
 
   /**
-   * Prepares for the <em>scrub</em>, a background check that calls this method and then scans and
-   * authenticates all rows. A cache must not hide corrupt files from that check. An engine either
-   * rereads its files and checks its own checksums, or drops its cache. Without a cache, it need
-   * not do anything.
+   * Prepares for the library's <em>scrub</em>, a background check that calls this method and then
+   * reads and authenticates every page. A cache must not hide corrupt files from that check. An
+   * engine either rereads its files and checks its own checksums, or drops its cache. Without a
+   * cache, it need not do anything.
    *
    * @param pace receives the number of bytes of each read. It may block, or throw to end the check
    */

@@ -74,7 +74,8 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  @Rule("The state machine distinguishes the two.")
+  @Rule(
+      "The library stores an empty list of garbage as an empty row, and must find it to delete it.")
   void an_empty_row_is_not_a_missing_row() {
     try (WriterRegistryStore store = open()) {
       put(store, "empty", "");
@@ -84,7 +85,8 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  @Rule("Each table is a key prefix, and many keys end in a number.")
+  @Rule(
+      "Keys end in a big-endian number. After a crash, the library deletes all pages from one ID on.")
   void a_scan_visits_keys_in_unsigned_lexicographic_order() {
     List<Bytes> keys =
         List.of("00", "0001", "01", "7f", "7fff", "80", "8000", "ff", "ff00", "ffff").stream()
@@ -106,7 +108,7 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  @Rule("Reading ten rows must not scan a million.")
+  @Rule("A scan of a few bookkeeping rows must not read a million pages.")
   void a_scan_stops_when_its_visitor_returns_false() {
     try (WriterRegistryStore store = open()) {
       List.of("a", "b", "c", "d").forEach(key -> put(store, key, key));
@@ -119,7 +121,7 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  @Rule("Most scans stop early, so leaked readers would soon exhaust the engine.")
+  @Rule("A scan of a range stops early, and leaked readers would exhaust the engine.")
   void a_stopped_scan_releases_its_reader() {
     RuntimeException stop = new IllegalStateException("The scan has been stopped.");
     BiPredicate<Bytes, Bytes> throwing =
@@ -149,7 +151,7 @@ public abstract class StoreContract extends StoreFilesContract {
         : 0;
   }
 
-  @Rule("Snapshots are written while commits continue, and must show a state that existed.")
+  @Rule("The registry application scans for a snapshot while commits continue.")
   void a_scan_sees_a_consistent_snapshot() {
     try (WriterRegistryStore store = open()) {
       Workload.LARGE.commit(store, 1, 10);
@@ -157,7 +159,7 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  @Rule("Half a commit could show a withdrawal without the deposit that came with it.")
+  @Rule("Half a commit could put a position into a snapshot without its registration.")
   void readers_see_all_of_a_commit_or_none() {
     Workload workload = new Workload(5000, 1, Long.BYTES);
     try (WriterRegistryStore store = open()) {
@@ -207,7 +209,7 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  @Rule("A step of a flush is one commit. The member halts if the engine rejects it.")
+  @Rule("A step of a flush is one commit, and so is installing a snapshot of the registry.")
   @Tag("faults")
   void the_largest_commit_fits() {
     int rowBytes = MAX_COMMIT_BYTES / MAX_COMMIT_CHANGES - Long.BYTES;

@@ -87,7 +87,7 @@ abstract class StoreFilesContract extends EngineFixture {
     }
   }
 
-  @Rule("Every write overwrites rows, so their space must be reclaimed.")
+  @Rule("Writes replace rows and pages, so their space must be reclaimed.")
   void overwritten_rows_do_not_fill_the_disk() {
     try (WriterRegistryStore store = open()) {
       put(store, "deleted", "row");
@@ -127,7 +127,7 @@ abstract class StoreFilesContract extends EngineFixture {
     var _ = verifyRecovery(directory, Workload.LARGE, "a kill during compaction", synced);
   }
 
-  @Rule("A small commit can touch gigabytes of rows, and would exhaust every member's heap.")
+  @Rule("A small commit can delete gigabytes of pages, and would exhaust every member's heap.")
   void a_small_commit_needs_little_memory() throws IOException {
     var _ = runInProcess(StoreScenario.LOW_MEMORY);
   }
