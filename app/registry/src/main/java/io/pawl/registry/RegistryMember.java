@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.registry;
 
+import static com.google.common.base.Preconditions.checkState;
 import static io.pawl.domain.fault.LogError.NO_LEADER;
 import static io.pawl.domain.fault.LogError.OVERLOADED;
 
@@ -66,18 +67,20 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
   private final RegistryApplier applier;
   private final ResourceStack resources;
 
-  /** Completes with the reason once this member has halted, or has been closed. */
-  private final CompletableFuture<Fault> stopped;
+  /** Completes with the reason if the log cannot continue. */
+  private final CompletableFuture<Fault> halted;
+
+  private volatile boolean isClosed;
 
   private RegistryMember(
       RunningLog log,
       RegistryApplier applier,
       ResourceStack resources,
-      CompletableFuture<Fault> stopped) {
+      CompletableFuture<Fault> halted) {
     this.log = log;
     this.applier = applier;
     this.resources = resources;
-    this.stopped = stopped;
+    this.halted = halted;
   }
 
   /** Starts a member from its files. It can serve once a majority of the members is running. */
@@ -92,7 +95,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
       resources.add(DirectoryLock.acquire(cluster.directoryOf(self), "lock"));
       WriterRegistryStore store = resources.add(openStore(engine, cluster.directoryOf(self)));
       RegistryApplier applier = new RegistryApplier(store);
-      CompletableFuture<Fault> stopped = new CompletableFuture<>();
+      CompletableFuture<Fault> halted = new CompletableFuture<>();
       RunningLog log =
           new RatisEngine()
               .start(
@@ -103,11 +106,11 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
                   applier,
                   new RegistrySnapshots(store, cluster.key()),
                   new MacOnlyCipher(cluster.key()),
-                  fault -> halt(self, fault, stopped));
+                  fault -> halted.complete(withOwnRemedy(fault)));
       resources.add(log);
 
-      RegistryMember member = new RegistryMember(log, applier, resources, stopped);
-      stopped.thenRun(member::close);
+      RegistryMember member = new RegistryMember(log, applier, resources, halted);
+      halted.thenAccept(reason -> member.halt(self, reason));
       return member;
     } catch (IOException | RuntimeException e) {
       resources.closeAfter(e);
@@ -174,9 +177,10 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
   private <T> T retry(Supplier<CompletableFuture<T>> request, Predicate<T> hasSucceeded) {
     Stopwatch waiting = Stopwatch.createStarted();
     while (waiting.elapsed().compareTo(TIMEOUT) < 0) {
-      if (stopped.isDone()) {
-        throw stopped.join();
+      if (halted.isDone()) {
+        throw halted.join();
       }
+      checkState(!isClosed, "This member has been closed.");
       T response = request.get().join();
       if (hasSucceeded.test(response)) {
         return response;
@@ -188,11 +192,14 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
         "Check that two of the three members are running, and try again.");
   }
 
-  /** The log calls this if it cannot continue, for example because the applier has thrown. */
-  private static void halt(Member self, Fault cause, CompletableFuture<Fault> stopped) {
-    Fault reason = withOwnRemedy(cause);
+  /** The log cannot continue, for example because the applier has thrown. */
+  private void halt(Member self, Fault reason) {
     LOG.error("{} has halted. {}", self.id(), reason.getMessage());
-    stopped.complete(reason);
+    try {
+      close();
+    } catch (RuntimeException e) {
+      LOG.warn("{} could not close its files.", self.id(), e);
+    }
   }
 
   /** The usual remedies for damage promise the library's repair, which this application lacks. */
@@ -209,7 +216,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
   /** Stops the log, and then closes the store. */
   @Override
   public synchronized void close() {
-    stopped.complete(StoreError.STORE_CLOSED.fault("This member has been closed."));
+    isClosed = true;
     resources.close();
   }
 }

@@ -126,7 +126,7 @@ final class RegistryMemberTest {
     RegistryMember first = start(1, ROCKSDB);
     start(2, ROCKSDB);
     RegistryMember failing = start(3, MVSTORE);
-    // The engine refuses to write once its directory is gone, as when a volume is unmounted.
+    // Before its first write, MVStore checks that its directory is still in place.
     Files.move(fileOf(3, "store-mvstore"), fileOf(3, "unmounted"));
 
     assertThat(first.register(ALPHA).row()).isEqualTo(WriterRow.first(ALPHA));
@@ -134,6 +134,7 @@ final class RegistryMemberTest {
     assertThatThrownBy(() -> failing.find(ALPHA.rowKey()))
         .hasMessageContainingAll("DIRECTORY_REPLACED", "Cannot apply the entry");
     failing.close();
+    Files.move(fileOf(3, "unmounted"), fileOf(3, "store-mvstore"));
     assertThat(start(3, MVSTORE).find(ALPHA.rowKey())).contains(WriterRow.first(ALPHA));
   }
 
@@ -177,6 +178,15 @@ final class RegistryMemberTest {
 
     assertThatThrownBy(() -> start(1, MVSTORE))
         .hasMessageContaining("The log of member-1 is missing");
+  }
+
+  @Test
+  void a_store_that_cannot_be_closed_is_reported() throws IOException {
+    RegistryMember member = start(1, MVSTORE);
+    // The engine records a clean shutdown in a file of this name.
+    Files.createDirectories(fileOf(1, "store-mvstore/pawl.closed/obstacle"));
+
+    assertThatThrownBy(member::close).hasMessageContaining("STORE_UNAVAILABLE");
   }
 
   @Test
