@@ -70,7 +70,10 @@ public record Cluster(Path home, ClusterId id, ClusterKey key, List<Member> memb
   }
 
   private static Cluster decode(Path home, Bytes content) {
-    return Decoded.parse(content, INPUT_MALFORMED, in -> read(home, in)).orElseThrow();
+    return Decoded.parse(content, INPUT_MALFORMED, in -> read(home, in))
+        .orElse(_ -> {
+          throw INPUT_MALFORMED.fault("%s is not the file of a cluster.", home.resolve(FILE));
+        });
   }
 
   private static Cluster read(Path home, ByteReader in) {

@@ -1,21 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.registry;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.pawl.adapters.mvstore.MvEngine;
 import io.pawl.adapters.rocksdb.RocksEngine;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.registry.NodeId;
 import io.pawl.domain.registry.NodeName;
+import io.pawl.domain.registry.RegistrationOutcome;
 import io.pawl.domain.registry.WriterKey;
 import io.pawl.domain.registry.WriterRow;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.wire.Bytes;
+import io.pawl.ports.log.Member;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** Creates a cluster, or runs its three members and one writer in this process. */
@@ -24,7 +30,8 @@ final class Main {
       """
       Usage: create DIRECTORY PORT PORT PORT
              run DIRECTORY ENGINE ENGINE ENGINE WRITER
-      An engine is rocksdb or mvstore. The writer keeps its epoch in the file WRITER.epoch.\
+      An engine is rocksdb or mvstore, or off for a member that is not to start.
+      The writer keeps its epoch in the file WRITER.epoch.\
       """;
 
   private Main() {}
@@ -36,13 +43,12 @@ final class Main {
         Cluster.create(
             Path.of(args.get(1)), args.subList(2, 5).stream().map(Integer::valueOf).toList());
       } else if (args.size() == 6 && args.getFirst().equals("run")) {
-        List<Engine> engines = args.subList(2, 5).stream().map(Main::engine).toList();
-        run(Cluster.open(Path.of(args.get(1))), engines, new NodeName(args.get(5)));
+        run(Cluster.open(Path.of(args.get(1))), args.subList(2, 5), new NodeName(args.get(5)));
       } else {
         fail(USAGE);
       }
     } catch (IllegalArgumentException e) {
-      fail(e.getMessage() + "\n" + USAGE);
+      fail("Invalid argument. %s%n%s".formatted(e.getMessage(), USAGE));
     } catch (Fault e) {
       fail(e.getMessage());
     } catch (IOException e) {
@@ -50,30 +56,42 @@ final class Main {
     }
   }
 
-  private static void run(Cluster cluster, List<Engine> engines, NodeName name) throws IOException {
+  private static void run(Cluster cluster, List<String> engines, NodeName name) throws IOException {
+    checkArgument(
+        Collections.frequency(engines, "off") <= 1, "A majority of the members must start.");
     try (ResourceStack running = new ResourceStack()) {
-      List<RegistryMember> members = new ArrayList<>();
+      SequencedMap<String, RegistryMember> members = new LinkedHashMap<>();
       for (int i = 0; i < engines.size(); i++) {
-        members.add(
-            running.add(RegistryMember.start(cluster, cluster.members().get(i), engines.get(i))));
+        Member self = cluster.members().get(i);
+        if (!engines.get(i).equals("off")) {
+          RegistryMember member = RegistryMember.start(cluster, self, engine(engines.get(i)));
+          members.put(self.id() + " on " + engines.get(i), running.add(member));
+        }
       }
 
-      Path epochFile = Path.of(name.value() + ".epoch");
-      Writer writer = Writer.start(name, epochFile, cluster.key().aes(), members.getFirst());
+      Writer.Registry registry = showingOutcomes(members.firstEntry().getValue());
+      Writer writer =
+          Writer.start(name, Path.of(name.value() + ".epoch"), cluster.key().aes(), registry);
       for (String message : List.of("hello", "world")) {
         Nonce nonce = writer.encrypt(Bytes.utf8(message)).nonce();
-        IO.println(
-            "%s encrypted \"%s\" with the nonce: %s".formatted(name.value(), message, nonce));
+        IO.println("Encrypt \"%s\" with the nonce: %s".formatted(message, nonce));
       }
 
       WriterKey slot = new WriterKey(ClusterKey.ID, NodeId.of(name).slot());
-      for (int i = 0; i < members.size(); i++) {
-        WriterRow row = members.get(i).find(slot).orElseThrow();
-        IO.println(
-            "%s has in %s: %s"
-                .formatted(cluster.members().get(i).id(), engines.get(i).name(), row));
-      }
+      members.forEach((label, member) -> {
+        WriterRow row = member.find(slot).orElseThrow();
+        IO.println("%s has epochs %s to %s".formatted(label, row.firstEpoch(), row.lastEpoch()));
+      });
     }
+  }
+
+  private static Writer.Registry showingOutcomes(RegistryMember member) {
+    return request -> {
+      RegistrationOutcome outcome = member.register(request);
+      IO.println(
+          "Register epoch %s: %s".formatted(request.epoch(), outcome.getClass().getSimpleName()));
+      return outcome;
+    };
   }
 
   private static Engine engine(String name) {

@@ -142,14 +142,16 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
    * Appends a registration to the log, and waits until the registry has decided it.
    *
    * <p>If the response is lost, nobody here knows whether the registration was committed, so it is
-   * proposed again. That is safe, because the dispatch recognizes a retry by its incarnation.
+   * proposed again. That is safe, because the registry recognizes a retry by its incarnation.
    */
   @Override
   public RegistrationOutcome register(Registration registration) {
+    // The log wants an id that is the same in every retry, which is what an incarnation is.
     Incarnation id = registration.incarnation();
     Proposal proposal =
         new Proposal(new RequestId(id.high(), id.low()), new Register(registration));
     Result result = retry(() -> log.propose(proposal), RegistryMember::isDecided);
+    // Undo the applier's encoding of the outcome. A refusal lacks the row, so that is read again.
     return RegistrationResults.outcomeOf(result, () -> find(registration.rowKey()).orElseThrow());
   }
 
@@ -188,7 +190,9 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
       Uninterruptibles.sleepUninterruptibly(RETRY_DELAY);
     }
     throw Faults.withRemedy(
-        NO_LEADER.fault("No leader has responded for %s seconds.", TIMEOUT.toSeconds()),
+        NO_LEADER.fault(
+            "No leader has responded, or this member has not caught up, in %s seconds.",
+            TIMEOUT.toSeconds()),
         "Check that two of the three members are running, and try again.");
   }
 
@@ -204,13 +208,13 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
 
   /** The usual remedies for damage promise the library's repair, which this application lacks. */
   private static Fault withOwnRemedy(Fault fault) {
-    boolean isDamage =
-        fault.sentinel().kind() == Kind.CORRUPT || fault.sentinel() == StoreError.STORE_CORRUPTED;
-    return isDamage
-        ? Faults.withRemedy(
-            fault,
-            "If the store is damaged, delete its directory and restart the member. If the log is damaged, leave the member stopped: the other two are a majority.")
-        : fault;
+    if (fault.sentinel() == StoreError.STORE_CORRUPTED) {
+      return Faults.withRemedy(fault, "Delete the store's directory, and restart the member.");
+    }
+    if (fault.sentinel().kind() == Kind.CORRUPT) {
+      return Faults.withRemedy(fault, "Leave this member off. The other two are a majority.");
+    }
+    return fault;
   }
 
   /** Stops the log, and then closes the store. */
