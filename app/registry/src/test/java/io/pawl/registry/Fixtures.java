@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.registry;
 
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Proposal;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 
 /** Values that the tests share. */
 final class Fixtures {
+  static final ClusterKey KEY = new ClusterKey(new ClusterId(1, 2), new byte[32]);
+
   /** The hash of this name has the same low 16 bits as that of "alpha". */
   static final String IN_THE_SLOT_OF_ALPHA = "beta-40308";
 

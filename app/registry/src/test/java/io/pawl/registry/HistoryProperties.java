@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.registry;
 
+import static io.pawl.registry.Fixtures.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
@@ -9,7 +10,6 @@ import io.pawl.adapters.mvstore.MvEngine;
 import io.pawl.adapters.rocksdb.RocksEngine;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.AppliedEntry;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.registry.NodeName;
@@ -49,7 +49,6 @@ import net.jqwik.api.ShrinkingMode;
  * {@link RegistryMemberTest} covers Ratis.
  */
 final class HistoryProperties {
-  private static final ClusterKey KEY = new ClusterKey(new ClusterId(1, 2), new byte[32]);
 
   /** jqwik shrinks an event toward the first one. */
   enum Event {
@@ -65,6 +64,8 @@ final class HistoryProperties {
     BACK_UP,
     /** The members reopen their stores, and receive the whole log again. */
     RESTART_MEMBERS,
+    /** The members lose their stores in a crash, and the log rebuilds them. */
+    CRASH_MEMBERS,
     /** Each member moves to the other engine, by way of a snapshot. */
     SWAP_ENGINES
   }
@@ -74,7 +75,7 @@ final class HistoryProperties {
     public String toString() {
       return switch (event) {
         case START, CLONE, RETRY, BACK_UP, RESTORE -> event + " " + writer;
-        case RESTART_MEMBERS, SWAP_ENGINES -> event.name();
+        case RESTART_MEMBERS, CRASH_MEMBERS, SWAP_ENGINES -> event.name();
       };
     }
   }
@@ -147,6 +148,11 @@ final class HistoryProperties {
           start(writer, disk, this::register);
         }
         case RESTART_MEMBERS -> members.forEach(member -> member.restart(log));
+        case CRASH_MEMBERS -> {
+          for (Replica member : members) {
+            member.rebuild(log);
+          }
+        }
         case SWAP_ENGINES -> {
           for (Replica member : members) {
             member.swapEngine();
@@ -235,18 +241,26 @@ final class HistoryProperties {
           .allMatch(entry -> applier().apply(entry).isEmpty());
     }
 
+    void rebuild(List<Applier.Entry> log) throws IOException {
+      replaceStore(engine);
+      log.forEach(applier()::apply);
+    }
+
     void swapEngine() throws IOException {
       if (applier().lastApplied().equals(AppliedEntry.NONE)) {
         return; // An empty store has no snapshot.
       }
       Path snapshot = Path.of(directory + ".snapshot");
       var _ = new RegistrySnapshots(store, KEY).writeSnapshot(snapshot);
-      store.close();
+      replaceStore(engine instanceof RocksEngine ? new MvEngine() : new RocksEngine());
+      new RegistrySnapshots(store, KEY).readSnapshot(snapshot);
+    }
 
-      engine = engine instanceof RocksEngine ? new MvEngine() : new RocksEngine();
+    private void replaceStore(Engine next) throws IOException {
+      store.close();
+      engine = next;
       directory = Files.createTempDirectory(directory.getParent(), engine.name());
       store = engine.open(directory);
-      new RegistrySnapshots(store, KEY).readSnapshot(snapshot);
     }
 
     void close() {

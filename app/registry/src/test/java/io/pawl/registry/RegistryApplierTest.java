@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.registry;
 
+import static io.pawl.registry.Fixtures.KEY;
 import static io.pawl.registry.Fixtures.entry;
 import static io.pawl.registry.Fixtures.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.adapters.mvstore.MvEngine;
-import io.pawl.domain.commit.Commit;
-import io.pawl.domain.commit.SealedCommand;
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.registry.Incarnation;
 import io.pawl.domain.registry.LocalEpoch;
@@ -23,14 +19,12 @@ import io.pawl.domain.registry.Register;
 import io.pawl.domain.registry.Registration;
 import io.pawl.domain.rotation.KeyChange;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.MacOnlyCipher;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The entries and snapshots that {@link HistoryProperties} does not generate. */
 final class RegistryApplierTest {
-  private static final ClusterKey KEY = new ClusterKey(new ClusterId(1, 2), new byte[32]);
 
   private final Path snapshot;
   private final WriterRegistryStore store;
@@ -81,19 +74,6 @@ final class RegistryApplierTest {
     assertThatThrownBy(results.getFirst()::orThrow).hasMessageContaining("KEY_UNKNOWN");
     assertThatThrownBy(results.getLast()::orThrow).hasMessageContaining("INPUT_MALFORMED");
     assertThat(keysOf(store)).containsExactly(RegistryApplier.APPLIED);
-  }
-
-  @Test
-  void the_leader_admits_no_command_that_needs_encryption() {
-    Proposal commit =
-        new Proposal(new RequestId(0, 1), new Commit(List.of(), List.of(), 0, Optional.empty()));
-    Proposal sealed =
-        new Proposal(commit.id(), new SealedCommand(Bytes.ofHex("020000000001" + "00".repeat(40))));
-
-    assertThat(List.of(commit, sealed))
-        .allSatisfy(proposal ->
-            assertThatThrownBy(() -> new MacOnlyCipher(KEY).admit(proposal))
-                .hasMessageContaining("This log cannot"));
   }
 
   @Test

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.registry;
 
+import static io.pawl.registry.Fixtures.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.registry.LocalEpoch;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.registry.WriterRegistry;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a writer does with its file and its nonces, against the domain's dispatch. */
 final class WriterTest {
-  private static final ClusterKey KEY = new ClusterKey(new ClusterId(1, 2), new byte[32]);
 
   private final Path epochFile;
 

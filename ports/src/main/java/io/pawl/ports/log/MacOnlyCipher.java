@@ -23,7 +23,7 @@ public final class MacOnlyCipher implements LogCipher {
   @Override
   public Proposal admit(Proposal proposal) {
     if (proposal.command() instanceof Confidential) {
-      throw CoreError.INPUT_MALFORMED.fault("This log cannot keep a command secret.");
+      throw CoreError.INPUT_MALFORMED.fault("This log is not encrypted, so it takes no secrets.");
     }
     return open(proposal);
   }
