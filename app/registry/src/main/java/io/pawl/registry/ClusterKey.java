@@ -19,7 +19,7 @@ import javax.crypto.spec.SecretKeySpec;
  * snapshots with HMAC-SHA-256, under a subkey that {@link MacEnvelope} derives from it.
  */
 public final class ClusterKey implements LogMac {
-  /** The registry has a row for each key and slot, so even an only key needs an id. */
+  /** The registry's rows are indexed by key id and slot. This application has just this key. */
   public static final DekId ID = new DekId(1);
 
   private final SecretKey aes;

@@ -27,9 +27,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Runs the registry's dispatch on each registration that the log has committed, and stores the
- * outcome. Every member has an applier, and all of them receive the same entries in the same order.
- * They therefore store the same rows, whatever their engines.
+ * Runs the registry's dispatch, {@link WriterRegistry#decide}, on each registration that the log
+ * has committed, and stores the outcome. Every member has an applier, and all of them receive the
+ * same entries in the same order. They therefore store the same rows, whatever their engines.
  *
  * <pre>
  * "!applied"                  the term and the index of the last applied entry
@@ -79,13 +79,14 @@ final class RegistryApplier implements Applier {
    */
   private Result register(Registration request, long index, Map<WriterKey, WriterRow> decided) {
     if (!request.dek().equals(ClusterKey.ID)) {
-      // With only one key, the registry can never have more than 65,536 rows.
+      // One key means at most 65,536 rows, so that a whole snapshot always fits into one commit.
       return RegistrationResults.unknownKey(request).toResult();
     }
     WriterKey key = request.rowKey();
     Optional<WriterRow> current = Optional.ofNullable(decided.get(key)).or(() -> find(key));
     RegistrationOutcome outcome = WriterRegistry.decide(current, request);
     decided.put(key, outcome.row());
+    // The log returns only generic results to a proposer, so the outcome is encoded as one.
     return RegistrationResults.of(index, request, outcome).toResult();
   }
 

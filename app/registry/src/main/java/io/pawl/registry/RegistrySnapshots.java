@@ -32,14 +32,15 @@ import java.util.function.LongConsumer;
  * Copies all rows of a store to a file, and back. Such a snapshot lets the log delete its old
  * entries, and brings up to date a member that has missed them.
  *
- * <p>The file holds each key and each row behind its length, all under one MAC. It is the same for
- * every engine, which is why a member can switch engines. The rows are no secret, and a full
+ * <p>The file holds the keys and the rows, each with a length prefix, under one MAC. It is the same
+ * for every engine, which is why a member can switch engines. The rows are no secret, and a full
  * registry takes about 4 MB, so the file is neither encrypted nor streamed.
  */
 final class RegistrySnapshots implements Snapshots {
-  /** No log entry has this context, so neither can pass for the other. */
+  /** No log entry has this context, so an entry's MAC is never valid for a snapshot. */
   private static final byte[] CONTEXT = Bytes.utf8("pawl.registry.snapshot").toArray();
 
+  /** No more is read of a file. A longer one is not a snapshot, and fails its authentication. */
   private static final int MAX_FILE_BYTES = 8 << 20;
 
   private final WriterRegistryStore store;

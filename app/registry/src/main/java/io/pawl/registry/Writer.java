@@ -43,6 +43,8 @@ import javax.crypto.spec.GCMParameterSpec;
  * <p>A writer keeps its last epoch in a file, but cannot trust that file, which may have been
  * restored from a backup or cloned with its machine. So it only proposes an epoch, and encrypts
  * nothing until the registry has granted one.
+ *
+ * <p>The domain calls a writer a <em>node</em>, because in the library every node is one.
  */
 public final class Writer {
   private static final int TAG_BITS = 128;
@@ -103,7 +105,7 @@ public final class Writer {
       gcm.init(Cipher.ENCRYPT_MODE, key, new GCMParameterSpec(TAG_BITS, nonce.bytes().toArray()));
       return new Message(nonce, Bytes.wrap(gcm.doFinal(plaintext.toArray())));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("Every JDK provides AES-GCM.", e);
+      throw new IllegalStateException("Cannot encrypt. The key must be an AES key.", e);
     }
   }
 

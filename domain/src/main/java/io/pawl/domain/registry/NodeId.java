@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 
 /**
  * A nonzero 64-bit hash of a node's name. Its low 16 bits are the node's slot. If two names share a
- * slot, the registry refuses the second, whose writer falls back to {@linkplain
+ * slot, the registry refuses the second. In the library, its writer then falls back to {@linkplain
  * NodeName#afterCollisions another name}.
  */
 public record NodeId(long bits) {

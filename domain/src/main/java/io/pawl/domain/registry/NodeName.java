@@ -11,7 +11,8 @@ import java.nio.charset.StandardCharsets;
  * The name that an operator gives to a node. It must be well-formed Unicode, because UTF-8 encodes
  * every lone surrogate as a question mark, which could give two names the same id.
  *
- * <p>A writer also has 31 fallback names, such as {@code alpha#1}, for use after a slot collision.
+ * <p>In the library, a writer also has 31 fallback names, such as {@code alpha#1}, for use after a
+ * slot collision.
  */
 public record NodeName(String value) {
   /** The number of names per writer, including its fallback names. */

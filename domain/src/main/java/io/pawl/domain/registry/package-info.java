@@ -2,9 +2,10 @@
 /**
  * The writer registry, which grants each epoch under a key to one process.
  *
- * <p>{@link io.pawl.domain.registry.WriterRegistry} is the dispatch, {@link
- * io.pawl.domain.registry.Register} is the command that runs it, and {@link
- * io.pawl.domain.registry.WriterTable} stores the rows. Read them in that order.
+ * <p>Start at {@link io.pawl.domain.registry.WriterRegistry}, which is the dispatch. In {@code
+ * app/registry}, the applier calls it directly. In the library, the command {@link
+ * io.pawl.domain.registry.Register} calls it, and {@link io.pawl.domain.registry.WriterTable}
+ * stores the rows.
  */
 @Internal
 @NullMarked

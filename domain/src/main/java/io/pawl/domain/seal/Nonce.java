@@ -16,9 +16,9 @@ import io.pawl.domain.wire.Decoded;
  * slot u16 | epoch u16 | write_count u64
  * </pre>
  *
- * Constructing a nonce does not allow encrypting with it. A {@link Sealer}, which does the
- * encryption, only takes nonces from a {@link NonceSequence}, and that requires an epoch which the
- * writer registry has granted.
+ * In the library, constructing a nonce does not allow encrypting with it. A {@link Sealer}, which
+ * does the encryption, only takes nonces from a {@link NonceSequence}, and that requires an epoch
+ * which the writer registry has granted.
  *
  * @param slot identifies the writer. It is a hash of the writer's name
  * @param epoch distinguishes the processes that have used the slot

@@ -32,6 +32,7 @@ public record Member(String id, String address, String httpAddress) {
     return name.value() + SEPARATOR + "%08x".formatted(random);
   }
 
+  /** Returns the id without its suffix. The library tells its nodes apart by this name. */
   public NodeName name() {
     return new NodeName(node());
   }

@@ -19,21 +19,22 @@ import java.util.function.LongConsumer;
 public interface Snapshots {
   /**
    * Writes a consistent snapshot of the entire state to a new file, without blocking new entries.
-   * Both the file and the store are durable when this method returns.
+   * The state must have applied an entry. Both the file and the store are durable when this method
+   * returns.
    *
    * @return the position of the last entry in the snapshot. The log may be purged up to it
    */
   LogPosition writeSnapshot(Path file);
 
   /**
-   * Verifies a snapshot and replaces the entire state with its contents. A crash leaves either
-   * state.
+   * Verifies a snapshot, which must not be older than the state, and replaces the entire state with
+   * its contents. A crash leaves either state.
    *
-   * @throws io.pawl.domain.fault.Fault {@code SNAPSHOT_MALFORMED} if the file is not authentic,
-   *     {@code SNAPSHOT_VERSION_UNKNOWN} if its format is unsupported, {@code KEK_MISMATCH} if its
-   *     key cannot be unwrapped, {@code RELEASE_TOO_OLD}, {@code SNAPSHOT_FOREIGN} if it belongs to
-   *     another cluster, or {@code DISK_SPACE_LOW} if the disk has no room for both states. The
-   *     state is unchanged in these cases
+   * @throws io.pawl.domain.fault.Fault {@code SNAPSHOT_MALFORMED} if the file is not authentic. The
+   *     library also throws {@code SNAPSHOT_VERSION_UNKNOWN} if its format is unsupported, {@code
+   *     KEK_MISMATCH} if its key cannot be unwrapped, {@code RELEASE_TOO_OLD}, {@code
+   *     SNAPSHOT_FOREIGN} if it belongs to another cluster, or {@code DISK_SPACE_LOW} if the disk
+   *     has no room for both states. The state is unchanged in these cases
    */
   void readSnapshot(Path file);
 

@@ -16,9 +16,9 @@ import java.util.function.IntConsumer;
  *
  * <ul>
  *   <li>The registry application, {@code app/registry}, stores the writer registry directly. Each
- *       slot has one row, which records the epochs that its writer has used. One more row holds the
- *       position of the last applied log entry. These rows contain no secret, and are not
- *       encrypted.
+ *       slot has one row, which records the first and the latest epoch that its writer was granted.
+ *       One more row holds the position of the last applied log entry. These rows contain no
+ *       secret, and are not encrypted.
  *   <li>The library, {@code app/core}, keeps the registry and all other tables in a B+ tree of its
  *       own. The engine holds that tree's encrypted pages, and a few rows of bookkeeping.
  * </ul>
@@ -48,7 +48,8 @@ import java.util.function.IntConsumer;
  * <p>One thread commits at a time, while any number of threads read. A scan's visitor may itself
  * read, commit or throw. Failures are reported as a {@link io.pawl.domain.fault.Fault}: {@code
  * STORE_CORRUPTED} if the files are corrupted, {@code STORE_UNAVAILABLE} if they cannot be read or
- * written, and {@code STORE_CLOSED} after {@link #close}.
+ * written, and {@code STORE_CLOSED} after {@link #close}. An engine that notices that its directory
+ * was moved reports {@code DIRECTORY_REPLACED}.
  *
  * <p>{@code docs/guides/add-a-storage-engine.md} shows a complete engine and the contract tests it
  * must pass.
@@ -78,7 +79,7 @@ public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
    */
   int MAX_COMMIT_CHANGES = 65_537;
 
-  /** A storage engine, discovered through {@link java.util.ServiceLoader}. */
+  /** A storage engine. The library discovers it through {@link java.util.ServiceLoader}. */
   interface Engine {
 
     /**
@@ -88,8 +89,8 @@ public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
     String name();
 
     /**
-     * Checks that this engine can run, for example by loading its native library. A node calls this
-     * at startup, because it opens no store until it belongs to a cluster.
+     * Checks that this engine can run, for example by loading its native library. A node of the
+     * library calls this at startup, because it opens no store until it belongs to a cluster.
      *
      * @throws io.pawl.domain.fault.Fault {@code NATIVE_LIBRARY_UNAVAILABLE} or {@code
      *     STORE_UNSUPPORTED}
