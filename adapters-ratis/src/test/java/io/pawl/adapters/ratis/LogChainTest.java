@@ -197,6 +197,22 @@ final class LogChainTest {
     restart("n2");
   }
 
+  /** The first leader of several initial members can crash before it has replicated anything. */
+  @Test
+  void an_uncommitted_first_entry_is_overwritten() throws Exception {
+    startWith(LinkedHistory.EMPTY.elect(2, "a", "b", "c"), NOTHING);
+
+    try (LeaderConnection leader = connect()) {
+      LinkedHistory winner = LinkedHistory.EMPTY.elect(3, "a", "b", "c").write(1);
+      leader.send(RaftRequests.append(LEADER_TERM, Optional.empty(), winner.from(0), 1));
+      await(() ->
+          cluster.log("n2").problem().filter(it -> it.contains("histories")).isPresent()
+              || !cluster.applier("n2").proposals().isEmpty());
+    }
+
+    assertThat(cluster.applier("n2").proposals()).containsExactly(1L);
+  }
+
   /** Ratis alone would keep them, and they would look like a fork at the next start. */
   @Test
   void a_snapshot_replaces_the_uncommitted_entries_that_it_contradicts() throws Exception {

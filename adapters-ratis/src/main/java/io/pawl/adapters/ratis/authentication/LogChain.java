@@ -163,7 +163,9 @@ public final class LogChain {
    */
   private boolean overwrites(TermIndex position) throws IOException {
     boolean conflicts = conflicts(position);
-    if (conflicts && position.getIndex() <= applier.lastApplied().position().index()) {
+    long applied = applier.lastApplied().position().index();
+    // An empty state reports index 0, but has not applied the entry at that index.
+    if (conflicts && applied > 0 && position.getIndex() <= applied) {
       throw refuse(position.getIndex());
     }
     return conflicts;
