@@ -6,6 +6,7 @@ import static io.pawl.domain.fault.CoreError.INPUT_MALFORMED;
 import com.google.common.collect.Range;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.adapters.ratis.RatisEngine;
+import io.pawl.domain.fault.Faults;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.ByteReader;
@@ -28,13 +29,13 @@ import java.util.Set;
  * that ever changes. All members run on one machine, and have their files in one directory:
  *
  * <pre>
- * cluster                  id 16 | key 32 | for each member: port u16
+ * cluster                  id 16 | key 32 | for each member: port u16 | CRC-32C u32
  * member-1/log             its Raft log, its vote and its snapshots
  * member-1/store-rocksdb   its rows, in a directory named after its engine
  * </pre>
  *
  * <p>The registry protects writers whose disks are restored or cloned, but not itself. Never
- * restore or clone these files, because the copy would grant the same epochs again.
+ * restore or clone the members' directories, because the copy would grant the same epochs again.
  */
 public record Cluster(Path home, ClusterId id, ClusterKey key, List<Member> members) {
   private static final int SIZE = 3;
@@ -53,11 +54,12 @@ public record Cluster(Path home, ClusterId id, ClusterKey key, List<Member> memb
     byte[] idAndKey = new SystemEntropy().nextBytes(2 * Long.BYTES + SecretBytes.LENGTH).array();
     ByteWriter content = new ByteWriter().bytes(Bytes.wrap(idAndKey));
     ports.forEach(content::u16);
+    content.u32(content.toBytes().crc32c());
 
     Cluster cluster = decode(home, content.toBytes());
     cluster.members.forEach(member -> cluster.logOf(member).create());
     // This file is written last, so that a cluster that was only partly created cannot be opened.
-    DurableFile.create(home.resolve(FILE), content.toBytes());
+    DurableFile.replacePrivately(home.resolve(FILE), content.toBytes());
     return cluster;
   }
 
@@ -70,19 +72,23 @@ public record Cluster(Path home, ClusterId id, ClusterKey key, List<Member> memb
   }
 
   private static Cluster decode(Path home, Bytes content) {
-    return Decoded.parse(content, INPUT_MALFORMED, in -> read(home, in))
+    return Decoded.parse(content, INPUT_MALFORMED, in -> read(home, content, in))
         .orElse(_ -> {
-          throw INPUT_MALFORMED.fault("%s is not the file of a cluster.", home.resolve(FILE));
+          throw Faults.withRemedy(
+              INPUT_MALFORMED.fault("%s is damaged.", home.resolve(FILE)),
+              "Put back a copy of that file, or create a new cluster.");
         });
   }
 
-  private static Cluster read(Path home, ByteReader in) {
+  private static Cluster read(Path home, Bytes content, ByteReader in) {
     ClusterId id = ClusterId.read(in);
     ClusterKey key = new ClusterKey(id, in.bytes(SecretBytes.LENGTH, "key").toArray());
     List<Member> members = new ArrayList<>();
     for (int number = 1; number <= SIZE; number++) {
       members.add(new Member("member-" + number, "127.0.0.1:" + in.u16("port")));
     }
+    long checksum = content.prefix(content.length() - in.remaining()).crc32c();
+    in.require(in.u32("checksum") == checksum, "Checksum mismatch.");
     return new Cluster(home, id, key, List.copyOf(members));
   }
 

@@ -2,6 +2,8 @@
 package io.pawl.registry;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.AppliedEntry;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.machine.Noop;
@@ -32,7 +34,7 @@ import java.util.TreeMap;
  * same entries in the same order. They therefore store the same rows, whatever their engines.
  *
  * <pre>
- * "!applied"                  the term and the index of the last applied entry
+ * "!applied"                  the cluster's id, and the position of the last applied entry
  * "!encryption|writers|..."   one row for each slot, as {@link StoredRowCodec} encodes it
  * </pre>
  *
@@ -45,9 +47,11 @@ import java.util.TreeMap;
 final class RegistryApplier implements Applier {
   static final Bytes APPLIED = Bytes.utf8("!applied");
 
+  private final ClusterId cluster;
   private final WriterRegistryStore store;
 
-  RegistryApplier(WriterRegistryStore store) {
+  RegistryApplier(ClusterId cluster, WriterRegistryStore store) {
+    this.cluster = cluster;
     this.store = store;
   }
 
@@ -94,8 +98,9 @@ final class RegistryApplier implements Applier {
     Map<Bytes, Optional<Bytes>> changes = new TreeMap<>();
     rows.forEach((key, row) ->
         changes.put(StoredRowCodec.encodeKey(key), Optional.of(StoredRowCodec.encodeValue(row))));
-    Bytes applied = new ByteWriter().u64(position.term()).u64(position.index()).toBytes();
-    changes.put(APPLIED, Optional.of(applied));
+    ByteWriter applied =
+        cluster.writeTo(new ByteWriter()).u64(position.term()).u64(position.index());
+    changes.put(APPLIED, Optional.of(applied.toBytes()));
     store.commit(changes);
   }
 
@@ -107,11 +112,19 @@ final class RegistryApplier implements Applier {
 
   @Override
   public AppliedEntry lastApplied() {
-    return store.get(APPLIED).map(RegistryApplier::decodeApplied).orElse(AppliedEntry.NONE);
+    return store.get(APPLIED).map(row -> decodeApplied(cluster, row)).orElse(AppliedEntry.NONE);
   }
 
-  static AppliedEntry decodeApplied(Bytes row) {
-    return new AppliedEntry(
-        Rows.parse(row, in -> new LogPosition(in.u64("term"), in.u64("index"))));
+  /** Refuses the position of another cluster, whose rows would lack this one's registrations. */
+  static AppliedEntry decodeApplied(ClusterId cluster, Bytes row) {
+    return Rows.parse(
+        row,
+        in -> {
+          in.require(
+              ClusterId.read(in).equals(cluster),
+              LogError.STATE_MISMATCH,
+              "The store belongs to another cluster.");
+          return new AppliedEntry(new LogPosition(in.u64("term"), in.u64("index")));
+        });
   }
 }

@@ -16,6 +16,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Faults;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.LogError;
+import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RequestId;
@@ -94,7 +95,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
       }
       resources.add(DirectoryLock.acquire(cluster.directoryOf(self), "lock"));
       WriterRegistryStore store = resources.add(openStore(engine, cluster.directoryOf(self)));
-      RegistryApplier applier = new RegistryApplier(store);
+      RegistryApplier applier = new RegistryApplier(cluster.id(), store);
       CompletableFuture<Fault> halted = new CompletableFuture<>();
       RunningLog log =
           new RatisEngine()
@@ -104,7 +105,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
                       .initialMembers(cluster.members())
                       .build(),
                   applier,
-                  new RegistrySnapshots(store, cluster.key()),
+                  new RegistrySnapshots(cluster.id(), store, cluster.key()),
                   new MacOnlyCipher(cluster.key()),
                   fault -> halted.complete(withOwnRemedy(fault)));
       resources.add(log);
@@ -189,10 +190,9 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
       }
       Uninterruptibles.sleepUninterruptibly(RETRY_DELAY);
     }
+    String problem = log.problem().orElse("No leader has responded.");
     throw Faults.withRemedy(
-        NO_LEADER.fault(
-            "No leader has responded, or this member has not caught up, in %s seconds.",
-            TIMEOUT.toSeconds()),
+        NO_LEADER.fault("Gave up after %s seconds. %s", TIMEOUT.toSeconds(), problem),
         "Check that two of the three members are running, and try again.");
   }
 
@@ -206,15 +206,18 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
     }
   }
 
-  /** The usual remedies for damage promise the library's repair, which this application lacks. */
+  /** The usual remedies assume the library, whose members can be repaired, replaced and moved. */
   private static Fault withOwnRemedy(Fault fault) {
-    if (fault.sentinel() == StoreError.STORE_CORRUPTED) {
-      return Faults.withRemedy(fault, "Delete the store's directory, and restart the member.");
-    }
-    if (fault.sentinel().kind() == Kind.CORRUPT) {
-      return Faults.withRemedy(fault, "Leave this member off. The other two are a majority.");
-    }
-    return fault;
+    String remedy =
+        switch (fault.sentinel()) {
+          case StoreError.STORE_CORRUPTED, LogError.STATE_MISMATCH ->
+              "Move the store's directory away. The member rebuilds it when it starts.";
+          case LogError.ADDRESS_UNAVAILABLE -> "Stop the process that is using the port.";
+          case Sentinel damage when damage.kind() == Kind.CORRUPT ->
+              "Leave this member off. The other two are a majority.";
+          default -> fault.remedy();
+        };
+    return Faults.withRemedy(fault, remedy);
   }
 
   /** Stops the log, and then closes the store. */

@@ -7,6 +7,7 @@ import com.google.common.collect.Maps;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.AppliedEntry;
 import io.pawl.domain.machine.LogPosition;
@@ -43,10 +44,12 @@ final class RegistrySnapshots implements Snapshots {
   /** No more is read of a file. A longer one is not a snapshot, and fails its authentication. */
   private static final int MAX_FILE_BYTES = 8 << 20;
 
+  private final ClusterId cluster;
   private final WriterRegistryStore store;
   private final LogMac mac;
 
-  RegistrySnapshots(WriterRegistryStore store, LogMac mac) {
+  RegistrySnapshots(ClusterId cluster, WriterRegistryStore store, LogMac mac) {
+    this.cluster = cluster;
     this.store = store;
     this.mac = mac;
   }
@@ -116,7 +119,8 @@ final class RegistrySnapshots implements Snapshots {
     }
   }
 
-  private static AppliedEntry lastApplied(Map<Bytes, Bytes> rows) {
-    return RegistryApplier.decodeApplied(requireNonNull(rows.get(RegistryApplier.APPLIED)));
+  private AppliedEntry lastApplied(Map<Bytes, Bytes> rows) {
+    return RegistryApplier.decodeApplied(
+        cluster, requireNonNull(rows.get(RegistryApplier.APPLIED)));
   }
 }

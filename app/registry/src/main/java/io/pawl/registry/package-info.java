@@ -12,8 +12,9 @@
  * </pre>
  *
  * <p>This is a program to study, and has no API. It has no transactions, key rotation, TLS or
- * repair, and its key lies unencrypted beside its data. It listens only on loopback, where it
- * trusts every process. The library in {@code app/core} adds what is missing.
+ * repair, does not authenticate its stores, and keeps its key unencrypted beside them. It listens
+ * only on loopback, where it trusts every process. The library in {@code app/core} adds what is
+ * missing.
  */
 @Internal
 @NullMarked

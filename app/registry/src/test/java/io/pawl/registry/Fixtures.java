@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 
 /** Values that the tests share. */
 final class Fixtures {
-  static final ClusterKey KEY = new ClusterKey(new ClusterId(1, 2), new byte[32]);
+  static final ClusterId CLUSTER = new ClusterId(1, 2);
+  static final ClusterKey KEY = new ClusterKey(CLUSTER, new byte[32]);
 
   /** The hash of this name has the same low 16 bits as that of "alpha". */
   static final String IN_THE_SLOT_OF_ALPHA = "beta-40308";

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.registry;
 
+import static io.pawl.registry.Fixtures.CLUSTER;
 import static io.pawl.registry.Fixtures.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -230,7 +231,7 @@ final class HistoryProperties {
     }
 
     RegistryApplier applier() {
-      return new RegistryApplier(store);
+      return new RegistryApplier(CLUSTER, store);
     }
 
     void restart(List<Applier.Entry> log) {
@@ -251,9 +252,9 @@ final class HistoryProperties {
         return; // An empty store has no snapshot.
       }
       Path snapshot = Path.of(directory + ".snapshot");
-      var _ = new RegistrySnapshots(store, KEY).writeSnapshot(snapshot);
+      var _ = new RegistrySnapshots(CLUSTER, store, KEY).writeSnapshot(snapshot);
       replaceStore(engine instanceof RocksEngine ? new MvEngine() : new RocksEngine());
-      new RegistrySnapshots(store, KEY).readSnapshot(snapshot);
+      new RegistrySnapshots(CLUSTER, store, KEY).readSnapshot(snapshot);
     }
 
     private void replaceStore(Engine next) throws IOException {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.registry;
 
+import static io.pawl.registry.Fixtures.CLUSTER;
 import static io.pawl.registry.Fixtures.KEY;
 import static io.pawl.registry.Fixtures.entry;
 import static io.pawl.registry.Fixtures.registration;
@@ -42,7 +43,7 @@ final class RegistryApplierTest {
     snapshot = home.resolve("snapshot");
     store = new MvEngine().open(Files.createDirectory(home.resolve("store")));
     otherStore = new MvEngine().open(Files.createDirectory(home.resolve("other")));
-    applier = new RegistryApplier(store);
+    applier = new RegistryApplier(CLUSTER, store);
   }
 
   @AfterEach
@@ -87,8 +88,8 @@ final class RegistryApplierTest {
             .toArray(Command[]::new);
     var _ = applier.apply(entry(1, everySlot));
 
-    var _ = new RegistrySnapshots(store, KEY).writeSnapshot(snapshot);
-    new RegistrySnapshots(otherStore, KEY).readSnapshot(snapshot);
+    var _ = new RegistrySnapshots(CLUSTER, store, KEY).writeSnapshot(snapshot);
+    new RegistrySnapshots(CLUSTER, otherStore, KEY).readSnapshot(snapshot);
 
     List<Bytes> keys = keysOf(otherStore);
     assertThat(keys.size())
@@ -100,7 +101,7 @@ final class RegistryApplierTest {
   @Test
   void a_snapshot_with_any_changed_byte_is_refused() throws IOException {
     var _ = applier.apply(entry(1, new Register(registration("alpha", 1, 1))));
-    var _ = new RegistrySnapshots(store, KEY).writeSnapshot(snapshot);
+    var _ = new RegistrySnapshots(CLUSTER, store, KEY).writeSnapshot(snapshot);
     byte[] authentic = Files.readAllBytes(snapshot);
 
     for (int i = 0; i < authentic.length; i++) {
@@ -108,7 +109,8 @@ final class RegistryApplierTest {
       changed[i] ^= 1;
       Files.write(snapshot, changed);
 
-      assertThatThrownBy(() -> new RegistrySnapshots(otherStore, KEY).readSnapshot(snapshot))
+      assertThatThrownBy(
+              () -> new RegistrySnapshots(CLUSTER, otherStore, KEY).readSnapshot(snapshot))
           .hasMessageContaining("SNAPSHOT_MALFORMED");
     }
     assertThat(keysOf(otherStore)).isEmpty();

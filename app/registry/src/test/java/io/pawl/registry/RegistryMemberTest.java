@@ -89,7 +89,7 @@ final class RegistryMemberTest {
             .start();
     assertThat(crash.getInputStream()).asString(ISO_8859_1).contains("Registered");
     try (WriterRegistryStore store = ROCKSDB.open(fileOf(1, "store-rocksdb"))) {
-      assertThat(new RegistryApplier(store).find(ALPHA.rowKey())).isEmpty();
+      assertThat(new RegistryApplier(cluster.id(), store).find(ALPHA.rowKey())).isEmpty();
     }
     assertThatThrownBy(() -> MVSTORE.open(fileOf(2, "store-mvstore")))
         .hasMessageContaining("STORE_CORRUPTED");
@@ -170,6 +170,34 @@ final class RegistryMemberTest {
     assertThatThrownBy(
             () -> RegistryMember.start(withOtherKey, cluster.members().getFirst(), MVSTORE))
         .hasMessageContaining("LOG_ENTRY_ALTERED");
+  }
+
+  @Test
+  void a_member_refuses_the_store_of_another_cluster() throws IOException {
+    Cluster other = Fixtures.newCluster(cluster.home().resolveSibling("other"));
+    for (Cluster each : List.of(cluster, other)) {
+      try (RegistryMember first = RegistryMember.start(each, each.members().get(0), MVSTORE);
+          var _ = RegistryMember.start(each, each.members().get(1), MVSTORE)) {
+        var _ = first.register(ALPHA);
+        assertThat(first.find(ALPHA.rowKey())).isPresent();
+      }
+    }
+    Files.move(fileOf(1, "store-mvstore"), fileOf(1, "own-store"));
+    Files.move(other.home().resolve("member-1/store-mvstore"), fileOf(1, "store-mvstore"));
+
+    assertThatThrownBy(() -> start(1, MVSTORE))
+        .hasMessageContaining("store belongs to another cluster");
+  }
+
+  @Test
+  void a_damaged_cluster_file_is_named() throws IOException {
+    Path file = cluster.home().resolve("cluster");
+    byte[] content = Files.readAllBytes(file);
+    content[20] ^= 1;
+    Files.write(file, content);
+
+    assertThatThrownBy(() -> Cluster.open(cluster.home()))
+        .hasMessageContaining(file + " is damaged");
   }
 
   @Test
