@@ -17,6 +17,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Upgrade;
+import io.pawl.ports.log.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -211,6 +212,18 @@ final class LogChainTest {
     }
 
     assertThat(cluster.applier("n2").proposals()).containsExactly(1L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void a_configuration_that_overwrites_entries_takes_effect(int from) throws Exception {
+    LinkedHistory common =
+        from == 0 ? LinkedHistory.EMPTY : LinkedHistory.EMPTY.elect(2, "a", "b").write(1);
+    startWith(common.elect(3, "a", "b").write(2), NOTHING);
+
+    append(common.elect(4, "a", "b").elect(4, "a", "b", "c"), from, NOTHING);
+
+    assertThat(cluster.log("n2").members()).map(Member::node).containsExactly("a", "b", "c");
   }
 
   /** Ratis alone would keep them, and they would look like a fork at the next start. */

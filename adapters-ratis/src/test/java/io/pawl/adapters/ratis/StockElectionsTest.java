@@ -13,6 +13,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.AtomicFileOutputStream;
@@ -79,6 +81,23 @@ final class StockElectionsTest {
       assertThat(leaders.install(RaftRequests.chunkWithConfiguration(false)).getResult())
           .isEqualTo(InstallSnapshotResult.NOT_LEADER);
       assertThat(follower.division().getRaftConf().getCurrentPeers()).hasSize(3);
+    }
+  }
+
+  @Test
+  @Justifies("ForgottenConfigurationPatch")
+  void a_follower_forgets_a_configuration_that_overwrites_entries() throws Exception {
+    LinkedHistory common = LinkedHistory.EMPTY.elect(OLD_TERM, "a", "b");
+    LinkedHistory winner = common.elect(NEW_TERM, "a", "b", "c");
+    try (TestFollower follower = TestFollower.joining(directory, rpc::install);
+        LeaderConnection leaders = follower.connect()) {
+      for (LinkedHistory history : List.of(common.write(1), winner)) {
+        leaders.send(RaftRequests.append(history.term(), Optional.empty(), history.entries(), -1));
+        leaders.acknowledgement();
+      }
+
+      assertThat(follower.log().get(1)).isEqualTo(winner.entries().get(1));
+      assertThat(follower.division().getRaftConf().getCurrentPeers()).hasSize(2);
     }
   }
 

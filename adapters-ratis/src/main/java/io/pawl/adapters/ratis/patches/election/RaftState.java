@@ -92,7 +92,12 @@ public final class RaftState {
 
   /** Makes an entry the latest configuration, in memory. */
   public void configure(LogEntryProto configuration) throws IOException {
-    RatisMethod.UPDATE_CONFIGURATION.call(state, List.of(configuration));
+    configure(List.of(configuration));
+  }
+
+  /** Replaces the configurations from the first entry's index on with those among the entries. */
+  public void configure(List<LogEntryProto> entries) throws IOException {
+    RatisMethod.UPDATE_CONFIGURATION.call(state, entries);
   }
 
   /** Replaces a follower's election timer with a new one. */

@@ -124,7 +124,12 @@ public final class PatchedLog extends ForwardingLog {
 
   @Override
   public List<CompletableFuture<Long>> append(List<LogEntryProto> entries) {
-    return appending(() -> log.append(entries));
+    boolean overlaps = !entries.isEmpty() && entries.getFirst().getIndex() < log.getNextIndex();
+    List<CompletableFuture<Long>> writes = appending(() -> log.append(entries));
+    if (overlaps) {
+      ForgottenConfigurationPatch.adoptAgain(division, entries);
+    }
+    return writes;
   }
 
   @Override
