@@ -29,9 +29,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Runs the registry's dispatch, {@link WriterRegistry#decide}, on each registration that the log
- * has committed, and stores the outcome. Every member has an applier, and all of them receive the
- * same entries in the same order. They therefore store the same rows, whatever their engines.
+ * Lets {@link WriterRegistry} decide each registration that the log has committed, and stores the
+ * outcome. Every member has an applier, and all of them receive the same entries in the same order.
+ * They therefore store the same rows, whatever their engines.
  *
  * <pre>
  * "!applied"                  the cluster's id, and the position of the last applied entry
@@ -83,13 +83,13 @@ final class RegistryApplier implements Applier {
    */
   private Result register(Registration request, long index, Map<WriterKey, WriterRow> decided) {
     if (!request.dek().equals(ClusterKey.ID)) {
-      // One key means at most 65,536 rows, so that a whole snapshot always fits into one commit.
+      // One encryption key has at most 65,536 slots, so a snapshot always fits into one commit.
       return RegistrationResults.unknownKey(request).toResult();
     }
-    WriterKey key = request.rowKey();
-    Optional<WriterRow> current = Optional.ofNullable(decided.get(key)).or(() -> find(key));
+    WriterKey slot = request.rowKey();
+    Optional<WriterRow> current = Optional.ofNullable(decided.get(slot)).or(() -> find(slot));
     RegistrationOutcome outcome = WriterRegistry.decide(current, request);
-    decided.put(key, outcome.row());
+    decided.put(slot, outcome.row());
     // The log returns only generic results to a proposer, so the outcome is encoded as one.
     return RegistrationResults.of(index, request, outcome).toResult();
   }

@@ -107,7 +107,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
                   applier,
                   new RegistrySnapshots(cluster.id(), store, cluster.key()),
                   new MacOnlyCipher(cluster.key()),
-                  fault -> halted.complete(withOwnRemedy(fault)));
+                  fault -> halted.complete(withOwnRemedy(fault, self)));
       resources.add(log);
 
       RegistryMember member = new RegistryMember(log, applier, resources, halted);
@@ -116,7 +116,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
     } catch (IOException | RuntimeException e) {
       resources.closeAfter(e);
       if (e instanceof Fault fault) {
-        throw withOwnRemedy(fault);
+        throw withOwnRemedy(fault, self);
       }
       throw e;
     }
@@ -207,14 +207,15 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
   }
 
   /** The usual remedies assume the library, whose members can be repaired, replaced and moved. */
-  private static Fault withOwnRemedy(Fault fault) {
+  private static Fault withOwnRemedy(Fault fault, Member self) {
     String remedy =
         switch (fault.sentinel()) {
           case StoreError.STORE_CORRUPTED, LogError.STATE_MISMATCH ->
-              "Move the store's directory away. The member rebuilds it when it starts.";
+              "Move it out of the directory of %s, which rebuilds a missing store."
+                  .formatted(self.id());
           case LogError.ADDRESS_UNAVAILABLE -> "Stop the process that is using the port.";
           case Sentinel damage when damage.kind() == Kind.CORRUPT ->
-              "Leave this member off. The other two are a majority.";
+              "Leave %s off. The other two members are a majority.".formatted(self.id());
           default -> fault.remedy();
         };
     return Faults.withRemedy(fault, remedy);

@@ -35,7 +35,7 @@ import javax.crypto.spec.GCMParameterSpec;
  * broken if a nonce is used twice with one key, so each part of the nonce rules out one repetition:
  *
  * <pre>
- * slot      a hash of the writer's name    differs between writers
+ * slot      a hash of the writer's name    has one owner, whom the registry records
  * epoch     granted by the registry        differs between the starts of one writer
  * counter   kept in memory                 differs between the messages of one start
  * </pre>

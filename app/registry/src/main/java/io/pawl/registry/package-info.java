@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The writer registry by itself: three members on Ratis grant epochs, and writers encrypt with the
- * nonces of those epochs. Follow a registration in this order:
+ * nonces of those epochs. These six methods are the path of a registration, and the rest of their
+ * files can wait:
  *
  * <pre>
- * Writer              requests an epoch
- * RegistryMember      proposes the request to the Raft log
- * RegistryApplier     receives it from the log, on every member
- * WriterRegistry      decides, in the domain
- * WriterRegistryStore stores the row, in RocksDB or MVStore
+ * Writer.start                 requests an epoch
+ * RegistryMember.register      proposes the request to the Raft log
+ * RegistryApplier.apply        receives it from the log, on every member
+ * WriterRegistry.decide        decides it, in the domain
+ * WriterRegistryStore.commit   is the port that takes the writer's row
+ * RocksStore.commit            writes the row, as MvStore.commit does on the other engine
  * </pre>
  *
  * <p>This is a program to study, and has no API. It has no transactions, key rotation, TLS or

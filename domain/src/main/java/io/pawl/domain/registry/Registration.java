@@ -6,7 +6,8 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
 /**
- * A process's request to use an epoch under a key.
+ * A process's request to use an epoch under a data encryption key (DEK). In the log, it is encoded
+ * as:
  *
  * <pre>
  * writer        dek_id u32 | node_id u64 | epoch u16 | incarnation 16

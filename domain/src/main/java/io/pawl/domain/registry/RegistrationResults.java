@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 
 /** Turns the outcome of a registration into the result that its writer receives, and back. */
 public final class RegistrationResults {
+  // The first byte of a StoredResult, in which 1 and 2 stand for the results of other commands.
   private static final int INSERTED = 3;
   private static final int ADVANCED = 4;
   private static final int REPLAYED = 5;

@@ -17,8 +17,8 @@ import java.util.function.IntConsumer;
  * <ul>
  *   <li>The registry application, {@code app/registry}, stores the writer registry directly. Each
  *       slot has one row, which records the first and the latest epoch that its writer was granted.
- *       One more row holds the position of the last applied log entry. These rows contain no
- *       secret, and are not encrypted.
+ *       One more row holds the cluster's id and the position of the last applied log entry. These
+ *       rows contain no secret, and are not encrypted.
  *   <li>The library, {@code app/core}, keeps the registry and all other tables in a B+ tree of its
  *       own. The engine holds that tree's encrypted pages, and a few rows of bookkeeping.
  * </ul>
