@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Authenticated encryption and key wrapping. Nonces are never reused, because the only way to
- * obtain them for an existing key is a committed registration.
+ * Authenticated encryption and key wrapping. A {@link io.pawl.domain.seal.Sealer} never reuses a
+ * nonce, because its only way to obtain nonces for an existing key is a committed registration.
  *
  * <p>Read in this order:
  *

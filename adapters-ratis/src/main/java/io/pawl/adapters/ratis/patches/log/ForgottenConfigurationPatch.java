@@ -20,8 +20,8 @@ final class ForgottenConfigurationPatch {
   private ForgottenConfigurationPatch() {}
 
   /**
-   * Must be called after an append that overlapped the log. No vote or election can come in
-   * between: {@code EarlyAckPatch} excludes votes, and Ratis suspends the election timer.
+   * Must be called after an append that overlapped the log. {@code EarlyAckPatch} keeps a vote from
+   * coming in between.
    */
   static void adoptAgain(RaftServer.Division division, List<LogEntryProto> entries) {
     synchronized (division) {
