@@ -2,6 +2,7 @@
 package io.pawl.core;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,12 +13,14 @@ import com.google.common.base.Throwables;
 import io.pawl.domain.wire.Bytes;
 import java.math.BigInteger;
 import java.time.DayOfWeek;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -142,6 +145,93 @@ final class RecordCodecTest {
     assertRejected(() -> table(Wallet.class).encodeValue(withNull), "Wallet.cards contains null");
     assertRejected(
         () -> table(Before.class).encodeValue(new Before(SECRET + "\ud800")), "Before.number");
+  }
+
+  record Masked(String number) {
+    @Override
+    public String number() {
+      return "****" + number.substring(number.length() - 4);
+    }
+  }
+
+  record Hashed(String password) {
+    Hashed {
+      password = "hash of " + password;
+    }
+  }
+
+  /** Its {@code equals} does not notice that its accessor drops the cards' numbers. */
+  record Summarized(String id, List<Before> cards) {
+    @Override
+    public List<Before> cards() {
+      return cards.stream().map(_ -> new Before("")).toList();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Summarized that && id.equals(that.id);
+    }
+
+    @Override
+    public int hashCode() {
+      return id.hashCode();
+    }
+  }
+
+  record Nested(Optional<Map<String, List<Masked>>> cards, Set<Hashed> logins) {}
+
+  @Test
+  void a_value_that_its_accessor_or_constructor_would_change_is_rejected() {
+    Map<String, List<Masked>> cards = Map.of("main", List.of(new Masked(SECRET)));
+
+    assertWouldChange(new Masked(SECRET), Masked.class, "Masked.number");
+    assertWouldChange(new Hashed(SECRET), Hashed.class, "Hashed.password");
+    assertWouldChange(
+        new Summarized("id", List.of(new Before(SECRET))), Summarized.class, "Before.number");
+    assertWouldChange(new Nested(Optional.of(cards), Set.of()), Nested.class, "Masked.number");
+    assertWouldChange(
+        new Nested(Optional.empty(), Set.of(new Hashed(SECRET))), Nested.class, "Nested.logins");
+  }
+
+  private static <T extends Record> void assertWouldChange(T value, Class<T> type, String name) {
+    assertRejected(() -> table(type).encodeValue(value), name + " would be read back");
+  }
+
+  @Test
+  void a_row_that_such_a_record_has_stored_stays_readable() {
+    assertThat(reread(new Before("****1111"), Masked.class)).isEqualTo(new Masked("****1111"));
+    assertThat(table(Hashed.class).decodeValue(Bytes.utf8("{\"password\":\"stored\"}")))
+        .isEqualTo(new Hashed("stored"));
+  }
+
+  /** Copies and normalizes its components, and wipes the array that it was given. */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Defensive(String name, byte[] secret, Set<byte[]> shares) {
+    Defensive {
+      name = name.strip();
+      byte[] given = secret;
+      secret = given.clone();
+      Arrays.fill(given, (byte) 0);
+      shares = Set.copyOf(shares.stream().map(byte[]::clone).toList());
+    }
+
+    @Override
+    public Set<byte[]> shares() {
+      return Set.copyOf(shares.stream().map(byte[]::clone).toList());
+    }
+  }
+
+  @Test
+  void a_record_may_copy_and_normalize_its_components() {
+    Set<byte[]> shares =
+        IntStream.range(0, 20).mapToObj(i -> new byte[] {(byte) i}).collect(toImmutableSet());
+    Defensive value = new Defensive(" name ", new byte[] {1, 2}, shares);
+
+    Defensive read = table(Defensive.class).decodeValue(table(Defensive.class).encodeValue(value));
+
+    assertThat(read.name()).isEqualTo("name");
+    assertThat(read.secret()).containsExactly(1, 2).isEqualTo(value.secret());
+    assertThat(read.shares()).containsExactlyInAnyOrderElementsOf(shares);
   }
 
   record Limited(

@@ -4,6 +4,7 @@ package io.pawl.core.internal.protocol.json;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -38,15 +39,28 @@ final class JsonRecord {
    * A component of the record.
    *
    * @param field its name in JSON
+   * @param storage the private field that holds its value
    */
-  record Component(String field, Type type, Method accessor) {
+  record Component(String field, Type type, Method accessor, Field storage) {
     private static Component of(RecordComponent component) {
       component.getAccessor().setAccessible(true);
       String name = CharMatcher.is('_').trimTrailingFrom(component.getName());
       return new Component(
           Ascii.toLowerCase(WORD_START.matcher(name).replaceAll("_")),
           component.getGenericType(),
-          component.getAccessor());
+          component.getAccessor(),
+          storageOf(component));
+    }
+
+    private static Field storageOf(RecordComponent component) {
+      try {
+        Field storage = component.getDeclaringRecord().getDeclaredField(component.getName());
+        // A record in a package that is exported but not open can still be read from a row.
+        var _ = storage.trySetAccessible();
+        return storage;
+      } catch (NoSuchFieldException e) {
+        throw new IllegalStateException("No field for record component " + component, e);
+      }
     }
 
     @Nullable Object valueIn(Object instance) {

@@ -21,7 +21,7 @@ public final class RecordFormat<T extends Record> {
     private static final long serialVersionUID = 1L;
 
     @FormatMethod
-    private MismatchException(String format, Object... arguments) {
+    MismatchException(String format, Object... arguments) {
       super(format.formatted(arguments));
     }
   }
@@ -34,8 +34,11 @@ public final class RecordFormat<T extends Record> {
     this.binding = Bindings.of(type, new RowDialect());
   }
 
+  /** Refuses a value that would be read back as another one. */
   public byte[] encode(T value) {
-    return Json.write(binding.toJson(value)).getBytes(StandardCharsets.UTF_8);
+    Object json = binding.toJson(value);
+    RoundTrip.requireFaithful(value, type.cast(binding.fromDocument(json)));
+    return Json.write(json).getBytes(StandardCharsets.UTF_8);
   }
 
   public T decode(byte[] bytes) {

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.protocol.json;
+
+import com.google.common.collect.HashMultiset;
+import io.pawl.core.internal.protocol.json.JsonRecord.Component;
+import io.pawl.core.internal.protocol.json.RecordFormat.MismatchException;
+import io.pawl.domain.wire.Bytes;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that a record is read back as it was put.
+ *
+ * <p>A record is stored through its accessors, and read through its constructor. Both are
+ * application code, and can change a value: an accessor may mask a card number, and a constructor
+ * may hash a password. Asking the record would not reveal that, because its accessors return the
+ * same mask for the original and for the copy, and its {@code equals} may be overridden too.
+ *
+ * <p>This class therefore compares the <em>state</em> of the two: a tree of what their private
+ * fields hold, which it builds without running any of the record's code.
+ */
+final class RoundTrip {
+  private RoundTrip() {}
+
+  /**
+   * @throws MismatchException with the name of a component that differs
+   */
+  static void requireFaithful(Record put, Record readBack) {
+    for (Component component : JsonRecord.of(put.getClass()).components()) {
+      requireSame(stateOf(component, put), stateOf(component, readBack), component);
+    }
+  }
+
+  /** Descends into the branch that differs, so that the error names the innermost component. */
+  private static void requireSame(
+      @Nullable Object put, @Nullable Object readBack, Component component) {
+    if (Objects.equals(put, readBack)) {
+      return;
+    }
+    if (put instanceof Map<?, ?> branches && readBack instanceof Map<?, ?> others) {
+      branches.forEach((label, branch) ->
+          requireSame(
+              branch, others.get(label), label instanceof Component inner ? inner : component));
+    }
+    throw new MismatchException(
+        "%s would be read back as another value, because an accessor or a constructor changes it. Mask a value in a method with another name, and hash it before you create the record.",
+        component);
+  }
+
+  private static @Nullable Object stateOf(Component component, Record instance) {
+    try {
+      return stateOf(component.storage().get(instance));
+    } catch (IllegalAccessException e) {
+      throw new MismatchException(
+          "%s is in a package that is not open. Add an 'opens' directive to its module.",
+          component);
+    }
+  }
+
+  /**
+   * Returns a leaf, or a map from labels to the states of a value's parts. A set is a leaf, because
+   * its elements have no labels.
+   */
+  private static @Nullable Object stateOf(@Nullable Object value) {
+    return switch (value) {
+      case null -> null;
+      case byte[] array -> Bytes.wrap(array);
+      case Optional<?> optional -> stateOfList(optional.stream().toList());
+      case List<?> list -> stateOfList(list);
+      case Map<?, ?> map -> stateOfMap(map);
+      case Set<?> set -> HashMultiset.create(set.stream().map(RoundTrip::stateOf).toList());
+      case Record instance -> stateOfRecord(instance);
+      default -> value;
+    };
+  }
+
+  private static Object stateOfList(List<?> list) {
+    Map<Integer, @Nullable Object> state = new LinkedHashMap<>();
+    list.forEach(element -> state.put(state.size(), stateOf(element)));
+    return state;
+  }
+
+  private static Object stateOfMap(Map<?, ?> map) {
+    Map<Object, @Nullable Object> state = new LinkedHashMap<>();
+    map.forEach((key, content) -> state.put(key, stateOf(content)));
+    return state;
+  }
+
+  private static Object stateOfRecord(Record instance) {
+    Map<Component, @Nullable Object> state = new LinkedHashMap<>();
+    for (Component component : JsonRecord.of(instance.getClass()).components()) {
+      state.put(component, stateOf(component, instance));
+    }
+    return state;
+  }
+}
