@@ -25,7 +25,11 @@ final class TypedTransaction extends TypedView implements Transaction {
   }
 
   @Override
-  public synchronized <K, V> void put(Table<K, V> table, K key, V value) {
+  public <K, V> void put(Table<K, V> table, K key, V value) {
+    perform(() -> putRow(table, key, value));
+  }
+
+  private <K, V> void putRow(Table<K, V> table, K key, V value) {
     Bytes storedKey = table.encodeKey(key);
     Bytes plaintext = table.encodeValue(value);
     // Check that the new row decodes, so that an unreadable row never replaces a readable one.
@@ -38,10 +42,11 @@ final class TypedTransaction extends TypedView implements Transaction {
   @Override
   public synchronized <K, V> Stream<Row<K, V>> stream(Table<K, V> table, KeyRange<K> range) {
     int stream = ++streams;
-    return super.stream(table, range).peek(row -> requireRowPredates(stream, table, row.key()));
+    return super.stream(table, range)
+        .peek(row -> perform(() -> requireRowPredates(stream, table, row.key())));
   }
 
-  private synchronized <K> void requireRowPredates(int stream, Table<K, ?> table, K key) {
+  private <K> void requireRowPredates(int stream, Table<K, ?> table, K key) {
     checkState(
         latestStreamAtPut.getOrDefault(table.encodeKey(key), 0) < stream,
         "A stream of table %s has reached a row that was put while it was open. Collect the rows with toList() before you put any, or end the KeyRange before the rows that you put.",
@@ -49,7 +54,7 @@ final class TypedTransaction extends TypedView implements Transaction {
   }
 
   @Override
-  public synchronized <K, V> boolean remove(Table<K, V> table, K key) {
-    return table.encodeKeyIfValid(key).map(run::remove).orElse(false);
+  public <K, V> boolean remove(Table<K, V> table, K key) {
+    return perform(() -> table.encodeKeyIfValid(key).map(run::remove).orElse(false));
   }
 }

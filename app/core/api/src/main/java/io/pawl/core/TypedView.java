@@ -6,10 +6,13 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.core.internal.replica.transaction.Run;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Implements a view by applying the tables' codecs to a {@code Run}, which works only with bytes.
@@ -25,13 +28,41 @@ sealed class TypedView implements View permits TypedTransaction {
     this.run = run;
   }
 
-  @Override
-  public synchronized <K, V> Optional<V> get(Table<K, V> table, K key) {
-    return table.encodeKeyIfValid(key).flatMap(run::get).map(table::decodeValue);
+  /**
+   * Runs one of the methods that the function calls. Any exception other than a fault is a mistake
+   * of the function, which fails the run even if it is caught. The run itself knows which faults a
+   * function can recover from.
+   */
+  final synchronized <T> T perform(Supplier<T> method) {
+    try {
+      return method.get();
+    } catch (Fault fault) {
+      throw fault;
+    } catch (RuntimeException mistake) {
+      run.recordMistake(mistake);
+      throw mistake;
+    }
+  }
+
+  final void perform(Runnable method) {
+    var _ =
+        perform(() -> {
+          method.run();
+          return method;
+        });
   }
 
   @Override
-  public synchronized <K, V> Page<K, V> scan(Table<K, V> table, KeyRange<K> range, int limit) {
+  public <K, V> Optional<V> get(Table<K, V> table, K key) {
+    return perform(() -> table.encodeKeyIfValid(key).flatMap(run::get).map(table::decodeValue));
+  }
+
+  @Override
+  public <K, V> Page<K, V> scan(Table<K, V> table, KeyRange<K> range, int limit) {
+    return perform(() -> readPage(table, range, limit));
+  }
+
+  private <K, V> Page<K, V> readPage(Table<K, V> table, KeyRange<K> range, int limit) {
     checkArgument(limit > 0, "The limit of a scan must be at least 1, not %s.", limit);
     Range<Bytes> keys = table.keysOf(range);
     Direction direction = range.direction();
@@ -47,7 +78,12 @@ sealed class TypedView implements View permits TypedTransaction {
   }
 
   @Override
-  public synchronized <K, V> long count(Table<K, V> table, KeyRange<K> range) {
-    return run.count(table.keysOf(range));
+  public <K, V> Stream<Row<K, V>> stream(Table<K, V> table, KeyRange<K> range) {
+    return perform(() -> View.super.stream(table, range));
+  }
+
+  @Override
+  public <K, V> long count(Table<K, V> table, KeyRange<K> range) {
+    return perform(() -> run.count(table.keysOf(range)));
   }
 }

@@ -57,6 +57,9 @@ public final class Run {
    */
   private @Nullable RuntimeException failure;
 
+  /** The first mistake that the function has made. See {@link #recordMistake}. */
+  private @Nullable RuntimeException mistake;
+
   /** The function of a transaction. */
   public interface Function<T> {
     T apply(Run run) throws Exception;
@@ -145,11 +148,23 @@ public final class Run {
     }
   }
 
-  private synchronized <T> Finished<T> finish(CompletableFuture<T> result) {
+  /**
+   * Records an exception that tells the function of a mistake. If the function catches it, the run
+   * ends as if the function had thrown it, because its work may be only half done.
+   */
+  public synchronized void recordMistake(RuntimeException thrown) {
+    if (mistake == null) {
+      mistake = thrown;
+    }
+  }
+
+  private synchronized <T> Finished<T> finish(CompletableFuture<T> returned) {
     hasReturned = true;
     if (failure != null) {
       throw failure;
     }
+    CompletableFuture<T> result =
+        mistake == null || returned.isCompletedExceptionally() ? returned : failedFuture(mistake);
     if (result.isCompletedExceptionally() || recorded.writes().isEmpty()) {
       // There is nothing to commit. In the serial order, the run takes place at its first read.
       context.trigger().ifPresent(this::addTrigger);
