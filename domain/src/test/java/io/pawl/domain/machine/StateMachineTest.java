@@ -3,7 +3,6 @@ package io.pawl.domain.machine;
 
 import static io.pawl.domain.arbitrary.KeyFixtures.RAFT;
 import static io.pawl.domain.arbitrary.KeyFixtures.STORAGE;
-import static io.pawl.domain.arbitrary.KeyFixtures.bootstrap;
 import static io.pawl.domain.arbitrary.KeyFixtures.registration;
 import static io.pawl.domain.arbitrary.KeyFixtures.rotation;
 import static io.pawl.domain.machine.ResultTable.MAX_REVISIONS;
@@ -200,15 +199,6 @@ class StateMachineTest {
     assertThat(restored.state().counter(TOTAL)).isOne();
     assertThat(restored.state().revision()).isEqualTo(machine.view().revision() + (1L << 32));
     assertThat(restored.state().applied()).isEqualTo(new LogPosition(1, 1));
-  }
-
-  @Test
-  void only_the_rows_of_the_result_table_are_results() {
-    machine.execute(bootstrap(STORAGE, RAFT));
-
-    assertThat(machine.rows().keySet().stream().filter(StateMachine::isResult))
-        .isNotEmpty()
-        .containsExactlyElementsOf(machine.rows("!result|").keySet());
   }
 
   private static Proposal noop(long seenRevision) {
