@@ -51,13 +51,17 @@ final class BackupSeries {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
-  /** Enough to tell any two backups apart, because each starts with a random salt. */
+  /**
+   * Enough to tell backups of different states apart, because the first row is the last applied
+   * entry. Backups of the same state are identical, even if different members have written them.
+   */
   private static final int FINGERPRINTED_BYTES = 64 << 10;
 
   private static final Pattern FINGERPRINT = Pattern.compile("\\p{XDigit}{64}");
 
   private final Path directory;
   private final Supplier<Path> ledger;
+  private final NodeName node;
   private final String prefix;
   private final Pattern names;
 
@@ -66,6 +70,7 @@ final class BackupSeries {
   BackupSeries(Path directory, Supplier<Path> ledger, NodeName node, ClusterId cluster) {
     this.directory = directory;
     this.ledger = ledger;
+    this.node = node;
     this.prefix = node.value() + "-" + cluster;
     this.names = Pattern.compile(Pattern.quote(prefix) + "-(\\d{6,9})-(\\w+)\\.backup");
   }
@@ -131,8 +136,9 @@ final class BackupSeries {
     DurableFile.replace(ledger.get(), Bytes.utf8(String.join("\n", lines) + "\n"));
   }
 
+  /** Names the node too, because another member may be publishing an identical backup. */
   private Path partial(String fingerprint) {
-    return directory.resolve("." + fingerprint + ".pawl-tmp");
+    return directory.resolve("." + node.value() + "-" + fingerprint + ".pawl-tmp");
   }
 
   /** This node's own backups, oldest first, by their lines in the ledger. */
