@@ -9,12 +9,15 @@ import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Footprint;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 
 /**
  * The {@linkplain Claim claims} that have not ended, in the order of the log. It decides only the
@@ -31,13 +34,17 @@ public final class ClaimQueue {
   private static final Duration MIN_TURN = Duration.ofSeconds(1);
 
   /** Further claims are ignored, and their transactions back off and retry instead. */
-  static final int MAX_CLAIMS = 1000;
+  public static final int MAX_CLAIMS = 1000;
 
   private final Scheduler scheduler;
 
   /** By their numbers, which grow with each claim. */
   @GuardedBy("this")
   private final NavigableMap<Long, Place> places = new TreeMap<>();
+
+  /** The same places, by the ids of their claims. */
+  @GuardedBy("this")
+  private final Map<Long, Place> byId = new HashMap<>();
 
   @GuardedBy("this")
   private long nextNumber;
@@ -49,6 +56,9 @@ public final class ClaimQueue {
 
     /** The last of the earlier claims that conflict with this one. */
     Optional<Place> predecessor = Optional.empty();
+
+    /** The places whose predecessor this is. */
+    final Set<Place> successors = new LinkedHashSet<>();
 
     Optional<CompletableFuture<Void>> expiry = Optional.empty();
 
@@ -69,10 +79,11 @@ public final class ClaimQueue {
 
   /** Adds a claim to the end of the queue. It replaces an earlier one with the same id. */
   synchronized void add(Claim claim) {
-    end(earlier -> earlier.id() == claim.id());
+    end(claim.id());
     if (hasRoom()) {
       Place place = new Place(nextNumber++, claim);
       places.put(place.number, place);
+      byId.put(claim.id(), place);
       waitOrBeginTurn(place, place.number);
     }
   }
@@ -86,7 +97,9 @@ public final class ClaimQueue {
   @GuardedBy("this")
   private void waitOrBeginTurn(Place place, long checkedFrom) {
     place.predecessor = lastConflictBefore(checkedFrom, place.claim.reads(), place.claim.writes());
-    if (place.predecessor.isEmpty()) {
+    if (place.predecessor.isPresent()) {
+      place.predecessor.get().successors.add(place);
+    } else {
       Duration turn = Comparators.min(Duration.ofMillis(place.claim.turnMillis()), MAX_TURN);
       place.expiry = Optional.of(scheduler.after(turn));
       var _ = place.expiry.get().thenRun(() -> expire(place));
@@ -106,19 +119,28 @@ public final class ClaimQueue {
 
   private synchronized void expire(Place place) {
     if (places.containsKey(place.number)) {
-      end(claim -> claim.node() == place.claim.node());
+      remove(places.values().stream().filter(it -> it.claim.node() == place.claim.node()).toList());
     }
   }
 
+  /** Ends a claim, if it is in the queue. */
+  synchronized void end(long id) {
+    find(id).ifPresent(place -> remove(List.of(place)));
+  }
+
+  synchronized void endAll() {
+    remove(List.copyOf(places.values()));
+  }
+
   /** Ends some claims, and begins the turns that they have held up. */
-  synchronized void end(Predicate<Claim> hasEnded) {
-    List<Place> ended = places.values().stream().filter(it -> hasEnded.test(it.claim)).toList();
-    ended.forEach(place -> places.remove(place.number));
-    for (Place place : List.copyOf(places.values())) {
-      Optional<Place> gone = place.predecessor.filter(it -> hasEnded.test(it.claim));
-      if (gone.isPresent()) {
-        waitOrBeginTurn(place, gone.get().number);
-      }
+  private synchronized void remove(List<Place> ended) {
+    for (Place place : ended) {
+      places.remove(place.number);
+      byId.remove(place.claim.id());
+      place.predecessor.ifPresent(it -> it.successors.remove(place));
+    }
+    for (Place place : ended) {
+      List.copyOf(place.successors).forEach(successor -> waitOrBeginTurn(successor, place.number));
     }
     for (Place place : ended) {
       place.expiry.ifPresent(timer -> timer.complete(null));
@@ -158,6 +180,6 @@ public final class ClaimQueue {
   }
 
   private synchronized Optional<Place> find(long id) {
-    return places.values().stream().filter(place -> place.claim.id() == id).findFirst();
+    return Optional.ofNullable(byId.get(id));
   }
 }

@@ -57,7 +57,7 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
     readers.aroundCommit(entry.size(), rows, commit);
     triggers.fire(rows.navigableKeySet());
     ofKind(Claim.class, accepted).forEach(claims::add);
-    commits.forEach(it -> it.claim().ifPresent(id -> claims.end(claim -> claim.id() == id)));
+    commits.forEach(it -> it.claim().ifPresent(claims::end));
   }
 
   private static <C> List<C> ofKind(Class<C> kind, List<Command> commands) {
@@ -72,7 +72,7 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
   /** Makes every transaction and watch start over. Their readers must already be failing. */
   private void restartAll() {
     triggers.fireAll();
-    claims.end(claim -> true);
+    claims.endAll();
   }
 
   /** Releases what the functions of ended calls still hold in the store. Call this regularly. */

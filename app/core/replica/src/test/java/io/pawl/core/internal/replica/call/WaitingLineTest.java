@@ -40,7 +40,7 @@ final class WaitingLineTest {
     member.commit(ON_B);
     member.log.script.addAll(
         Collections.nCopies(
-            1000,
+            10_000,
             proposal -> {
               proposed.add(proposal.command());
               CompletableFuture<Void> _ =
@@ -123,14 +123,23 @@ final class WaitingLineTest {
   }
 
   @Test
-  void the_search_for_rivals_does_not_grow_with_the_line() {
-    queue(CLAIMS_PER_ROW, Calls.TIMEOUT, "a");
-    queue(WaitingLine.LOOKAHEAD, Calls.TIMEOUT, "b");
-    proposed.clear();
+  void a_crowd_on_many_rows_fits_in_the_claim_queue_and_nobody_backs_off() {
+    List<String> keys = IntStream.range(0, 100).mapToObj(row -> "row" + row).toList();
+    List<Claim> foreign =
+        IntStream.range(0, keys.size()).mapToObj(i -> foreignClaim(10 + i, keys.get(i))).toList();
+    foreign.forEach(member::commit);
+    List<CompletableFuture<Integer>> calls = new ArrayList<>();
+    for (int round = 0; round < CLAIMS_PER_ROW; round++) {
+      keys.forEach(key -> calls.add(increments(Calls.TIMEOUT, key)));
+    }
+    member.advance(Duration.ofMillis(1));
 
-    queue(1, Calls.TIMEOUT, "a");
-
-    assertThat(proposed).singleElement().isInstanceOf(Claim.class);
+    assertThat(proposed).hasSize(WaitingLine.CLAIMS_PER_NODE);
+    long start = member.time.nanos();
+    foreign.forEach(this::release);
+    assertThat(calls).map(member::await).isSorted();
+    assertThat(member.time.nanos()).isEqualTo(start);
+    assertThat(proposed.size()).as("a claim and a commit each").isEqualTo(2 * calls.size());
   }
 
   @Test
@@ -153,12 +162,15 @@ final class WaitingLineTest {
   private List<CompletableFuture<Integer>> queue(int callers, Duration timeout, String... keys) {
     List<CompletableFuture<Integer>> calls = new ArrayList<>();
     for (int i = 0; i < callers; i++) {
-      calls.add(
-          rows.calls.transact(
-              timeout, run -> Stream.of(keys).map(key -> increment(run, key)).toList().get(0)));
+      calls.add(increments(timeout, keys));
     }
     member.advance(Duration.ofMillis(1));
     return calls;
+  }
+
+  private CompletableFuture<Integer> increments(Duration timeout, String... keys) {
+    return rows.calls.transact(
+        timeout, run -> Stream.of(keys).map(key -> increment(run, key)).toList().get(0));
   }
 
   private void release(Claim claim) {

@@ -29,11 +29,11 @@ final class ClaimQueueTest {
     add(claim(1, "a"), claim(2, "b"), claim(3, "a", "b"), claim(4, "c"), claim(5, "a"));
     assertThat(idsWithTurn()).containsExactly(1L, 2L, 4L);
 
-    end(2);
+    queue.end(2);
     assertThat(idsWithTurn()).containsExactly(1L, 4L);
-    end(1);
+    queue.end(1);
     assertThat(idsWithTurn()).containsExactly(3L, 4L);
-    end(3);
+    queue.end(3);
     assertThat(idsWithTurn()).containsExactly(4L, 5L);
   }
 
@@ -65,7 +65,7 @@ final class ClaimQueueTest {
   @Test
   void a_turn_that_ends_in_time_leaves_its_nodes_other_claims() {
     add(claimOn(7, 1, TURN, "a"), claimOn(7, 2, TURN.multipliedBy(2), "a"));
-    end(1);
+    queue.end(1);
 
     time.await(time.after(TURN.plusSeconds(1)));
 
@@ -105,10 +105,6 @@ final class ClaimQueueTest {
       added.put(claim.id(), claim);
       queue.add(claim);
     }
-  }
-
-  private void end(long id) {
-    queue.end(claim -> claim.id() == id);
   }
 
   /** Each of these claims is from a node of its own. */
