@@ -71,9 +71,9 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>The {@link Call} has the deadline and the backoff, and it alone knows whether a proposal may
- * have taken effect. A first reading can skip {@link #claimant}, which lets the transactions of a
- * contended row take turns, {@link #memory}, which limits the heap that they hold, and {@link
- * #observer}, which only a simulation uses.
+ * have taken effect. A first reading can skip {@link #claimant} and {@link #pendingWrites}, which
+ * let the transactions of a contended row take turns, {@link #memory}, which limits the heap that
+ * they hold, and {@link #observer}, which only a simulation uses.
  *
  * <h2>Threads</h2>
  *
@@ -100,6 +100,7 @@ final class TransactionCall<T> {
   private final Run.Function<T> function;
   private final Executor functionThreads;
   private final Claimant claimant;
+  private final PendingWrites.Share pendingWrites;
   private final TransactionMemory.Share memory;
   private final TransactionCounts counts;
   private final CallObserver.Runs observer;
@@ -111,7 +112,11 @@ final class TransactionCall<T> {
   private final AtomicInteger conflicts = new AtomicInteger();
 
   /** What the transactions of one node share. */
-  record Shared(WaitingLine line, TransactionMemory memory, TransactionCounts counts) {}
+  record Shared(
+      WaitingLine line,
+      PendingWrites pendingWrites,
+      TransactionMemory memory,
+      TransactionCounts counts) {}
 
   /**
    * @param call must follow {@link #policy}
@@ -128,6 +133,7 @@ final class TransactionCall<T> {
     this.function = function;
     this.functionThreads = functionThreads;
     this.claimant = new Claimant(shared.line());
+    this.pendingWrites = shared.pendingWrites().newShare();
     this.memory = shared.memory().newShare();
     this.counts = shared.counts();
     this.observer = observer;
@@ -235,12 +241,17 @@ final class TransactionCall<T> {
       counts.countConflict();
       return runInTurn(replica, Discard.ROWS_CLAIMED, claimedByOthers.get());
     }
+    if (claimant.claimId().isEmpty() && pendingWrites.isOutnumbered(changes)) {
+      counts.countConflict();
+      return runInTurn(replica, Discard.CONFLICT, WantedKeys.covering(changes));
+    }
     if (run.isDoomed()) {
       return afterConflict(replica, changes); // The members would only refuse its commit.
     }
     // Count the writes toward the memory limit at once. Otherwise, any number of finished runs
     // could hold uncounted memory while they wait to be proposed.
     memory.startCommit(changes.commitBytes());
+    pendingWrites.startCommit(changes);
     pending = new PendingRun<>(run.result(), changes, isConfirmed, replica);
     return commit(replica);
   }
@@ -370,12 +381,14 @@ final class TransactionCall<T> {
   private void discardRun(Discard reason) {
     observer.onDiscard(reason);
     pending = null;
+    pendingWrites.release();
     memory.release();
   }
 
   /** Runs when the call ends, which can happen during any step. */
   private void releaseAll() {
     pending = null;
+    pendingWrites.close();
     memory.close();
     claimant.release();
   }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Commit;
@@ -140,6 +141,32 @@ final class WaitingLineTest {
     assertThat(calls).map(member::await).isSorted();
     assertThat(member.time.nanos()).isEqualTo(start);
     assertThat(proposed.size()).as("a claim and a commit each").isEqualTo(2 * calls.size());
+  }
+
+  @Test
+  void a_burst_queues_up_instead_of_proposing_commits_that_must_fail() {
+    int callers = 100;
+    List<CompletableFuture<Integer>> calls = queue(callers, Calls.TIMEOUT, "unclaimed");
+
+    assertThat(calls).map(member::await).doesNotHaveDuplicates();
+    assertThat(proposed)
+        .filteredOn(Commit.class::isInstance)
+        .hasSizeLessThan(callers + TransactionCall.CONFLICTS_PER_CLAIM);
+    assertThat(rows.calls.counts().conflicts()).isLessThan(callers + CLAIMS_PER_ROW);
+
+    proposed.clear();
+    member.await(increments(Calls.TIMEOUT, "unclaimed"));
+    assertThat(proposed).as("after the burst").singleElement().isInstanceOf(Commit.class);
+  }
+
+  @Test
+  void a_burst_of_blind_writes_claims_nothing() {
+    IntStream.range(0, 100)
+        .mapToObj(i -> RawLedger.put(rows.calls, "unclaimed", "value " + i))
+        .toList()
+        .forEach(member::await);
+
+    assertThat(proposed).hasSize(100).noneMatch(Claim.class::isInstance);
   }
 
   @Test
