@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -55,7 +56,34 @@ public final class DiskLocation implements StoreLocation {
   @Override
   public Optional<WriterRegistryStore> openCurrent() {
     current = OptionalLong.empty();
-    return currentDirectory().map(engine::open);
+    Optional<Path> files = currentDirectory();
+    if (files.isEmpty()) {
+      requireNoGeneration();
+    }
+    return files.map(engine::open);
+  }
+
+  /**
+   * Without {@code current}, a generation may be unfinished, but it may also have the only copy of
+   * some rows. A corrupt store is kept until the snapshot and the log have proved to replace it,
+   * which suits both cases.
+   */
+  private void requireNoGeneration() {
+    Path root = directory.get();
+    try {
+      if (!generationsIn(root).isEmpty()) {
+        throw StoreError.STORE_CORRUPTED.fault(
+            "%s was lost, or the store's creation was interrupted.", root.resolve(CURRENT));
+      }
+    } catch (IOException e) {
+      throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot read %s: %s.", root, e);
+    }
+  }
+
+  private static List<Path> generationsIn(Path root) throws IOException {
+    return MoreFiles.listFiles(root).stream()
+        .filter(path -> NUMBER.matcher(String.valueOf(path.getFileName())).matches())
+        .toList();
   }
 
   /** Returns the directory of the current generation, if there is one. */
@@ -118,8 +146,8 @@ public final class DiskLocation implements StoreLocation {
     change(root -> {
       // The process that switched may have died before the switch was durable.
       DurableFile.sync(root);
-      for (Path path : MoreFiles.listFiles(root)) {
-        if (NUMBER.matcher(String.valueOf(path.getFileName())).matches() && !path.equals(current)) {
+      for (Path path : generationsIn(root)) {
+        if (!path.equals(current)) {
           MoreFiles.deleteRecursively(path, RecursiveDeleteOption.ALLOW_INSECURE);
           DurableFile.sync(root);
         }

@@ -54,7 +54,7 @@ final class DiskLocationTest {
       throws IOException {
     Files.createFile(home.resolve("notes"));
     location.createNext().close();
-    assertThat(location.openCurrent()).isEmpty();
+    assertThat(location.currentDirectory()).isEmpty();
 
     location.switchToNext();
     addGeneration();
@@ -76,6 +76,16 @@ final class DiskLocationTest {
     addGeneration();
 
     assertThat(names()).containsExactlyInAnyOrder("1", "2", "current");
+  }
+
+  @Test
+  void a_generation_without_a_name_is_corruption_and_is_kept() throws IOException {
+    addGeneration();
+    Files.delete(home.resolve("current"));
+
+    assertThatThrownBy(() -> TestStates.open(location, KEK))
+        .hasMessageStartingWith("STORE_CORRUPTED");
+    assertThat(names()).containsExactly("1");
   }
 
   @ParameterizedTest
