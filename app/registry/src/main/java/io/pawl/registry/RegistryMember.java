@@ -36,6 +36,7 @@ import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.DirectoryLock;
 import io.pawl.ports.support.DurableFile;
+import io.pawl.ports.support.FailStopStore;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,7 +95,8 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
         throw LogError.VOTE_LOST.fault("The log of %s is missing.", self.id());
       }
       resources.add(DirectoryLock.acquire(cluster.directoryOf(self), "lock"));
-      WriterRegistryStore store = resources.add(openStore(engine, cluster.directoryOf(self)));
+      WriterRegistryStore store =
+          resources.add(new FailStopStore(openStore(engine, cluster.directoryOf(self))));
       RegistryApplier applier = new RegistryApplier(cluster.id(), store);
       CompletableFuture<Fault> halted = new CompletableFuture<>();
       RunningLog log =

@@ -51,6 +51,10 @@ import java.util.function.IntConsumer;
  * written, and {@code STORE_CLOSED} after {@link #close}. An engine that notices that its directory
  * was moved reports {@code DIRECTORY_REPLACED}.
  *
+ * <p>An engine need not recover from a failure while it is open. Once a commit or a sync has
+ * failed, the caller only closes the store. Opening it again must then give the same guarantees as
+ * after a crash.
+ *
  * <p>{@code docs/guides/add-a-storage-engine.md} shows a complete engine and the contract tests it
  * must pass.
  */

@@ -125,8 +125,7 @@ public final class MemberAssembly {
     // calls back to start the log, so that the simulation can give it another.
     StoreErasure erasure = new StoreErasure(settings, directory, scheduler, identity, store, fail);
     Admission admission = new Admission(settings);
-    StatusReporter reporter =
-        new StatusReporter(status, identity, store, admission.capacity(), lifecycle);
+    StatusReporter reporter = new StatusReporter(status, identity, admission.capacity(), lifecycle);
     Replica replica =
         resources.add(
             Replica.open(

@@ -11,7 +11,6 @@ import io.pawl.core.internal.node.monitor.ReadinessProblem;
 import io.pawl.core.internal.node.monitor.ReadinessProblem.Kind;
 import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.replica.ReplicaStatus;
-import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.peers.MemberStatus;
@@ -22,7 +21,6 @@ import java.util.function.Supplier;
 record StatusReporter(
     NodeStatus node,
     MemberIdentity identity,
-    LocalStore store,
     CapacityCheck capacity,
     Supplier<Lifecycle> lifecycle) {
 
@@ -43,7 +41,6 @@ record StatusReporter(
     return node.shutdown()
         .or(() -> replica.keyProblem().map(Fault::getMessage).map(Kind.KEYS::because))
         .or(() -> replica.logProblem().map(Kind.LOG::because))
-        .or(() -> store.problem().map(Kind.STORE::because))
         .or(() -> removal(replica).or(() -> joining(replica)).map(Kind.MEMBERSHIP::because));
   }
 

@@ -27,7 +27,6 @@ public record ReadinessProblem(Kind kind, String message) {
     LAGGING,
     KEYS,
     LOG,
-    STORE,
     CERTIFICATE,
     /** Does not by itself make a node unready, but may explain its other problems. */
     HINT;

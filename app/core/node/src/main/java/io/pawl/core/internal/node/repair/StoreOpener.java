@@ -46,8 +46,7 @@ public record StoreOpener(
   /**
    * Opens the store of a member that is about to run.
    *
-   * @param onFailure told if the store turns out to be corrupt, or a failed rewrite has left the
-   *     store closed
+   * @param onFailure told if the store turns out to be corrupt, or cannot be read or written
    * @throws Fault {@code STORE_CORRUPTED} if the store must be rebuilt
    */
   public LocalStore open(MemberIdentity member, LongSupplier nanoClock, Consumer<Fault> onFailure) {

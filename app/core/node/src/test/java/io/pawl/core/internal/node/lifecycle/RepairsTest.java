@@ -16,7 +16,8 @@ final class RepairsTest {
   void incidents_that_are_far_apart_never_add_up() {
     for (int incident = 0; incident < 10; incident++) {
       assertThat(repairs.allowsLocalRepair()).isTrue();
-      repairs = repairs.plusLocalRepair().plusSuspension();
+      assertThat(repairs.allowsRestart()).isTrue();
+      repairs = repairs.plusRestart().plusLocalRepair().plusSuspension();
       assertThat(repairs.allowsRejoin()).isTrue();
       stayHealthy(PROBATION);
     }

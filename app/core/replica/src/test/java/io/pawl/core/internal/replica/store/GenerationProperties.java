@@ -54,7 +54,8 @@ final class GenerationProperties {
     var _ = catchThrowableOfType(Fault.class, () -> replace(model, Replacement.REWRITE, seed));
     model.disk.beforeOperation = operation -> {};
     if (!model.failures.isEmpty()) {
-      model.restart();
+      // A store that has failed cannot flush when it is closed, so its log would be replayed.
+      model.crash(new Random(seed));
     }
     model.store.rewriteIfOutdated(ModelStore.UNPACED);
 
