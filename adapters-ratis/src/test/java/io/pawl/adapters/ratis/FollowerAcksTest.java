@@ -150,22 +150,4 @@ final class FollowerAcksTest {
     assertThat(connection.install(snapshot()).getResult())
         .isEqualTo(InstallSnapshotResult.ALREADY_INSTALLED);
   }
-
-  @Test
-  void appends_before_a_snapshot_do_not_delay_those_after_it() throws InterruptedException {
-    disk.stall();
-    connection.send(entries(OLD_TERM, 0, 2));
-    disk.awaitSync();
-    connection.send(entries(OLD_TERM, 3, 4));
-    assertThat(connection.acknowledgesImmediately(heartbeat(OLD_TERM))).isFalse();
-    assertThat(connection.install(snapshot()).getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
-    assertThat(connection.failure()).hasMessageContaining("A snapshot replaced the log");
-    disk.release();
-
-    try (LeaderConnection second = follower.connect()) {
-      long next = SlowDisk.SNAPSHOT.getIndex() + 1;
-      second.send(entries(OLD_TERM, next, next));
-      assertThat(second.acknowledgement().getMatchIndex()).isEqualTo(next);
-    }
-  }
 }

@@ -5,6 +5,7 @@ import static io.pawl.adapters.ratis.RaftRequests.NEW_TERM;
 import static io.pawl.adapters.ratis.RaftRequests.OLD_TERM;
 import static io.pawl.adapters.ratis.RaftRequests.chunkThatEscapes;
 import static io.pawl.adapters.ratis.RaftRequests.entries;
+import static io.pawl.adapters.ratis.RaftRequests.overwriting;
 import static io.pawl.adapters.ratis.RaftRequests.snapshot;
 import static io.pawl.adapters.ratis.RaftRequests.snapshotChunks;
 import static io.pawl.adapters.ratis.RaftRequests.voteRequest;
@@ -12,6 +13,7 @@ import static io.pawl.ports.testkit.Deadline.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.ports.testkit.Deadline;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -26,6 +28,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.SizeInBytes;
@@ -220,6 +223,42 @@ final class StockSnapshotsTest {
       var vote = follower.division().getRaftServer().requestVote(voteRequest(NEW_TERM));
 
       assertThat(vote.getServerReply().getSuccess()).isTrue();
+    }
+  }
+
+  @Test
+  @Justifies("DiscardedWritesPatch")
+  void a_snapshot_that_arrives_while_writes_are_queued_closes_the_server() throws Exception {
+    try (TestFollower follower = follower();
+        LeaderConnection leader = follower.connect()) {
+      disk.stall();
+      leader.send(entries(OLD_TERM, 0, 2));
+      disk.awaitSync();
+      // The new term starts a segment, which has to wait for that sync.
+      leader.send(overwriting(3, 4));
+      await(() -> follower.log().getNextIndex() == 5);
+
+      leader.installAll(snapshotChunks(NEW_TERM, TermIndex.valueOf(NEW_TERM, 10)));
+      disk.release();
+
+      await(() -> !follower.division().getInfo().isAlive());
+    }
+  }
+
+  @Test
+  @Justifies("FailedTruncationPatch")
+  void a_truncation_that_fails_reports_success() throws Exception {
+    try (TestFollower follower = follower();
+        LeaderConnection leader = follower.connect()) {
+      leader.send(entries(OLD_TERM, 0, 4));
+      leader.acknowledgement();
+      Path segment = storage(follower).getCurrentDir().toPath().resolve("log_inprogress_0");
+      Files.delete(segment);
+      Files.createDirectory(segment);
+
+      var _ = Deadline.join(follower.log().truncate(2));
+
+      assertThat(follower.log().getFlushIndex()).isEqualTo(4);
     }
   }
 

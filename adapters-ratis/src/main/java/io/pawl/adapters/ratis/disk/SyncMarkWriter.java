@@ -85,9 +85,8 @@ public final class SyncMarkWriter implements Closeable {
     ceilings.remove(Long.valueOf(index - 1));
   }
 
-  /** Records a snapshot from the leader. It replaces the log, along with any queued truncation. */
+  /** Records a snapshot from the leader, which replaces the log. */
   public synchronized void onSnapshotReceived(long index) throws IOException {
-    ceilings.clear();
     write(Math.max(mark, index));
   }
 

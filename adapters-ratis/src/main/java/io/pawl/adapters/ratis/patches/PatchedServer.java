@@ -158,7 +158,9 @@ final class PatchedServer {
         () ->
             group
                 .acks()
-                .install(request, () -> EarlyConfigurationPatch.install(group.division(), request));
+                .exclusively(
+                    request.getLeaderTerm(),
+                    () -> EarlyConfigurationPatch.install(group.division(), request));
     boolean continues = false;
     try {
       InstallSnapshotReplyProto reply = group.snapshots().receive(request, install);

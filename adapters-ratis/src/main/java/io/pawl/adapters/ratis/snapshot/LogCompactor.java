@@ -52,8 +52,7 @@ public record LogCompactor(
         throw LogError.NO_LEADER.fault("No entry could be committed after entry %s.", last);
       }
       StoredLog stored = new StoredLog(groupDirectory);
-      // Check that the segment is gone. Installing a snapshot can cancel the renaming of a closed
-      // segment. If it is the last segment, takeSnapshot() then mistakes it for the open one.
+      // Check that the segment is gone, because Ratis ignores a failure to rename or delete it.
       if (stored.firstIndex().orElse(Long.MAX_VALUE) <= last) {
         throw LogError.LOG_NOT_PURGED.fault("Entries up to %s remain.", last);
       }

@@ -102,7 +102,8 @@ public final class PatchedLog extends ForwardingLog {
 
   @Override
   public CompletableFuture<Long> truncate(long index) {
-    return writing(() -> log.truncate(index));
+    return writing(
+        () -> FailedTruncationPatch.truncate(log, index, division.getStateMachine().event()));
   }
 
   @Override

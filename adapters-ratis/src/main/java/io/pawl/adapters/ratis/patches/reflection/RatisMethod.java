@@ -37,6 +37,11 @@ public enum RatisMethod {
   ROLL_OPEN_SEGMENT("server.raftlog.segmented.SegmentedRaftLogCache", "rollOpenSegment(boolean)"),
   CLOSE_LOG_SEGMENT(
       "server.raftlog.segmented.SegmentedRaftLogWorker", "closeLogSegment(LogSegment)"),
+  QUEUE_PURGE("server.raftlog.segmented.SegmentedRaftLogWorker", "purge(TruncationSegments)"),
+  NEW_SEGMENT_LIST(
+      "server.raftlog.segmented.SegmentedRaftLogCache$TruncationSegments",
+      "new(String, SegmentFileInfo, List)"),
+  GET_TASK_FUTURE("server.raftlog.segmented.SegmentedRaftLog$Task", "getFuture()"),
   HAS_ENTRIES("server.raftlog.segmented.LogSegment", "hasEntries()"),
 
   // Methods that an Interceptor handles.

@@ -5,17 +5,12 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.adapters.ratis.timing.SharedTimer;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -50,10 +45,6 @@ public final class EarlyAckPatch {
 
   private final Supplier<RaftLog> log;
 
-  /** Replies that are waiting for the log to sync. The keys are arbitrary unique objects. */
-  private final ConcurrentMap<Object, CompletableFuture<AppendEntriesReplyProto>> pendingReplies =
-      new ConcurrentHashMap<>();
-
   /** The highest term seen in a request from a leader or candidate. */
   private volatile long highestTerm;
 
@@ -87,13 +78,10 @@ public final class EarlyAckPatch {
           ? call.get()
           : exclusively(request.getLeaderTerm(), call);
     }
-    Object key = new Object();
-    return startAppend(key, request, call)
-        .whenComplete((reply, failure) -> pendingReplies.remove(key));
+    return startAppend(request, call);
   }
 
   private synchronized CompletableFuture<AppendEntriesReplyProto> startAppend(
-      Object key,
       AppendEntriesRequestProto request,
       CheckedSupplier<CompletableFuture<AppendEntriesReplyProto>, IOException> call)
       throws IOException {
@@ -102,37 +90,10 @@ public final class EarlyAckPatch {
     CompletableFuture<?> earlier = earlierAppends;
     earlierAppends = CompletableFuture.allOf(earlier, ratisReply.handle((reply, failure) -> true));
     TermIndex last = last(request);
-    CompletableFuture<AppendEntriesReplyProto> pending =
-        ratisReply.thenCompose(reply ->
-            reply.getResult() == AppendResult.SUCCESS
-                ? earlier.thenCompose(done -> whenSynced(last, reply))
-                : ratisReply);
-    pendingReplies.put(key, pending);
-    return pending;
-  }
-
-  /**
-   * Installs a snapshot chunk. The last chunk replaces the log, after which Ratis never completes
-   * some of the pending appends, so this method fails their replies. If the snapshot is declined,
-   * they stay pending, and later appends must still wait for them.
-   */
-  public synchronized InstallSnapshotReplyProto install(
-      InstallSnapshotRequestProto request,
-      CheckedSupplier<InstallSnapshotReplyProto, IOException> call)
-      throws IOException {
-    long index = request.getSnapshotChunk().getTermIndex().getIndex();
-    boolean mayReplaceLog =
-        request.getSnapshotChunk().getDone() && log.get().getSnapshotIndex() < index;
-    try {
-      return exclusively(request.getLeaderTerm(), call);
-    } finally {
-      if (mayReplaceLog && log.get().getSnapshotIndex() >= index) {
-        earlierAppends = DONE;
-        IOException replaced = new IOException("A snapshot replaced the log before it was synced.");
-        List.copyOf(pendingReplies.values())
-            .forEach(reply -> reply.completeExceptionally(replaced));
-      }
-    }
+    return ratisReply.thenCompose(reply ->
+        reply.getResult() == AppendResult.SUCCESS
+            ? earlier.thenCompose(done -> whenSynced(last, reply))
+            : ratisReply);
   }
 
   private static TermIndex last(AppendEntriesRequestProto request) {

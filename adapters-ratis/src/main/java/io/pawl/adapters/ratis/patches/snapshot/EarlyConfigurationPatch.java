@@ -5,6 +5,7 @@ import io.pawl.adapters.ratis.authentication.Authenticator;
 import io.pawl.adapters.ratis.authentication.LogChain;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.adapters.ratis.patches.election.RaftState;
+import io.pawl.adapters.ratis.patches.log.DiscardedWritesPatch;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import java.io.IOException;
 import java.util.Optional;
@@ -39,6 +40,9 @@ public final class EarlyConfigurationPatch {
     boolean isCurrent = request.getLeaderTerm() >= division.getInfo().getCurrentTerm();
     if (isCurrent) {
       commitIfLogIsLonger(division.getRaftLog(), last);
+      if (chunk.getDone()) {
+        await(DiscardedWritesPatch.barrier(division.getRaftLog()), "the queued writes");
+      }
     }
     boolean installs =
         isCurrent
@@ -89,10 +93,15 @@ public final class EarlyConfigurationPatch {
       new RaftState(division).follow(leaderTerm);
       truncated = division.getRaftLog().truncate(index);
     }
+    await(truncated, "truncation");
+  }
+
+  /** Throws if the disk takes too long. The leader then retries. */
+  private static void await(CompletableFuture<?> change, String description) throws IOException {
     var _ =
         IOUtils.getFromFuture(
-            truncated,
-            () -> "truncation",
+            change,
+            () -> description,
             TimeDuration.valueOf(Timeouts.TRANSFER.toMillis(), TimeUnit.MILLISECONDS));
   }
 }
