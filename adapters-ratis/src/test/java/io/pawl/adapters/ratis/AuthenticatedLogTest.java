@@ -8,6 +8,8 @@ import io.pawl.adapters.ratis.authentication.AuthenticatedLog;
 import io.pawl.adapters.ratis.authentication.EntryMac;
 import io.pawl.adapters.ratis.authentication.Link;
 import io.pawl.adapters.ratis.patches.RatisPatches;
+import io.pawl.adapters.ratis.transport.MessageLimits;
+import io.pawl.ports.log.ReplicatedLog;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
@@ -47,6 +49,21 @@ final class AuthenticatedLogTest {
   @Test
   void the_log_cannot_get_the_entry_without_its_mac() {
     assertThatThrownBy(appending::getLogEntry).hasMessageContaining("without its MAC");
+  }
+
+  /** Ratis would store a longer entry, and then fail to read it back (RATIS-2717). */
+  @Test
+  void the_largest_entry_is_within_the_limit_even_with_its_length_and_checksum() {
+    long max = Long.MAX_VALUE;
+    ByteString data = ByteString.copyFrom(new byte[ReplicatedLog.MAX_PROPOSAL_BYTES]);
+    LogEntryProto largest =
+        log.withMac(
+            LinkedHistory.proposed(data).initLogEntry(max, max),
+            new Link(max, new Link.Parent(max, max, max, max)),
+            cipher.mac(List.of()));
+
+    assertThat(largest.getSerializedSize() + 2 * Integer.BYTES)
+        .isLessThanOrEqualTo(MessageLimits.MAX_ENTRY_BYTES);
   }
 
   @Test
