@@ -69,5 +69,12 @@ public interface ReplicatedLog {
    * @param committed the index of the last entry known to be committed
    * @param last the position of the last entry in the local log or snapshot
    */
-  record Status(MemberRole role, long term, long applied, long committed, LogPosition last) {}
+  record Status(MemberRole role, long term, long applied, long committed, LogPosition last) {
+    private static final long MAX_LAG = 1000;
+
+    /** Returns whether the member has too many committed entries left to apply to be ready. */
+    public boolean isLagging() {
+      return applied + MAX_LAG < committed;
+    }
+  }
 }

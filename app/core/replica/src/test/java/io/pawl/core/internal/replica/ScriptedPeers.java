@@ -31,6 +31,7 @@ public final class ScriptedPeers implements Peers {
     public Member member;
     public boolean isUp = true;
     public MemberRole role = MemberRole.FOLLOWER;
+    public long committed = 1;
     public Optional<String> notReadyReason = Optional.empty();
     public ClusterVersion supported = ClusterVersion.SUPPORTED;
     public List<Kek> keks = List.of(TestStates.KEK);
@@ -52,7 +53,7 @@ public final class ScriptedPeers implements Peers {
       return new MemberStatus(
           member,
           TestStates.CLUSTER,
-          new ReplicatedLog.Status(role, 1, 1, 1, new LogPosition(1, 1)),
+          new ReplicatedLog.Status(role, 1, 1, committed, new LogPosition(1, committed)),
           Optional.empty(),
           revision,
           "memory",

@@ -110,6 +110,8 @@ public record ClusterView(
     return reports.stream()
         .flatMap(report -> report.status().stream())
         .filter(status -> status.log().role() == MemberRole.FOLLOWER && isFitToLead(status))
+        // Ratis checks only that the successor has stored every entry (RATIS-2311).
+        .filter(status -> !status.log().isLagging())
         .map(status -> status.member().id())
         .collect(Collectors.toSet());
   }
