@@ -134,7 +134,11 @@ public final class RatisPatches {
 
   /** Closes the division's server, whether or not it has started. */
   public void close(RaftServer.Division division) throws IOException {
-    IncompleteShutdownPatch.close(division);
+    try {
+      IncompleteShutdownPatch.close(division);
+    } finally {
+      threads.unwatch();
+    }
   }
 
   // For the state machine.

@@ -25,6 +25,14 @@ public final class DeadThreadPatch extends ThreadGroup {
     division = watched;
   }
 
+  /**
+   * Lets a closed division be garbage collected. This group can outlive it, because a library may
+   * create a permanent thread or group on one of these threads, as MVStore does.
+   */
+  public void unwatch() {
+    division = null;
+  }
+
   @Override
   public void uncaughtException(Thread thread, Throwable failure) {
     RaftServer.Division watched = division;
