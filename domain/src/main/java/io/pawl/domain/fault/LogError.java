@@ -21,8 +21,9 @@ public enum LogError implements Sentinel {
           + " `pawl members list` and `Database.members` show the state of each member."),
   LOG_UNSUPPORTED(
       Kind.ENVIRONMENT,
-      "The Raft library's release is unsupported.",
-      "Pin the library to the version that Pawl depends on."),
+      "The Raft library's release is unsupported, or the JVM restricts it.",
+      "Pin the library to the version that Pawl depends on, or pass the JVM option"
+          + " that the message names."),
   VOTE_LOST(
       Kind.CORRUPT,
       "This member has lost its Raft term and vote, so it could vote twice in an election.",

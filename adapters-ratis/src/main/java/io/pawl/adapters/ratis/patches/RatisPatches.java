@@ -17,6 +17,7 @@ import io.pawl.adapters.ratis.patches.runtime.IncompleteShutdownPatch;
 import io.pawl.adapters.ratis.patches.runtime.LingeringThreadsPatch;
 import io.pawl.adapters.ratis.patches.runtime.SharedThreads;
 import io.pawl.adapters.ratis.patches.runtime.SystemExitPatch;
+import io.pawl.adapters.ratis.patches.runtime.UnsafeAccess;
 import io.pawl.adapters.ratis.patches.runtime.WallClockPatch;
 import io.pawl.adapters.ratis.patches.runtime.WrongClassLoaderPatch;
 import io.pawl.adapters.ratis.patches.updater.HangingShutdownPatch;
@@ -71,12 +72,14 @@ public final class RatisPatches {
   }
 
   /**
-   * Checks the release of Ratis, and patches what all of its servers in this JVM share.
+   * Checks the release of Ratis and the JVM, and patches what all of its servers in this JVM share.
    *
-   * @throws Fault {@code LOG_UNSUPPORTED} if the patches were not written for this release
+   * @throws Fault {@code LOG_UNSUPPORTED} if the patches were not written for this release, or the
+   *     JVM denies them or Ratis an operation
    */
   public static void checkAndPatchJvm() {
     RatisRelease.check();
+    UnsafeAccess.check();
     WallClockPatch.install();
     LingeringThreadsPatch.endPromptly();
   }

@@ -76,6 +76,18 @@ final class StartupChecksTest {
     assertThat(home).isEmptyDirectory();
   }
 
+  @Test
+  void a_node_needs_a_jvm_that_lets_unsafe_access_memory() {
+    List<Object> command =
+        new ArrayList<>(
+            Jvm.command(RocksDbNode.class, List.of("--sun-misc-unsafe-memory-access=deny")));
+    command.add(home);
+
+    assertThatThrownBy(() -> Programs.run(command.toArray()))
+        .hasMessageContainingAll("LOG_UNSUPPORTED", "--sun-misc-unsafe-memory-access=allow");
+    assertThat(home).isEmptyDirectory();
+  }
+
   /** Starts an empty node, which would not open a store until it has found its cluster. */
   static final class RocksDbNode {
     private RocksDbNode() {}

@@ -3,6 +3,8 @@ package io.pawl.adapters.ratis.patches.reflection;
 
 import com.google.common.base.Suppliers;
 import com.google.common.reflect.Reflection;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import java.lang.reflect.Field;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -93,11 +95,19 @@ public enum RatisField {
         Reflection.newProxy(resolve().getType(), (proxy, method, arguments) -> factory.get()));
   }
 
+  /**
+   * Replaces the value, even if the field is final.
+   *
+   * @throws Fault {@code LOG_UNSUPPORTED} if the JVM denies that, as JEP 500 plans to by default
+   */
   public void set(Object owner, Object value) {
     try {
       resolve().set(owner, value);
     } catch (IllegalAccessException e) {
-      throw new IllegalStateException("Cannot replace %s.".formatted(resolve()), e);
+      throw LogError.LOG_UNSUPPORTED.fault(
+          e,
+          "Cannot replace Ratis' final field %s. Start the JVM with --enable-final-field-mutation=ALL-UNNAMED.",
+          resolve().getName());
     }
   }
 }
