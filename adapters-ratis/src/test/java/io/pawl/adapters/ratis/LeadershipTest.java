@@ -196,6 +196,18 @@ final class LeadershipTest {
     }
   }
 
+  /** A fake follower rejects the request to start an election. */
+  @Test
+  void a_leader_accepts_writes_after_a_transfer_has_failed_at_once() throws IOException {
+    try (TestLeader leader = leader(1, LONG_ELECTION_TIMEOUT)) {
+      try (var _ = new FailingTransfers(leader.division())) {
+        Deadline.join(leader.transferTo(0));
+      }
+
+      assertThat(Deadline.join(leader.write()).getException()).isNull();
+    }
+  }
+
   /** It stores its new term last, and the directory may belong to another server by then. */
   @Test
   void closing_waits_for_a_leader_that_is_stepping_down() throws IOException {

@@ -37,6 +37,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -352,6 +353,20 @@ final class StockRatisTest {
       }
 
       assertThat(change).isNotDone();
+    }
+  }
+
+  @Test
+  @Justifies("FailedTransferPatch")
+  void a_transfer_that_fails_at_once_makes_the_leader_refuse_writes() throws Exception {
+    try (TestLeader leader = leader(1, FREQUENT_HEARTBEATS)) {
+      try (FailingTransfers transfers = new FailingTransfers(leader.division())) {
+        assertThat(transfers.requestUnpatched(TestLeader.followerId(0)).isSuccess()).isFalse();
+      }
+      leader.follower(0).awaitHeartbeats(10);
+
+      assertThat(leader.write().join().getException())
+          .isInstanceOf(LeaderSteppingDownException.class);
     }
   }
 

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -163,18 +164,31 @@ final class TestLeader implements AutoCloseable {
 
   /** Appends an entry, and completes with its index once it is committed. */
   CompletableFuture<Long> append() throws IOException {
-    return submit(RaftClientRequest.writeRequestType()).thenApply(RaftClientReply::getLogIndex);
+    return write().thenApply(RaftClientReply::getLogIndex);
+  }
+
+  /** Submits an entry, and completes with Ratis' reply. */
+  CompletableFuture<RaftClientReply> write() throws IOException {
+    return submit(RaftClientRequest.writeRequestType());
   }
 
   /** Proposes a command the way a member does. */
   CompletableFuture<Result> propose(Command command) {
+    return local().propose(new Proposal(new RequestId(0, 0, CallId.getAndIncrement()), command));
+  }
+
+  /** Transfers leadership the way a member does. */
+  CompletableFuture<?> transferTo(int follower) {
+    return local().transferLeadership(Set.of(followerId(follower).toString()));
+  }
+
+  private LocalLeader local() {
     return new LocalLeader(
-            division,
-            patches.followers(),
-            new FakeCipher(),
-            admitted -> Optional.empty(),
-            applier::clusterVersion)
-        .propose(new Proposal(new RequestId(0, 0, CallId.getAndIncrement()), command));
+        division,
+        patches.followers(),
+        new FakeCipher(),
+        admitted -> Optional.empty(),
+        applier::clusterVersion);
   }
 
   /** Reads through Ratis' own read path, which Pawl does not use. */

@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis.patches;
 
 import io.pawl.adapters.ratis.disk.SyncMarkWriter;
+import io.pawl.adapters.ratis.patches.election.FailedTransferPatch;
 import io.pawl.adapters.ratis.patches.election.SlowVotePatch;
 import io.pawl.adapters.ratis.patches.election.SoloElectionPatch;
 import io.pawl.adapters.ratis.patches.log.BlockedStatusPatch;
@@ -31,12 +32,14 @@ import io.pawl.ports.log.LogSettings;
 import io.pawl.ports.support.FileIdentity;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -193,6 +196,12 @@ public final class RatisPatches {
 
   public Followers followers() {
     return reads;
+  }
+
+  /** Starts a leadership transfer. The leader refuses writes until the result completes. */
+  public static CompletableFuture<?> transferLeadership(
+      RaftServer.Division division, TransferLeadershipRequest request) throws IOException {
+    return FailedTransferPatch.transfer(division, request);
   }
 
   /** Returns whether a term is reserved for a member that is alone (ADR 0087). */

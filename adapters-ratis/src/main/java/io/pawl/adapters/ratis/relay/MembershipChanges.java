@@ -454,7 +454,8 @@ final class MembershipChanges {
 
   private CompletableFuture<?> startTransfer(@Nullable RaftPeerId next) {
     try {
-      return server.transferLeadershipAsync(
+      return RatisPatches.transferLeadership(
+          division,
           new TransferLeadershipRequest(
               clientId,
               division.getId(),
