@@ -7,6 +7,7 @@ import io.pawl.adapters.ratis.timing.SlownessDetector;
 import io.pawl.adapters.ratis.timing.SlownessDetector.Activity;
 import io.pawl.adapters.ratis.timing.SlownessDetector.Sample;
 import io.pawl.adapters.ratis.timing.SlownessDetector.Verdict;
+import io.pawl.adapters.ratis.timing.StallDetector;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
@@ -21,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Replaces a leader that still sends heartbeats, but cannot do its work: the {@link
- * SlownessDetector} finds it slow, or the followers cannot connect to it. Raft alone would keep
- * such a leader forever.
+ * SlownessDetector} finds it slow, the {@link StallDetector} finds that it cannot append, or the
+ * followers cannot connect to it. Raft alone would keep such a leader forever.
  */
 final class HealthMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
@@ -39,9 +40,11 @@ final class HealthMonitor implements AutoCloseable {
   private final ThreadOwner threads = new ThreadOwner();
   private final Executor thread = threads.pool(ThreadRole.LOG_HEALTH, 1);
   private volatile Verdict verdict = Verdict.ON_TIME;
+  private volatile Optional<String> stall = Optional.empty();
 
   // Only the checks use these, and they never overlap.
-  private final SlownessDetector detector = new SlownessDetector();
+  private final SlownessDetector slowness = new SlownessDetector();
+  private final StallDetector stalls = new StallDetector();
   private Duration lastCpuTime = Duration.ZERO;
 
   /**
@@ -62,7 +65,7 @@ final class HealthMonitor implements AutoCloseable {
 
   /** Must be called once the log has started. */
   void start() {
-    repeat(this::checkSlowness, SlownessDetector.SAMPLE_INTERVAL);
+    repeat(this::checkProgress, SlownessDetector.SAMPLE_INTERVAL);
     repeat(this::checkRelays, RELAY_INTERVAL);
   }
 
@@ -83,12 +86,12 @@ final class HealthMonitor implements AutoCloseable {
     var _ = threads.repeat(thread, interval, interval, guarded);
   }
 
-  /** Returns why this member can neither serve nor lead, if its disk is slow. */
-  Optional<String> diskProblem() {
+  /** Returns why this member can neither serve nor lead, if its disk is slow or it has stalled. */
+  Optional<String> ownProblem() {
     return switch (verdict) {
       case SLOW_DISK, STEP_DOWN ->
           Optional.of("The disk is too slow for writes to meet their deadline. Check the device.");
-      case ON_TIME, SLOW_QUORUM -> Optional.empty();
+      case ON_TIME, SLOW_QUORUM -> stall;
     };
   }
 
@@ -107,11 +110,31 @@ final class HealthMonitor implements AutoCloseable {
     return Optional.of("Log entries take too long to commit. " + advice);
   }
 
-  private void checkSlowness() {
-    verdict = detector.observe(sample());
+  private void checkProgress() {
+    Sample now = sample();
+    checkSlowness(now);
+    checkStall(now);
+  }
+
+  private void checkSlowness(Sample now) {
+    verdict = slowness.observe(now);
     if (verdict == Verdict.STEP_DOWN) {
       LOG.warn("Stepping down as the leader, because the disk is too slow. Check the device.");
       local.stepDown();
+    }
+  }
+
+  private void checkStall(Sample now) {
+    Optional<String> cause = local.unservedWrite();
+    if (stalls.observe(now, /* hasWrite= */ cause.isPresent())) {
+      String problem =
+          "This member could not append to the log, so it gave up the leadership. %s If this recurs, restart the node."
+              .formatted(cause.orElseThrow());
+      LOG.warn(problem);
+      stall = Optional.of(problem);
+      local.stepDown();
+    } else if (!stalls.isOnProbation()) {
+      stall = Optional.empty();
     }
   }
 
@@ -143,7 +166,7 @@ final class HealthMonitor implements AutoCloseable {
   /** Followers send the leader regular requests, so it can detect those that cannot connect. */
   private void checkRelays() {
     if (!local.isReady()) {
-      local.resetTimeouts();
+      local.resetRelayTimeouts();
       relay.run();
       return;
     }

@@ -5,7 +5,9 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.ports.testkit.FakeLogCipher;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BinaryOperator;
 
 /** A fake cipher that can lack its key, and that reports what the log does with it. */
 final class FakeCipher extends FakeLogCipher {
@@ -14,6 +16,9 @@ final class FakeCipher extends FakeLogCipher {
 
   /** While this is true, {@link #admit} checks nothing, like a leader with a bug. */
   volatile boolean admitsAnything;
+
+  /** While this is true, a leader can append only configurations. */
+  volatile boolean refusesEntries;
 
   final AtomicInteger verifications = new AtomicInteger();
   final AtomicInteger failedVerifications = new AtomicInteger();
@@ -24,6 +29,14 @@ final class FakeCipher extends FakeLogCipher {
   @Override
   public Proposal admit(Proposal proposal) {
     return admitsAnything ? proposal : super.admit(proposal);
+  }
+
+  @Override
+  public BinaryOperator<byte[]> mac(List<Proposal> entry) {
+    if (refusesEntries) {
+      throw new Fault(KekError.KEK_UNAVAILABLE, "");
+    }
+    return super.mac(entry);
   }
 
   @Override

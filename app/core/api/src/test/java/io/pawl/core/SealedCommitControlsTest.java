@@ -87,7 +87,7 @@ final class SealedCommitControlsTest {
                 .no_call_fails_takes_effect_twice_or_runs_its_function_again(home),
         "The effects of"),
     LEADER_NEVER_STEPS_DOWN(
-        Patch.of("LocalLeader", "stepDownIfKeyStaysMissing(proposal.command());", ""),
+        Patch.of("LocalLeader", "recordIfKeyIsMissing(proposal.command());", ""),
         home ->
             new LeaderWithoutKeyTest()
                 .writes_resume_under_another_leader(LeaderWithoutKeyTest.Outage.HANGS, home),
