@@ -5,15 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.google.common.net.HostAndPort;
+import io.pawl.adapters.ratis.patches.reflection.Interceptor;
+import io.pawl.adapters.ratis.patches.reflection.RatisField;
+import io.pawl.adapters.ratis.patches.transport.DeadConnectionPatch;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.util.Set;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.util.PeerProxyMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +57,57 @@ final class ReconnectTest {
 
       assertReconnects(cluster, cluster.awaitLeader(), 1);
       assertThat(candidate.division().properties().maxRpcTimeoutMs()).isEqualTo(usualTimeout);
+    }
+  }
+
+  /** The patch is called only twice, so waiting for its timeout would never replace the channel. */
+  @Test
+  void a_channel_that_was_opened_during_a_partition_is_replaced_once_a_later_one_connects()
+      throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 1);
+        Peer peer = new Peer(cluster);
+        ResourceStack connections = new ResourceStack()) {
+      peer.reconnect();
+      ManagedChannel dead = peer.connect();
+      connections.add(peer.accept());
+
+      peer.reconnect();
+      Peer.completeHandshake(connections.add(peer.accept()));
+
+      Deadline.await(dead::isShutdown);
+    }
+  }
+
+  @Test
+  void a_slow_handshake_is_not_abandoned_for_later_ones() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 1);
+        Peer peer = new Peer(cluster);
+        ResourceStack connections = new ResourceStack()) {
+      peer.reconnect();
+      ManagedChannel slow = peer.connect();
+      Socket first = connections.add(peer.accept());
+      peer.reconnect();
+      Socket probe = connections.add(peer.accept());
+
+      Peer.completeHandshake(first);
+
+      // Reading ends when the member closes the probe.
+      probe.getInputStream().transferTo(OutputStream.nullOutputStream());
+      assertThat(slow.getState(/* requestConnection= */ false)).isEqualTo(ConnectivityState.READY);
+    }
+  }
+
+  @Test
+  void a_replacement_that_has_worked_is_replaced_at_once() throws IOException {
+    try (TestCluster cluster = TestCluster.started(directory, 1);
+        Peer peer = new Peer(cluster)) {
+      peer.reconnect();
+      ManagedChannel replacement = peer.connect();
+      peer.respond();
+
+      peer.reconnect();
+
+      assertThat(replacement.isShutdown()).isTrue();
     }
   }
 
@@ -111,6 +173,60 @@ final class ReconnectTest {
       }
 
       assertThatNoException().isThrownBy(() -> connections.add(silent.accept()));
+    }
+  }
+
+  /** A socket to which only the test makes n1 connect, and whose handshakes the test completes. */
+  private static final class Peer implements AutoCloseable {
+    private static final RaftPeerId ID = RaftPeerId.valueOf("peer");
+
+    /** An HTTP/2 server's preface: a SETTINGS frame without settings. */
+    private static final byte[] PREFACE = {0, 0, 0, 4, 0, 0, 0, 0, 0};
+
+    private final ServerSocket listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+    private final PeerProxyMap<?> clients;
+    private final DeadConnectionPatch patch;
+
+    Peer(TestCluster cluster) throws IOException {
+      listener.setSoTimeout(Deadline.TIMEOUT_MILLIS);
+      var rpc =
+          (GrpcServicesImpl)
+              Interceptor.unwrap(cluster.division("n1").getRaftServer().getServerRpc());
+      String address = TestCluster.HOST + ":" + listener.getLocalPort();
+      clients = rpc.getProxies();
+      clients.addRaftPeers(RaftPeer.newBuilder().setId(ID).setAddress(address).build());
+      patch = new DeadConnectionPatch(rpc);
+    }
+
+    void reconnect() {
+      patch.reconnect(ID);
+    }
+
+    void respond() {
+      patch.onResponse(ID);
+    }
+
+    /** Makes the current channel start to connect, and returns it. */
+    ManagedChannel connect() throws IOException {
+      var channel = (ManagedChannel) RatisField.CHANNEL.get(clients.getProxy(ID));
+      Deadline.await(
+          () -> channel.getState(/* requestConnection= */ true) == ConnectivityState.CONNECTING);
+      return channel;
+    }
+
+    Socket accept() throws IOException {
+      Socket connection = listener.accept();
+      connection.setSoTimeout(Deadline.TIMEOUT_MILLIS);
+      return connection;
+    }
+
+    static void completeHandshake(Socket connection) throws IOException {
+      connection.getOutputStream().write(PREFACE);
+    }
+
+    @Override
+    public void close() throws IOException {
+      listener.close();
     }
   }
 }

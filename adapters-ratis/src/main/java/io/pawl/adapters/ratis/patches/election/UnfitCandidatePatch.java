@@ -122,6 +122,7 @@ public final class UnfitCandidatePatch {
     Timestamp sentAt = Timestamp.currentTime();
     try {
       RequestVoteReplyProto reply = sendUntilCancelled(invocation);
+      reconnector.onResponse(voter);
       if (request.getPreVote() && reply.getServerReply().getSuccess()) {
         supporters.add(voter);
       }

@@ -191,6 +191,7 @@ final class PatchedAppender extends GrpcLogAppender {
   void onReply(AppendEntriesReplyProto reply) {
     lastReplyCallId = Math.max(lastReplyCallId, reply.getServerReply().getCallId());
     lastReplyNanos = System.nanoTime();
+    reconnector.onResponse(getFollowerId());
     if (!reply.getIsHearbeat()) {
       window.onReply(reply.getServerReply().getCallId(), lastReplyNanos);
     }

@@ -4,38 +4,123 @@ package io.pawl.adapters.ratis.patches.transport;
 import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.Timestamp;
+import org.apache.ratis.util.function.CheckedFunction;
 
 /**
  * Replaces the channel to a peer that does not respond, which resolves its name again. If the peer
  * has moved to another IP address, Ratis would use the old connection until TCP gives up on it,
  * after about 15 minutes.
+ *
+ * <p>The replacement may be dead too, if it was opened during a partition. No timeout can tell that
+ * from a slow handshake, but a second connection can. While the replacement is connecting, this
+ * class therefore opens <em>probes</em> to the same peer. If a probe connects first, the network
+ * has healed, and the channel is replaced again. If handshakes are merely slow, the replacement
+ * finishes first, because it started first.
  */
 public final class DeadConnectionPatch {
+  private static final List<RatisField> CHANNELS =
+      List.of(RatisField.CHANNEL, RatisField.HEARTBEAT_CHANNEL);
+
   private final GrpcServicesImpl rpc;
-  private final Map<RaftPeerId, Timestamp> replacedAt = new HashMap<>();
+
+  /** When each peer's channel was replaced, unless the peer has responded since. */
+  private final Map<RaftPeerId, Timestamp> replacedAt = new ConcurrentHashMap<>();
 
   public DeadConnectionPatch(GrpcServicesImpl rpc) {
     this.rpc = rpc;
   }
 
+  /** Records that a peer's channel works, so that it is replaced at once if it fails later. */
+  public void onResponse(RaftPeerId peer) {
+    replacedAt.remove(peer);
+  }
+
   /**
-   * Replaces a peer's channel and fails its calls, unless that channel is itself a replacement that
-   * may still be connecting. Does not block.
+   * Replaces a peer's channel and fails its calls. If that channel is itself a recent replacement,
+   * opens a probe instead. Call this about once a second until the peer responds. Does not block.
    */
   public synchronized void reconnect(RaftPeerId peer) {
     Timestamp last = replacedAt.get(peer);
-    if (last != null && last.elapsedTimeMs() < Timeouts.CONNECT.toMillis()) {
+    if (last == null || last.elapsedTimeMs() >= Timeouts.CONNECT.toMillis()) {
+      replace(peer);
       return;
     }
+    try {
+      probe(peer);
+    } catch (IOException closed) {
+      // The server has closed, and needs no connection.
+    }
+  }
+
+  private void probe(RaftPeerId peer) throws IOException {
+    ManagedChannel current = channelOf(rpc.getProxies().getProxy(peer));
+    ConnectivityState state = current.getState(/* requestConnection= */ false);
+    if (!isTryingToConnect(state)) {
+      return;
+    }
+    Object probe = newClient(peer, current.authority());
+    // The probe ends once it has an outcome, or the current channel has one or is closed.
+    current.notifyWhenStateChanged(state, () -> close(probe));
+    connect(
+        channelOf(probe),
+        outcome -> {
+          close(probe);
+          if (outcome == ConnectivityState.READY) {
+            replaceIfOvertaken(peer, current);
+          }
+        });
+  }
+
+  /** After a failure, gRPC reports that state during its backoff and all further attempts. */
+  private static boolean isTryingToConnect(ConnectivityState state) {
+    return state == ConnectivityState.CONNECTING || state == ConnectivityState.TRANSIENT_FAILURE;
+  }
+
+  /** Creates channels with the settings of Ratis' own. They connect only on request. */
+  private Object newClient(RaftPeerId peer, String address) throws IOException {
+    @SuppressWarnings("unchecked") // This is the field's declared type.
+    var factory =
+        (CheckedFunction<RaftPeer, Object, IOException>)
+            RatisField.CLIENT_FACTORY.get(rpc.getProxies());
+    return factory.apply(RaftPeer.newBuilder().setId(peer).setAddress(address).build());
+  }
+
+  private static ManagedChannel channelOf(Object client) {
+    return (ManagedChannel) RatisField.CHANNEL.get(client);
+  }
+
+  private static void connect(ManagedChannel channel, Consumer<ConnectivityState> onOutcome) {
+    ConnectivityState state = channel.getState(/* requestConnection= */ true);
+    if (state == ConnectivityState.IDLE || state == ConnectivityState.CONNECTING) {
+      channel.notifyWhenStateChanged(state, () -> connect(channel, onOutcome));
+    } else {
+      onOutcome.accept(state);
+    }
+  }
+
+  private static void close(Object client) {
+    CHANNELS.forEach(field -> ((ManagedChannel) field.get(client)).shutdownNow());
+  }
+
+  private synchronized void replaceIfOvertaken(RaftPeerId peer, ManagedChannel channel) {
+    if (!channel.isShutdown()
+        && isTryingToConnect(channel.getState(/* requestConnection= */ false))) {
+      replace(peer);
+    }
+  }
+
+  private void replace(RaftPeerId peer) {
     replacedAt.put(peer, Timestamp.currentTime());
     // Set the interrupt flag, or Ratis would wait six seconds for the pending calls before it
     // cancels them.
@@ -57,7 +142,7 @@ public final class DeadConnectionPatch {
   public void refreshIfIdle(RaftPeerId peer) throws IOException {
     PeerProxyMap<?> clients = rpc.getProxies();
     Object client = clients.getProxy(peer);
-    for (RatisField field : List.of(RatisField.CHANNEL, RatisField.HEARTBEAT_CHANNEL)) {
+    for (RatisField field : CHANNELS) {
       ManagedChannel channel = (ManagedChannel) field.get(client);
       if (channel.getState(/* requestConnection= */ false) == ConnectivityState.IDLE) {
         // Unlike the end of a connection, this also discards the resolver and its addresses.
