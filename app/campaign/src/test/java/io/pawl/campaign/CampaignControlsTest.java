@@ -80,7 +80,7 @@ final class CampaignControlsTest {
             "SNAPSHOT_MALFORMED"),
         argumentSet(
             "the keys stay under the old KEK",
-            Patch.of("KeyLifecycle", "keks.awaitsRewrap(ring)", "false"),
+            Patch.of("KekReplacer", "keks.awaitsRewrap(ring)", "false"),
             "1,kek-replacement,pause",
             "systemd does not restart it"));
   }

@@ -33,6 +33,9 @@ record KeyChanges(HttpTransport transport) {
   private static final String UNFINISHED_REKEY =
       "Earlier steps of the rekey may have taken effect. Run it again to finish it.";
 
+  private static final String UNFINISHED_REPLACEMENT =
+      "The replacement has begun. Keep both KEKs, and run it again to finish it.";
+
   /** The refusals that a restarting member or a full disk causes. */
   private static final Set<Sentinel> REKEY_OBSTACLES =
       Set.of(
@@ -41,13 +44,6 @@ record KeyChanges(HttpTransport transport) {
           ClusterError.KEY_IN_LOG,
           ClusterError.MEMBERS_NOT_READY,
           ClusterError.COMPACTION_INCOMPLETE);
-
-  KeyApi.RewrapResponse rewrap() {
-    return retry(
-        transport.connection().timeout(),
-        Set.of(StoreError.DISK_SPACE_LOW),
-        () -> post(KeyApi.RewrapResponse.class, "rewrap"));
-  }
 
   void retire(List<DekId> keys) {
     for (int i = 0; i < keys.size(); i++) {
@@ -63,16 +59,25 @@ record KeyChanges(HttpTransport transport) {
   }
 
   void rekey(Consumer<KeyApi.RekeyProgress> listener) {
+    takeSteps("rekey", UNFINISHED_REKEY, listener);
+  }
+
+  void replaceKek(Consumer<KeyApi.RekeyProgress> listener) {
+    takeSteps("replace-kek", UNFINISHED_REPLACEMENT, listener);
+  }
+
+  private void takeSteps(
+      String procedure, String unfinished, Consumer<KeyApi.RekeyProgress> listener) {
     Duration timeout = Comparators.max(transport.connection().timeout(), MIN_REKEY_TIMEOUT);
     KeyApi.RekeyProgress progress =
-        retry(timeout, Set.of(), () -> post(KeyApi.RekeyProgress.class, "rekey"));
+        retry(timeout, Set.of(), () -> post(KeyApi.RekeyProgress.class, procedure));
     listener.accept(progress);
     while (!progress.isDone()) {
-      String step = "rekey?since=" + progress.since();
+      String step = procedure + "?since=" + progress.since();
       try {
         progress = retry(timeout, REKEY_OBSTACLES, () -> post(KeyApi.RekeyProgress.class, step));
       } catch (Fault fault) {
-        throw Faults.withRemedy(fault, fault.remedy() + " " + UNFINISHED_REKEY);
+        throw Faults.withRemedy(fault, fault.remedy() + " " + unfinished);
       }
       listener.accept(progress);
     }

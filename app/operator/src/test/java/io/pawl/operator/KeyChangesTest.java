@@ -4,6 +4,7 @@ package io.pawl.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.ClusterVersion;
@@ -32,6 +33,26 @@ final class KeyChangesTest {
     }
   }
 
+  /** That release would rewrap the keys and report success, but keep them. */
+  @Test
+  void a_member_of_pawl_6_is_not_asked_for_its_own_replacement_of_the_kek() {
+    ScriptedMember.Script pawl6 =
+        request -> {
+          if (request.getRequestURI().getPath().equals("/v1/keys/rewrap")) {
+            ScriptedMember.json(request, 200, "{\"revision\": 1, \"keys\": 2}");
+          } else {
+            ScriptedMember.problem(request, 400, RequestError.REQUEST_MALFORMED);
+          }
+        };
+    try (ScriptedMember member = ScriptedMember.start(pawl6);
+        OperatorClient operator = new OperatorClient(Connection.onLoopback(member.address()))) {
+      member.status = "{\"cluster_version\": %s}".formatted(ClusterVersion.SUPPORTED);
+
+      assertThatThrownBy(() -> operator.replaceKek(progress -> {}))
+          .hasMessageStartingWith("REQUEST_MALFORMED");
+    }
+  }
+
   /** An earlier release takes other steps, so this one cannot say what has been erased. */
   @Test
   void no_erasure_is_requested_from_a_cluster_of_an_earlier_release() {
@@ -40,7 +61,8 @@ final class KeyChangesTest {
         OperatorClient operator = new OperatorClient(Connection.onLoopback(member.address()))) {
       member.status = "{\"cluster_version\": 6}";
 
-      assertThatThrownBy(operator::rewrapKeys).hasMessageStartingWith("CLUSTER_TOO_OLD");
+      assertThatThrownBy(() -> operator.replaceKek(progress -> {}))
+          .hasMessageStartingWith("CLUSTER_TOO_OLD");
       assertThatThrownBy(() -> operator.retireKeys(List.of(new DekId(7))))
           .hasMessageStartingWith("CLUSTER_TOO_OLD");
       assertThatThrownBy(() -> operator.rekey(progress -> {}))

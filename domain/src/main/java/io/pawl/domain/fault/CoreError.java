@@ -152,7 +152,7 @@ public enum CoreError implements Sentinel {
   KEY_RING_CHANGED(
       Kind.CONFLICT,
       "A key was added or retired during the KEK replacement. The request had no effect.",
-      "Rewrap the keys again, with `pawl kek replace` or `Keys.rewrap`."),
+      "Repeat the replacement, with `pawl kek replace` or `Keys.replaceKek`."),
   NOT_BOOTSTRAPPED(
       Kind.CONFLICT,
       "The cluster has no keys yet.",

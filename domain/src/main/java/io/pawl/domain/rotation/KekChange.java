@@ -23,7 +23,9 @@ import io.pawl.domain.wire.ByteWriter;
 import java.util.List;
 import java.util.Optional;
 
-/** The steps of replacing the KEK. {@link KeyChangeCodec} describes the encoding. */
+/**
+ * The first and the last step of replacing the KEK. {@link KeyChangeCodec} describes the encoding.
+ */
 public sealed interface KekChange extends Command {
 
   /**

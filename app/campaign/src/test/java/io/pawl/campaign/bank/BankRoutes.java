@@ -98,6 +98,7 @@ public final class BankRoutes {
       case "GET /keys/old" -> keys.list().thenApply(OldKeys::of);
       case "POST /keys/retire" -> keys.retire(Long.parseLong(body));
       case "POST /keys/rekey" -> keys.rekey();
+      case "POST /keys/replace-kek" -> keys.replaceKek();
       case "POST /backup" -> inThisThread(() -> node.backUp(Path.of(body)));
 
       case "GET /readyz" -> inThisThread(() -> node.awaitReady(Duration.ZERO));
@@ -108,7 +109,6 @@ public final class BankRoutes {
           keys.rotate(
               DataKey.Purpose.valueOf(
                   Json.read(body, KeyApi.RotateRequest.class).purpose().name()));
-      case "POST /v1/keys/rewrap" -> keys.rewrap();
       case "POST /v1/compaction" -> database.compact();
       default -> throw new IllegalArgumentException("Unknown route %s %s.".formatted(method, path));
     };

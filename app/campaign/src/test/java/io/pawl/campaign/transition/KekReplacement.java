@@ -5,8 +5,8 @@ import io.pawl.campaign.cluster.Testbed;
 import java.time.Duration;
 
 /**
- * The KEK is replaced. The faults strike while the keys are being rewrapped or the members' files
- * rewritten. Afterwards, every member must start without the old KEK.
+ * The KEK is replaced. The faults strike while the keys are being rewrapped or replaced, or the
+ * members' files rewritten. Afterwards, every member must start without the old KEK.
  */
 public record KekReplacement(Testbed cluster) implements Transition {
 
@@ -18,8 +18,8 @@ public record KekReplacement(Testbed cluster) implements Transition {
 
   @Override
   public void perform(Trigger trigger) {
-    trigger.fireWithin(Duration.ofMillis(500));
-    cluster.operator().run("POST", "/v1/keys/rewrap", "");
+    trigger.fireWithin(Duration.ofSeconds(3));
+    cluster.operator().run("POST", "/keys/replace-kek", "");
   }
 
   @Override

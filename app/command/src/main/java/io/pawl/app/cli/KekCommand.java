@@ -5,6 +5,7 @@ import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
+import io.pawl.app.cli.command.Progress;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.MemberApi;
@@ -123,39 +124,33 @@ final class KekCommand extends PawlCommand {
   @Command(
       name = "replace",
       description = {
-        "Rewrap all data encryption keys with a new KEK.",
-        "First restart every node with both the new KEK and the old one."
-            + " The data encryption keys themselves do not change. Every member"
-            + " then rewrites its files, and no longer needs the old KEK. This command is idempotent."
+        "Replace the KEK, and every data encryption key with it.",
+        "First restart every node with both the new KEK and the old one. The command wraps the keys"
+            + " with the new KEK, and then does what `pawl rekey` does. If it fails or is"
+            + " interrupted, keep both KEKs, and run it again."
       },
       footer = "pawl kek replace")
   static final class Replace extends ClusterCommand {
 
-    private record Replaced(
-        String outcome, long revision, int keys, String kek, List<String> members) {
+    private record Replaced(String kek, List<String> members) {
       @Override
       public String toString() {
-        String rewrap =
-            keys == 0
-                ? "unchanged: all keys are already wrapped with the nodes' new KEK"
-                : "rewrapped: %s keys, revision %s".formatted(keys, revision);
         return """
-        %s
+        replaced: the KEK and every data encryption key
         The cluster needs only KEK %s, so %s can restart without the old KEK.
-        Keep the old KEK for as long as you keep earlier backups. If it may have leaked, run `pawl rekey`.\
+        Take a new backup, and delete any from during the replacement. Earlier backups need the old KEK.\
         """
-            .formatted(rewrap, kek, String.join(", ", members));
+            .formatted(kek, String.join(", ", members));
       }
     }
 
     @Override
     protected Stream<Replaced> run(OperatorClient operator, Console console) {
-      KeyApi.RewrapResponse rewrapped = operator.rewrapKeys();
+      try (Progress display = new Progress(console, /* isVisible= */ true)) {
+        operator.replaceKek(progress -> KeyCommands.Rekey.show(progress, display));
+      }
       return Stream.of(
           new Replaced(
-              rewrapped.keys() == 0 ? "unchanged" : "accepted",
-              rewrapped.revision(),
-              rewrapped.keys(),
               keksOf(operator).current(),
               operator.members().stream().map(MemberApi.MemberReport::name).toList()));
     }

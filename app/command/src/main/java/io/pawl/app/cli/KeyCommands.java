@@ -177,7 +177,7 @@ final class KeyCommands {
       return Stream.of(new Rekeyed(since.get()));
     }
 
-    private static void show(KeyApi.RekeyProgress progress, Progress display) {
+    static void show(KeyApi.RekeyProgress progress, Progress display) {
       switch (progress.stage()) {
         case "rotating" -> display.show("Rotating the keys");
         case "retiring" -> display.showRemaining("Retiring the old keys", progress.remaining());

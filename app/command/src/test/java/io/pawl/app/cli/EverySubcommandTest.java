@@ -123,7 +123,7 @@ final class EverySubcommandTest {
     try (Node node = start(n1, database, data, both)) {
       node.awaitReady(Deadline.TIMEOUT);
       assertThat(operate("kek", "status")).doesNotContain("no longer needed");
-      assertThat(operate("kek", "replace")).startsWith("rewrapped: 2 keys");
+      assertThat(operate("kek", "replace")).startsWith("replaced: ");
       assertThat(operate("kek", "status")).contains("no longer needed");
 
       assertThat(operate("snapshot")).startsWith("n1: snapshot at");

@@ -99,7 +99,7 @@ final class KeyServicesTest {
               KekSource.parse(moto.createKey() + "?endpoint=" + moto.endpoint()),
               KekSource.generate(home.resolve("last-kek")))) {
         try (Node node = startReady(next.replacing(old))) {
-          join(node.database().keys().rewrap());
+          join(node.database().keys().replaceKek());
         }
         try (Node node = startReady(next)) {
           assertThat(join(Ledger.get(node.database(), "first"))).contains("first");

@@ -114,12 +114,10 @@ public final class KekSource {
    *   <li>Restart every node with {@code newKek.replacing(oldKek)}. The cluster still uses only the
    *       old KEK, so this step can be rolled back. A node whose KEKs are swapped fails with {@code
    *       KEKS_SWAPPED}.
-   *   <li>Call {@link Keys#rewrap} until it succeeds. {@link Keys#kekStatus} then lists the old KEK
-   *       as released.
+   *   <li>Call {@link Keys#replaceKek()} until it succeeds. {@link Keys#kekStatus} then lists the
+   *       old KEK as released.
    *   <li>Restart every node with only {@code newKek}. Keep the old KEK for as long as you keep
    *       earlier backups.
-   *   <li>If the old KEK may have leaked, call {@link Keys#rekey()}. Until then, that KEK and an
-   *       old backup or disk yield the keys that encrypt new rows.
    * </ol>
    *
    * @throws IllegalArgumentException if either KEK is itself a replacement

@@ -8,7 +8,8 @@ import java.util.List;
  * ID}.
  *
  * @param current wraps the cluster's keys. It alone opens every backup that is taken now
- * @param stillNeeded replaced KEKs that a member may need until {@link Keys#rewrap} has succeeded
+ * @param stillNeeded replaced KEKs that a member may need until {@link Keys#replaceKek()} has
+ *     succeeded
  * @param released replaced KEKs that no member needs, newest first. Each is needed only for the
  *     backups from before it was replaced
  */

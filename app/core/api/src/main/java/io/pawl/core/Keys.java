@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 
 /**
  * Manages the cluster's data encryption keys. Calls are retried like those of the {@link Database}.
- * {@link #retire}, {@link #rekey()} and {@link #rewrap} can fail partway, so repeat them until they
- * succeed. Thread-safe.
+ * {@link #retire}, {@link #rekey()} and {@link #replaceKek()} can fail partway, so repeat them
+ * until they succeed. Thread-safe.
  *
  * <pre>{@code
  * long old = keys.active(DataKey.Purpose.STORAGE).join();
@@ -106,7 +106,7 @@ public final class Keys {
    * Replaces every key, and erases what was removed. When this call completes, no member's files
    * hold a key that existed before the call, or a row that was removed or overwritten before it.
    * Both can survive in earlier backups, in copies of a disk, and in the file system's free blocks.
-   * Use it to erase personal data, and as the last step after a KEK has leaked.
+   * Use it to erase personal data.
    *
    * <p>The cluster keeps serving meanwhile. Every member must be running, and needs the disk space
    * for a snapshot and a copy of its store. The call continues after an election or a member's
@@ -131,16 +131,30 @@ public final class Keys {
     return Conversions.map(calls.list(), ring -> ring.kek().map(Keys::describe));
   }
 
+  /** Like {@link #replaceKek(Consumer)}, without reports of its progress. */
+  public CompletableFuture<Void> replaceKek() {
+    return replaceKek(progress -> {});
+  }
+
   /**
-   * Wraps all keys with the new KEK, as the second step of {@linkplain KekSource#replacing
-   * replacing a KEK}. When this call completes, no member needs the old KEK, and neither does any
-   * later backup. Every member rewrites its files, as for {@link #retire}.
+   * Replaces the KEK and every data key, once the nodes have {@linkplain KekSource#replacing both
+   * KEKs}. It wraps the keys with the new KEK, and then performs a {@linkplain #rekey(Consumer)
+   * rekey}, with the same requirements and guarantees.
+   *
+   * <p>When this call completes, no member needs the old KEK. The old KEK decrypts nothing that is
+   * written afterward, and the new KEK decrypts nothing from before the replacement. The exception
+   * is a backup or a copy of a disk from during the replacement: it can hold the old keys under the
+   * new KEK, so delete it once you have a later one.
    *
    * <p>Fails with {@code MEMBERS_NOT_READY} unless this node has two KEKs, and every node has the
-   * new one. Idempotent.
+   * new one. After any failure, keep both KEKs, and call it again. Each call generates new keys.
+   *
+   * @param listener receives the progress of the rekey
    */
-  public CompletableFuture<Void> rewrap() {
-    return Conversions.withoutValue(calls.rewrap());
+  public CompletableFuture<Void> replaceKek(Consumer<RekeyProgress> listener) {
+    requireNonNull(listener);
+    return Conversions.withoutValue(
+        calls.replaceKek(progress -> listener.accept(describe(progress))));
   }
 
   private static RekeyProgress describe(Rekey.Progress progress) {

@@ -2,7 +2,8 @@
 package io.pawl.core;
 
 /**
- * What {@link Keys#rekey(java.util.function.Consumer)} is doing.
+ * What {@link Keys#rekey(java.util.function.Consumer)} is doing. A replacement of the KEK has the
+ * same stages.
  *
  * @param remaining how many keys this stage has left. 0 in the last two stages
  */

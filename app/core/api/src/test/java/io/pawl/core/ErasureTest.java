@@ -40,8 +40,7 @@ final class ErasureTest {
   }
 
   @Test
-  void after_a_leaked_kek_was_replaced_a_rekey_leaves_the_thief_nothing_old_or_new()
-      throws Exception {
+  void replacing_a_leaked_kek_leaves_the_thief_nothing_old_or_new() throws Exception {
     KekSource both = KekSource.file(newKek).replacing(KekSource.file(oldKek));
     Path oldDisks = home.resolve("old-disks");
     List<Long> oldKeys;
@@ -63,8 +62,7 @@ final class ErasureTest {
       }
 
       nodes.startAll(node -> nodes.builder(node).kek(both));
-      join(nodes.database(1).keys().rewrap());
-      join(nodes.database(1).keys().rekey());
+      join(nodes.database(1).keys().replaceKek());
       join(Ledger.put(nodes.database(2), "later key", "later value"));
       join(nodes.database(2).compact());
     }

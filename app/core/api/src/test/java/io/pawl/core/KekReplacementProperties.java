@@ -53,7 +53,7 @@ final class KekReplacementProperties {
     RESTART_ALL_WITH_BOTH,
     ROTATE_STORAGE,
     ROTATE_RAFT,
-    REWRAP,
+    REPLACE_KEK,
     BACK_UP
   }
 
@@ -62,7 +62,7 @@ final class KekReplacementProperties {
    *
    * @param keks for a restart
    * @param crashAfter the number of writes after which the next node crashes, during a rotation or
-   *     a rewrap
+   *     a replacement
    */
   record Action(Kind kind, int node, Keks keks, int crashAfter) {}
 
@@ -121,13 +121,13 @@ final class KekReplacementProperties {
   }
 
   @Example
-  void swapped_keks_are_refused_before_and_after_the_rewrap() throws Exception {
+  void swapped_keks_are_refused_before_and_after_the_replacement() throws Exception {
     run(
         1,
         List.of(
             new Action(Kind.RESTART, 0, Keks.SWAPPED, NO_CRASH),
             new Action(Kind.RESTART, 0, Keks.BOTH, NO_CRASH),
-            new Action(Kind.REWRAP, 0, Keks.BOTH, NO_CRASH),
+            new Action(Kind.REPLACE_KEK, 0, Keks.BOTH, NO_CRASH),
             new Action(Kind.RESTART, 0, Keks.SWAPPED, NO_CRASH)));
   }
 
@@ -165,6 +165,7 @@ final class KekReplacementProperties {
     private final KekSource newKek;
     private final Map<Integer, Keks> configured = new HashMap<>();
     private final Map<Integer, CrashingEngine> engines = new ConcurrentHashMap<>();
+    private final List<Long> firstKeys;
     private int writes;
 
     Deployment(Path home, Nodes nodes, int size) {
@@ -175,6 +176,7 @@ final class KekReplacementProperties {
       newKek = KekSource.generate(home.resolve("new-kek"));
       nodes.expect(nodes.builderWithoutId(0).kek(oldKek).create());
       restartAll(Keks.OLD);
+      firstKeys = join(nodes.database(0).keys().list()).stream().map(DataKey::id).toList();
       writeOnEveryNode();
     }
 
@@ -186,8 +188,8 @@ final class KekReplacementProperties {
         case RESTART_ALL_WITH_BOTH -> restartAll(Keks.BOTH);
         case ROTATE_STORAGE -> despiteCrash(action, () -> keys.rotate(DataKey.Purpose.STORAGE));
         case ROTATE_RAFT -> despiteCrash(action, () -> keys.rotate(DataKey.Purpose.RAFT));
-        case REWRAP -> {
-          if (despiteCrash(action, keys::rewrap)) {
+        case REPLACE_KEK -> {
+          if (despiteCrash(action, keys::replaceKek)) {
             assertThat(status())
                 .isEqualTo(new KekStatus(newKek.id(), List.of(), List.of(oldKek.id())));
           }
@@ -273,7 +275,8 @@ final class KekReplacementProperties {
     }
 
     /**
-     * Deploys only what the status asks for. A released KEK must also unwrap nothing in any file.
+     * Deploys only what the status asks for. A released KEK must also unwrap nothing in any file,
+     * and its successor none of the old keys.
      */
     void finish() throws Exception {
       KekStatus status = status();
@@ -283,6 +286,9 @@ final class KekReplacementProperties {
           Thief thief = new Thief(home.resolve("old-kek")).steal(nodes.data(node));
           assertThat(thief.dataKeys()).as("The keys that the released KEK unwraps").isEmpty();
           assertThat(thief.stores()).as("The stores that the released KEK decrypts").isEmpty();
+          assertThat(new Thief(home.resolve("new-kek")).steal(nodes.data(node)).dataKeys())
+              .as("The keys that the new KEK unwraps")
+              .doesNotContainAnyElementsOf(firstKeys);
         }
       }
       restartAll(needed(status));
@@ -320,7 +326,7 @@ final class KekReplacementProperties {
             Tuple.of(3, Kind.RESTART_ALL_WITH_BOTH),
             Tuple.of(1, Kind.ROTATE_STORAGE),
             Tuple.of(1, Kind.ROTATE_RAFT),
-            Tuple.of(4, Kind.REWRAP),
+            Tuple.of(4, Kind.REPLACE_KEK),
             Tuple.of(1, Kind.BACK_UP));
     Arbitrary<Integer> crashes =
         Arbitraries.oneOf(Arbitraries.just(NO_CRASH), Arbitraries.integers().between(0, 12));

@@ -159,12 +159,12 @@ final class NodeTest {
           new KekSource(() -> new InMemoryKek(2))
               .replacing(new KekSource(() -> new InMemoryKek(1)));
       Keys keys = nodes.start(0, nodes.builder(0).kek(both)).database().keys();
-      assertThatThrownBy(() -> join(keys.rewrap()))
+      assertThatThrownBy(() -> join(keys.replaceKek()))
           .hasMessageContaining("n1 does not have the new KEK");
 
       nodes.start(1, nodes.builder(1).kek(both)).awaitReady(TIMEOUT);
-      join(keys.rewrap());
-      join(keys.rewrap()); // Repeating it does no harm.
+      join(keys.replaceKek());
+      join(keys.replaceKek()); // Repeating it does no harm.
       nodes.startAll(node -> nodes.builder(node).kek(new KekSource(() -> new InMemoryKek(2))));
 
       assertHasEntry(nodes, 0, 1);

@@ -46,7 +46,7 @@ final class StandaloneNodeTest {
       long old = join(keys.active(Purpose.RAFT));
       join(keys.rotate(Purpose.RAFT));
       join(keys.retire(old));
-      join(keys.rewrap());
+      join(keys.replaceKek());
       join(node.database().compact());
     }
 

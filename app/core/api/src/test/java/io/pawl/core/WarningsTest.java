@@ -124,7 +124,7 @@ final class WarningsTest {
       nodes.startAll(n -> builder(nodes, n).kek(next.replacing(old)));
       awaitMessage(nodes.get(0), KEK_REPLACEMENT_UNFINISHED, "still needs the old KEK");
 
-      join(nodes.database(0).keys().rewrap());
+      join(nodes.database(0).keys().replaceKek());
       awaitMessage(nodes.get(0), KEK_REPLACEMENT_UNFINISHED, "with only KEK " + next.id());
 
       nodes.startAll(n -> builder(nodes, n).kek(next));

@@ -2,6 +2,7 @@
 package io.pawl.core.internal.replica;
 
 import io.pawl.core.internal.replica.keys.Erasure;
+import io.pawl.core.internal.replica.keys.KekReplacer;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.core.internal.replica.keys.KeyLifecycle;
 import io.pawl.core.internal.replica.keys.KeyMaintenance;
@@ -23,4 +24,5 @@ public record MemberKeys(
     KeyLifecycle lifecycle,
     Retirement retirement,
     Erasure erasure,
-    Rekey rekey) {}
+    Rekey rekey,
+    KekReplacer kekReplacer) {}

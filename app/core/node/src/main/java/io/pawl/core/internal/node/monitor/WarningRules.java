@@ -175,7 +175,7 @@ record WarningRules(Instant startedAt) {
                 "The cluster no longer needs the old KEK. Restart this node with only KEK %s.",
                 newKek)
             : KEK_REPLACEMENT_UNFINISHED.warning(
-                "The cluster still needs the old KEK. Finish the replacement once every node has both KEKs. Run `pawl kek replace`, or call `Keys.rewrap`."));
+                "The cluster still needs the old KEK. Finish the replacement once every node has both KEKs. Run `pawl kek replace`, or call `Keys.replaceKek`."));
   }
 
   private Optional<Warning> ofRingSize(KeyRing ring) {
