@@ -33,6 +33,12 @@ public interface LogMaintenance {
   long nextSnapshotBytes();
 
   /**
+   * The disk space of all snapshots but the latest: one that is being written, and older ones,
+   * which are deleted before the next is written. Reads the sizes of their files.
+   */
+  long extraSnapshotBytes();
+
+  /**
    * Rereads this member's entries, vote, configuration and latest snapshot, while it keeps running.
    * Startup authenticates only the start of the snapshot, so call this soon after it.
    *

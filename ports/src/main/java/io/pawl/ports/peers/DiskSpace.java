@@ -10,9 +10,19 @@ import com.google.common.math.LongMath;
  */
 public record DiskSpace(long free, long reserve) {
 
-  /** The free space that even removals, snapshots and backups must leave. */
+  /** The free space that even removals and an operator's backups must leave. */
   public long floor() {
     return reserve / 2;
+  }
+
+  /** The most that one flush of the store may write. */
+  public long flushBytes() {
+    return reserve / 4;
+  }
+
+  /** The free space that even a compaction leaves, because the member halts if its log is full. */
+  public long logBytes() {
+    return reserve / 16;
   }
 
   /** The free space that unattended backups must leave, so that they never stop writes. */

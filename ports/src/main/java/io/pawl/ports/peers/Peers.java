@@ -17,7 +17,7 @@ public interface Peers {
   /** Returns the member's state digest at a log index, or empty if it has none for that index. */
   CompletableFuture<Optional<Long>> digest(Member member, long index);
 
-  /** Makes a member compact its log, which can take minutes. */
+  /** Makes a member compact its log, and its store if that frees space. It can take minutes. */
   CompletableFuture<?> compact(Member member);
 
   /**

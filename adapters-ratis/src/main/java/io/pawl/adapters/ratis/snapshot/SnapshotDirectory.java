@@ -18,6 +18,7 @@ import io.pawl.ports.support.SectorReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -215,6 +216,15 @@ public final class SnapshotDirectory implements StateMachineStorage {
     for (Path old : newestFirst().stream().skip(1).toList()) {
       Files.deleteIfExists(old);
       Files.deleteIfExists(digestFileOf(old));
+    }
+  }
+
+  /** The space that {@link #deleteOldSnapshots} would free, or 0 if that cannot be read. */
+  long oldSnapshotBytes() {
+    try {
+      return newestFirst().stream().skip(1).mapToLong(old -> old.toFile().length()).sum();
+    } catch (IOException | UncheckedIOException unknown) {
+      return 0;
     }
   }
 

@@ -182,6 +182,11 @@ public final class Snapshotter implements AutoCloseable {
     return sizeOf(directory.getLatestSnapshot()) + 2 * bytesAfterSnapshot.get();
   }
 
+  /** The size of the snapshot that is being written, and of those that have been replaced. */
+  public long extraSnapshotBytes() {
+    return tempFile.toFile().length() + directory.oldSnapshotBytes();
+  }
+
   private static long sizeOf(@Nullable SingleFileSnapshotInfo snapshot) {
     return snapshot == null ? 0 : snapshot.getFile().getFileSize();
   }

@@ -189,7 +189,7 @@ final class KeyCommands {
 
   @Command(
       description = {
-        "Replace every member's log entries and snapshots with one new snapshot.",
+        "Compact every member's log and store.",
         "This frees disk space. To erase removed rows, run `pawl rekey` instead."
       },
       footer = "pawl compact")

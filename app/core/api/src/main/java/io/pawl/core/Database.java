@@ -198,8 +198,9 @@ public final class Database {
   }
 
   /**
-   * Has every member write a snapshot and purge its log, which frees the disk space that removed
-   * rows still take there. Members also do that by themselves from time to time. Fails with {@code
+   * Frees the disk space that removed rows still take. Every member writes a snapshot and purges
+   * its log, as it also does by itself from time to time. It then rewrites its store, if that is
+   * much larger than its rows, or the member is short of space. Fails with {@code
    * COMPACTION_INCOMPLETE} unless all members have done it. This does not erase the removed rows:
    * see {@link Keys#rekey()}.
    */

@@ -36,8 +36,8 @@ public record Warning(Kind kind, String message) {
     /** The key ring is more than half full. */
     KEY_RING_FILLING_UP,
     /**
-     * The data disk has less than twice its {@linkplain NodeBuilder#diskReserve reserve} free, or
-     * too little for an erasure, which has paused.
+     * The data disk is less than one {@linkplain NodeBuilder#diskReserve reserve} away from
+     * stopping writes, or has too little space for an erasure, which has paused.
      */
     DISK_SPACE_LOW,
 

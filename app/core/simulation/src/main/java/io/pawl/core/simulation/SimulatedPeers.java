@@ -40,8 +40,7 @@ record SimulatedPeers(
 
   @Override
   public CompletableFuture<?> compact(Member member) {
-    return callOnceCurrent(
-        member, replica -> replica.consensus().cluster().compactLocally(member.id()));
+    return callOnceCurrent(member, replica -> replica.compact(member.id()));
   }
 
   @Override

@@ -31,8 +31,11 @@ public record SmallDisk(Path root) implements AutoCloseable {
 
   /** Grows or shrinks the disk, so that its files take this share of it. */
   public void resizeToPercentUsed(int percent) {
-    long used = root.toFile().getTotalSpace() - root.toFile().getUsableSpace();
-    resize(used * 100 / percent);
+    resize(usedBytes() * 100 / percent);
+  }
+
+  public long usedBytes() {
+    return root.toFile().getTotalSpace() - root.toFile().getUsableSpace();
   }
 
   public void grow(long mebibytes) {

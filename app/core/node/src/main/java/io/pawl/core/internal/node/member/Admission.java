@@ -3,6 +3,7 @@ package io.pawl.core.internal.node.member;
 
 import com.google.common.base.Suppliers;
 import io.pawl.core.internal.node.capacity.CapacityCheck;
+import io.pawl.core.internal.node.capacity.MemberDisk;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.Proposal;
@@ -18,11 +19,11 @@ public final class Admission {
   private final CapacityCheck capacity;
   private volatile boolean awaitsSurvey = true;
 
-  Admission(NodeSettings settings) {
+  Admission(NodeSettings settings, MemberDisk disk) {
     capacity =
         new CapacityCheck(
             settings.name().value(),
-            Suppliers.memoizeWithExpiration(settings::diskSpace, DISK_CHECK_INTERVAL));
+            Suppliers.memoizeWithExpiration(disk::headroom, DISK_CHECK_INTERVAL));
   }
 
   /** Returns a result if the proposal must not be appended. */

@@ -2,6 +2,7 @@
 package io.pawl.core.internal.node.member;
 
 import io.pawl.core.internal.node.backup.ScheduledBackups;
+import io.pawl.core.internal.node.capacity.MemberDisk;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.keys.CachingKek;
 import io.pawl.core.internal.node.keys.KekOrderCheck;
@@ -124,15 +125,20 @@ public final class MemberAssembly {
     // 2. The replica: its keys, its applier, and then the Raft log, which needs both. The replica
     // calls back to start the log, so that the simulation can give it another.
     StoreErasure erasure = new StoreErasure(settings, directory, scheduler, identity, store, fail);
-    Admission admission = new Admission(settings);
-    StatusReporter reporter = new StatusReporter(status, identity, admission.capacity(), lifecycle);
+    MemberDisk disk =
+        new MemberDisk(
+            settings::diskSpace, store, directory.filesOf(identity)::storeDirectory, fail);
+    Admission admission = new Admission(settings, disk);
+    StatusReporter reporter =
+        new StatusReporter(status, identity, disk, admission.capacity(), lifecycle);
     Replica replica =
         resources.add(
             Replica.open(
-                replicaSettings(identity, reporter, erasure),
+                replicaSettings(identity, reporter, erasure, disk),
                 store,
                 context -> startLog(identity, context, admission, fail)));
     RunningLog log = replica.consensus().log();
+    disk.attach(log);
     if (!identity.accepted() || log.members().size() <= 1) {
       // Any other member admits no write until it knows that its peers have not moved on to a
       // recovered cluster, which Membership finds out.
@@ -152,7 +158,7 @@ public final class MemberAssembly {
             reporter::unconfirmed);
     MemberMonitor monitor =
         new MemberMonitor(readiness, tasks::latestSurvey, this::whyUnreachable, reclaimer::pause);
-    MemberBackups backups = new MemberBackups(settings, kek, replica);
+    MemberBackups backups = new MemberBackups(settings, kek, replica, disk);
     ServedMember served = new ServedMember(replica, directory::backup, settings::diskSpace);
 
     // 4. The periodic work.
@@ -177,7 +183,7 @@ public final class MemberAssembly {
   }
 
   private Replica.Settings replicaSettings(
-      MemberIdentity identity, StatusReporter reporter, StoreErasure erasure) {
+      MemberIdentity identity, StatusReporter reporter, StoreErasure erasure, MemberDisk disk) {
     return new Replica.Settings(
         identity.clusterId(),
         settings.self(identity.id()).name(),
@@ -187,6 +193,7 @@ public final class MemberAssembly {
         directory.version()::raiseTo,
         reporter::status,
         erasure,
+        disk::compactStore,
         /* onJobFailure= */ any -> {});
   }
 

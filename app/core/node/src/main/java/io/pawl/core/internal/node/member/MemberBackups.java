@@ -2,6 +2,7 @@
 package io.pawl.core.internal.node.member;
 
 import io.pawl.core.internal.node.backup.ScheduledBackups;
+import io.pawl.core.internal.node.capacity.MemberDisk;
 import io.pawl.core.internal.node.directory.DiskFaults;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.replica.Replica;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Writes and verifies the backups of a running member. */
-public record MemberBackups(NodeSettings settings, Kek kek, Replica replica)
+public record MemberBackups(NodeSettings settings, Kek kek, Replica replica, MemberDisk disk)
     implements ScheduledBackups.Source {
 
   @Override
@@ -32,7 +33,7 @@ public record MemberBackups(NodeSettings settings, Kek kek, Replica replica)
 
   @Override
   public long marginBytes() {
-    return settings.diskSpace().margin();
+    return disk.backupMargin();
   }
 
   @Override
@@ -51,7 +52,7 @@ public record MemberBackups(NodeSettings settings, Kek kek, Replica replica)
   public void publish(Path file) {
     Path partial = file.resolveSibling(UUID.randomUUID() + ".partial");
     try {
-      write(partial);
+      replica.applier().writeBackup(partial, settings.diskSpace().margin());
       verify(partial);
       Files.move(partial, file);
       DurableFile.sync(file.resolveSibling("."));

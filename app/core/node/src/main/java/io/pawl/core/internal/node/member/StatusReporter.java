@@ -4,6 +4,7 @@ package io.pawl.core.internal.node.member;
 import static java.util.stream.Collectors.joining;
 
 import io.pawl.core.internal.node.capacity.CapacityCheck;
+import io.pawl.core.internal.node.capacity.MemberDisk;
 import io.pawl.core.internal.node.lifecycle.Lifecycle;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.NodeState;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
 record StatusReporter(
     NodeStatus node,
     MemberIdentity identity,
+    MemberDisk disk,
     CapacityCheck capacity,
     Supplier<Lifecycle> lifecycle) {
 
@@ -33,7 +35,7 @@ record StatusReporter(
         capacity.writesRefused(),
         replica.clusterVersion(),
         problem(replica).map(ReadinessProblem::message),
-        replica.nextSnapshotBytes());
+        disk.headroom());
   }
 
   /** Returns the most important reason why this member cannot serve. */

@@ -18,10 +18,10 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import com.google.common.collect.Streams;
 import com.google.common.math.LongMath;
+import io.pawl.core.internal.node.capacity.Headroom;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.MemberStatus.Warning;
 import io.pawl.ports.peers.Report;
@@ -51,7 +51,7 @@ record WarningRules(Instant startedAt) {
     return Streams.concat(
             node.backups().stream().flatMap(backups -> ofBackups(backups, node.now())),
             node.certificate().stream().flatMap(it -> ofCertificate(it, node.now())),
-            ofDisk(node.disk()).stream(),
+            ofDisk(headroomOf(node, cluster)).stream(),
             node.foreignPeer().stream().map(WarningRules::ofForeignPeer),
             node.newDatabase().stream().map(WarningRules::ofNewDatabase),
             node.watchFailures().stream().map(WarningRules::ofFailedWatch),
@@ -91,13 +91,19 @@ record WarningRules(Instant startedAt) {
     return warnings.build();
   }
 
-  private Optional<Warning> ofDisk(DiskSpace disk) {
-    return disk.free() / 2 >= disk.reserve()
+  private static Headroom headroomOf(NodeCondition node, Optional<ClusterObservation> cluster) {
+    return cluster
+        .map(it -> Headroom.of(it.self()))
+        .orElseGet(() -> new Headroom(node.disk(), /* nextSnapshotBytes= */ 0));
+  }
+
+  private Optional<Warning> ofDisk(Headroom headroom) {
+    return !headroom.isLow()
         ? Optional.empty()
         : Optional.of(
             DISK_SPACE_LOW.warning(
-                "The data disk has less than twice its reserve of %s MiB free. Below the reserve, the cluster refuses writes. Grow the disk, or free space on it.",
-                LongMath.divide(disk.reserve(), 1 << 20, RoundingMode.CEILING)));
+                "The data disk has less than %s MiB to spare before the cluster must refuse writes. Grow the disk, or free space on it.",
+                LongMath.divide(headroom.disk().reserve(), 1 << 20, RoundingMode.CEILING)));
   }
 
   private static Warning ofPause(String shortage) {

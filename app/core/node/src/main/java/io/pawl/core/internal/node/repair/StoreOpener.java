@@ -61,7 +61,7 @@ public record StoreOpener(
       return openFiles(
           member,
           new LocalStore.Settings(
-              StoreSizes.of(settings.limits().maxCacheBytes(), settings.diskSpace().floor()),
+              StoreSizes.of(settings.limits().maxCacheBytes(), settings.diskSpace().flushBytes()),
               onFailure,
               nanoClock));
     } catch (Fault fault) {

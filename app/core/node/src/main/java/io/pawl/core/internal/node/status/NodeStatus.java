@@ -2,6 +2,7 @@
 package io.pawl.core.internal.node.status;
 
 import io.pawl.core.internal.node.backup.ScheduledBackups;
+import io.pawl.core.internal.node.capacity.Headroom;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Suspension;
@@ -84,7 +85,7 @@ public final class NodeStatus {
         /* writesRefused= */ Optional.empty(),
         directory.version().get(),
         Optional.of(shutdown().map(ReadinessProblem::message).orElseGet(() -> member.explain())),
-        /* nextSnapshotBytes= */ 0);
+        new Headroom(settings.diskSpace(), /* nextSnapshotBytes= */ 0));
   }
 
   /** Returns the status that this node reports for a member, running or suspended. */
@@ -96,7 +97,7 @@ public final class NodeStatus {
       Optional<String> writesRefused,
       ClusterVersion clusterVersion,
       Optional<String> notReadyReason,
-      long nextSnapshotBytes) {
+      Headroom headroom) {
 
     return new MemberStatus(
         settings.self(member.id()),
@@ -110,12 +111,12 @@ public final class NodeStatus {
         kekIds(),
         notReadyReason,
         certificate(),
-        settings.diskSpace(),
+        headroom.disk(),
         writesRefused,
         warnings.latest().warnings(),
         member.origin(),
         backups.map(ScheduledBackups::status),
-        nextSnapshotBytes);
+        headroom.nextSnapshotBytes());
   }
 
   /** Never blocks. */

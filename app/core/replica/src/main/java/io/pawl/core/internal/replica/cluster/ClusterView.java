@@ -120,17 +120,14 @@ public record ClusterView(
     return status.notReadyReason().isEmpty();
   }
 
-  /** Makes every member drop its old log entries and snapshots. Returns their names. */
+  /** Makes every member {@linkplain Peers#compact compact} its files. Returns their names. */
   public CompletableFuture<List<String>> compactAll() {
     return requireOfAll(
         ClusterError.COMPACTION_INCOMPLETE,
         member -> peers.compact(member).thenApply(done -> Optional.empty()));
   }
 
-  /**
-   * Responds to {@link Peers#compact} with this member's name. Blocks, and must follow a read
-   * barrier.
-   */
+  /** Compacts this member's log, and returns its name. Blocks, and must follow a read barrier. */
   public String compactLocally(String id) {
     Member member = requireSelf(id);
     maintenance.compact();

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.node.capacity;
+
+import com.google.common.collect.Streams;
+import com.google.common.io.Files;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.StoreError;
+import io.pawl.ports.log.LogMaintenance;
+import io.pawl.ports.peers.DiskSpace;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Measures a member's {@link Headroom}, and gives back its store's garbage. Thread-safe. */
+public final class MemberDisk {
+  /** A smaller gain is not worth a rewrite, unless it keeps the cluster from accepting writes. */
+  private static final long MIN_GARBAGE_BYTES = 8 << 20;
+
+  private static final Duration READER_POLL_INTERVAL = Duration.ofMillis(10);
+
+  private final Supplier<DiskSpace> space;
+  private final LocalStore store;
+  private final Supplier<Path> storeDirectory;
+  private final Consumer<Fault> onCorruption;
+
+  /** Empty until the log has started, which needs this object for its admission control. */
+  private volatile Optional<LogMaintenance> log = Optional.empty();
+
+  public MemberDisk(
+      Supplier<DiskSpace> space,
+      LocalStore store,
+      Supplier<Path> storeDirectory,
+      Consumer<Fault> onCorruption) {
+    this.space = space;
+    this.store = store;
+    this.storeDirectory = storeDirectory;
+    this.onCorruption = onCorruption;
+  }
+
+  public void attach(LogMaintenance started) {
+    log = Optional.of(started);
+  }
+
+  /**
+   * Measures the disk. A second snapshot or a second store occupies the very room that is kept for
+   * a copy, and will give it back, so it counts as free. Otherwise, using that room would stop
+   * writes. The reserve must really be free, however.
+   */
+  public Headroom headroom() {
+    // Read these first, so that a file which is deleted meanwhile is not missing from both terms.
+    long borrowed = borrowedBytes();
+    DiskSpace disk = space.get();
+    return new Headroom(
+        disk.isBelowReserve() ? disk : new DiskSpace(disk.free() + borrowed, disk.reserve()),
+        log.map(LogMaintenance::nextSnapshotBytes).orElse(0L));
+  }
+
+  private long borrowedBytes() {
+    return store.copiedBytes() + log.map(LogMaintenance::extraSnapshotBytes).orElse(0L);
+  }
+
+  /** The free space that a scheduled backup must leave, so that it never stops writes. */
+  public long backupMargin() {
+    Headroom headroom = headroom();
+    DiskSpace disk = headroom.disk();
+    return Math.max(disk.margin(), headroom.bytesForWrites() - borrowedBytes() + disk.floor());
+  }
+
+  /**
+   * Rewrites the store if that is worth it, because an engine may keep the space of deleted pages
+   * for any length of time. Blocks. Compact the log first: that makes room for the new store, and
+   * the snapshot shows how large the data is.
+   *
+   * @throws Fault {@code DISK_SPACE_LOW} if the new store does not fit
+   */
+  public void compactStore() {
+    Headroom headroom = headroom();
+    // An erasure is about to rewrite an outdated store anyway.
+    boolean isWasteful =
+        !store.isOutdated() && storeBytes() > headroom.copyBytes() + MIN_GARBAGE_BYTES;
+    if (isWasteful || !headroom.admitsWrites()) {
+      rewrite();
+    }
+  }
+
+  private long storeBytes() {
+    return Streams.stream(Files.fileTraverser().breadthFirst(storeDirectory.get().toFile()))
+        .mapToLong(File::length)
+        .sum();
+  }
+
+  private void rewrite() {
+    try {
+      store.rewrite(
+          new LocalStore.Pacer() {
+            @Override
+            public void beforeBatch() {
+              requireRoom();
+            }
+
+            @Override
+            public void awaitReaders() {
+              Uninterruptibles.sleepUninterruptibly(READER_POLL_INTERVAL);
+            }
+          });
+    } catch (Fault fault) {
+      if (fault.sentinel() == StoreError.STORE_CORRUPTED) {
+        onCorruption.accept(fault);
+      }
+      throw fault;
+    }
+  }
+
+  private void requireRoom() {
+    DiskSpace disk = space.get();
+    if (disk.free() < disk.logBytes()) {
+      throw StoreError.DISK_SPACE_LOW.fault(
+          "A new store does not fit beside the old one, because %s bytes must stay free.",
+          disk.logBytes());
+    }
+  }
+}
