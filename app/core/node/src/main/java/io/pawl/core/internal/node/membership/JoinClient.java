@@ -2,6 +2,7 @@
 package io.pawl.core.internal.node.membership;
 
 import com.google.common.base.Throwables;
+import io.pawl.core.internal.node.capacity.Headroom;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.member.RunningMember;
@@ -70,6 +71,23 @@ public record JoinClient(
                     "%s is running at %s.", namesake.id(), namesake.listen())
                 : refusal)
         .map(Fault::getMessage);
+  }
+
+  /**
+   * Returns why this node's disk is too small for its peers' data. A node becomes a voter once it
+   * has received the data, and before it has stored the rows. If it then halted as the second
+   * member, the first would lose its quorum.
+   */
+  Optional<String> lackOfSpace(List<MemberStatus> members) {
+    // Take the largest, because a peer that is itself joining may have no data yet.
+    long snapshotBytes =
+        members.stream().mapToLong(MemberStatus::nextSnapshotBytes).max().orElse(0);
+    long missing = new Headroom(settings.diskSpace(), snapshotBytes).missingMebibytesToJoin();
+    return missing <= 0
+        ? Optional.empty()
+        : Optional.of(
+            "This node needs %s MiB more free disk space to join. Grow its disk, or free up space on it, and it joins by itself. It may need less after `pawl compact` or `Database.compact`."
+                .formatted(missing));
   }
 
   /**

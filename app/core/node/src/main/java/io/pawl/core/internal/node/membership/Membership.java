@@ -132,11 +132,15 @@ public final class Membership implements AutoCloseable {
     Optional<Suspension> suspended = lifecycle.state().suspended();
     List<Member> formerPeers = formerPeers(lifecycle.state());
     List<MemberStatus> responses = client.findPeers(formerPeers);
+    List<MemberStatus> joinable = lifecycle.joinable(responses);
+    // A suspended member only replaces itself, so it cannot cost the others their quorum.
+    Optional<String> lackOfSpace =
+        suspended.isEmpty() ? client.lackOfSpace(joinable) : Optional.empty();
     try {
-      for (MemberStatus peer : lifecycle.joinable(responses)) {
-        Optional<String> conflict = client.nameConflict(peer);
-        if (conflict.isPresent()) {
-          return new Event.NotFound(conflict.get());
+      for (MemberStatus peer : joinable) {
+        Optional<String> obstacle = client.nameConflict(peer).or(() -> lackOfSpace);
+        if (obstacle.isPresent()) {
+          return new Event.NotFound(obstacle.get());
         }
         if (client.verify(peer)) {
           return new Event.Found(peer);
