@@ -81,6 +81,12 @@ public record Footprint(List<Range<Bytes>> ranges) {
     return firstOverlapWith(other).isPresent();
   }
 
+  /** Returns the first range of the keys that are in both footprints. */
+  public Optional<Range<Bytes>> firstCommonRange(Footprint other) {
+    return firstOverlapWith(other)
+        .flatMap(own -> other.firstOverlapWith(this).map(own::intersection));
+  }
+
   /**
    * Returns the first of these ranges that overlaps one of the other's, in a single pass over both.
    */

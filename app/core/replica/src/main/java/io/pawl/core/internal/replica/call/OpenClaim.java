@@ -103,10 +103,6 @@ final class OpenClaim {
     return claim.id();
   }
 
-  boolean conflictsWith(WantedKeys keys) {
-    return claim.conflictsWith(keys.reads(), keys.writes());
-  }
-
   /**
    * Completes once the turn has begun, on a thread that must not block. Fails if the claim may not
    * have reached the queue.

@@ -8,6 +8,7 @@ import io.pawl.ports.system.Scheduler;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +28,9 @@ import java.util.function.Supplier;
  * </pre>
  *
  * <ol>
- *   <li>A transaction joins the first lane whose first waiter it conflicts with, or opens a lane.
+ *   <li>A transaction joins the first lane whose keys it conflicts with, or opens a lane with its
+ *       own keys. Each waiter narrows its lane's keys to those of the conflict, so all waiters of a
+ *       lane contend for one row, whichever other rows they use.
  *   <li>A lane makes claims for its first waiters, up to its share of the node's claims.
  *   <li>A claim's turn goes to the waiter for which the claim was made. If that waiter has left, or
  *       is too late to use a turn, the turn goes to the lane's newest waiter.
@@ -42,8 +45,8 @@ import java.util.function.Supplier;
  */
 final class WaitingLine {
   /**
-   * The lanes divide these claims among them, but each may make at least one. Five crowded members
-   * then still fit in the claim queue.
+   * The lanes divide these claims among them, so that one crowded node leaves room in the claim
+   * queue for the others. Each lane may make at least one.
    */
   static final int CLAIMS_PER_NODE = ClaimQueue.MAX_CLAIMS / 5;
 
@@ -113,13 +116,16 @@ final class WaitingLine {
     var _ = waiter.turn.whenComplete((_, _) -> inOrder.execute(() -> lane.leave(waiter)));
   }
 
+  /** Returns the lane for a waiter with these keys, and narrows it. */
   private Lane laneFor(WantedKeys keys) {
     for (Lane lane : lanes) {
-      if (lane.waiters.getFirst().request.keys().conflictsWith(keys)) {
+      Optional<WantedKeys> contended = lane.keys.contendedWith(keys);
+      if (contended.isPresent()) {
+        lane.keys = contended.get();
         return lane;
       }
     }
-    return new Lane();
+    return new Lane(keys);
   }
 
   /** The waiters of one contended row, and the claims that were made for them. */
@@ -131,6 +137,12 @@ final class WaitingLine {
      * outlasts a waiter that leaves, so that a call that times out costs the log nothing.
      */
     private final Map<Waiter, OpenClaim> claims = new LinkedHashMap<>();
+
+    private WantedKeys keys;
+
+    Lane(WantedKeys keys) {
+      this.keys = keys;
+    }
 
     void join(Waiter waiter) {
       lanes.add(this);

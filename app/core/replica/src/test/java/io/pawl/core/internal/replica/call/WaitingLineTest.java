@@ -124,6 +124,19 @@ final class WaitingLineTest {
   }
 
   @Test
+  void a_caller_of_two_rows_does_not_draw_callers_of_one_into_the_backlog_of_the_other() {
+    queue(1, Calls.TIMEOUT, "a", "b");
+    List<CompletableFuture<Integer>> backlog = queue(5 * CLAIMS_PER_ROW, Calls.TIMEOUT, "a");
+    CompletableFuture<Integer> other = queue(1, Calls.TIMEOUT, "b").get(0);
+
+    release(ON_A);
+    release(ON_B);
+    member.await(other);
+
+    assertThat(backlog.get(CLAIMS_PER_ROW)).isNotDone();
+  }
+
+  @Test
   void a_crowd_on_many_rows_fits_in_the_claim_queue_and_nobody_backs_off() {
     List<String> keys = IntStream.range(0, 100).mapToObj(row -> "row" + row).toList();
     List<Claim> foreign =
