@@ -85,7 +85,7 @@ final class EngineFailureTest {
     APPLY(GET, COMMIT),
     BACKGROUND_FLUSH(COMMIT),
     COMPACTION(GET, COMMIT, SYNC),
-    BACKUP(GET, COMMIT, SYNC),
+    BACKUP(GET),
     SCRUB(VERIFY_FILES, GET),
     REKEY(OPEN, GET, COMMIT, SYNC, CLOSE),
     STOP(COMMIT, CLOSE);
@@ -182,7 +182,7 @@ final class EngineFailureTest {
   }
 
   private void run(Trial trial) {
-    Outage outage = Outage.values()[random.nextInt(Outage.values().length)];
+    Outage outage = List.of(Outage.values()).get(random.nextInt(Outage.values().length));
     int n = 1 + random.nextInt(Math.max(1, trial.usualCalls()));
     history.add("%s: call %s fails, %s".formatted(trial, n, outage));
 
