@@ -128,7 +128,7 @@ final class HealthMonitor implements AutoCloseable {
     Optional<String> cause = local.unservedWrite();
     if (stalls.observe(now, /* hasWrite= */ cause.isPresent())) {
       String problem =
-          "This member could not append to the log, so it gave up the leadership. %s If this recurs, restart the node."
+          "This member could not append to the log, so it gave up the leadership. %s If this recurs although the KEK is available, restart the node."
               .formatted(cause.orElseThrow());
       LOG.warn(problem);
       stall = Optional.of(problem);
