@@ -17,11 +17,14 @@ final class ClosedMemberTest {
   void a_library_that_keeps_the_thread_group_does_not_keep_the_member(@TempDir Path directory) {
     Remains remains = runMember(directory);
 
-    await(() -> {
-      System.gc();
-      return remains.division().refersTo(null);
-    });
-    Reference.reachabilityFence(remains);
+    try {
+      await(() -> {
+        System.gc();
+        return remains.division().refersTo(null);
+      });
+    } finally {
+      Reference.reachabilityFence(remains);
+    }
   }
 
   private record Remains(ThreadGroup group, Reference<RaftServer.Division> division) {}

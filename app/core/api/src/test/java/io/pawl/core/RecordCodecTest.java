@@ -178,7 +178,7 @@ final class RecordCodecTest {
     }
   }
 
-  record Nested(Optional<Map<String, List<Masked>>> cards, Set<Hashed> logins) {}
+  record Account(Optional<Map<String, List<Masked>>> cards, Set<Hashed> logins) {}
 
   @Test
   void a_value_that_its_accessor_or_constructor_would_change_is_rejected() {
@@ -188,9 +188,9 @@ final class RecordCodecTest {
     assertWouldChange(new Hashed(SECRET), Hashed.class, "Hashed.password");
     assertWouldChange(
         new Summarized("id", List.of(new Before(SECRET))), Summarized.class, "Before.number");
-    assertWouldChange(new Nested(Optional.of(cards), Set.of()), Nested.class, "Masked.number");
+    assertWouldChange(new Account(Optional.of(cards), Set.of()), Account.class, "Masked.number");
     assertWouldChange(
-        new Nested(Optional.empty(), Set.of(new Hashed(SECRET))), Nested.class, "Nested.logins");
+        new Account(Optional.empty(), Set.of(new Hashed(SECRET))), Account.class, "Account.logins");
   }
 
   private static <T extends Record> void assertWouldChange(T value, Class<T> type, String name) {
@@ -222,6 +222,7 @@ final class RecordCodecTest {
   }
 
   @Test
+  @SuppressWarnings("UndefinedEquals") // A set of arrays is the hardest case.
   void a_record_may_copy_and_normalize_its_components() {
     Set<byte[]> shares =
         IntStream.range(0, 20).mapToObj(i -> new byte[] {(byte) i}).collect(toImmutableSet());
