@@ -13,7 +13,8 @@ import io.pawl.adapters.ratis.timing.SlownessDetector.Sample;
  * which is for the {@link SlownessDetector} to judge. That leaves a leader whose own state is at
  * fault, so any other member would do better. Even the same member may, in a new term.
  *
- * <p>Time is measured by counting samples. Not thread-safe.
+ * <p>Time is measured by counting samples. Only an applied entry resets the count, so the refusals
+ * of separate writes add up. Not thread-safe.
  */
 public final class StallDetector {
   private static final long TOLERANCE =

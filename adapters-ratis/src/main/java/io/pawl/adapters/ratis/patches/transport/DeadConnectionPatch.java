@@ -26,7 +26,7 @@ import org.apache.ratis.util.function.CheckedFunction;
  * from a slow handshake, but a second connection can. While the replacement is connecting, this
  * class therefore opens <em>probes</em> to the same peer. If a probe connects first, the network
  * has healed, and the channel is replaced again. If handshakes are merely slow, the replacement
- * finishes first, because it started first.
+ * normally finishes first, because it started first.
  */
 public final class DeadConnectionPatch {
   private static final List<RatisField> CHANNELS =

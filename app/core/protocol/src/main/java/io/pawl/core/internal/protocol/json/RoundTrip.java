@@ -36,7 +36,10 @@ final class RoundTrip {
     }
   }
 
-  /** Descends into the branch that differs, so that the error names the innermost component. */
+  /**
+   * Descends into the branch that differs, so that the error names the innermost component. If no
+   * branch differs, the difference lies in this component itself.
+   */
   private static void requireSame(
       @Nullable Object put, @Nullable Object readBack, Component component) {
     if (Objects.equals(put, readBack)) {
@@ -87,6 +90,7 @@ final class RoundTrip {
 
   private static Object stateOfMap(Map<?, ?> map) {
     Map<Object, @Nullable Object> state = new LinkedHashMap<>();
+    // The keys are scalars, which are their own state.
     map.forEach((key, content) -> state.put(key, stateOf(content)));
     return state;
   }

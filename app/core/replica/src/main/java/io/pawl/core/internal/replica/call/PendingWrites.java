@@ -39,6 +39,7 @@ final class PendingWrites {
     }
 
     synchronized void startCommit(Changes changes) {
+      release();
       if (!isClosed) {
         own = List.copyOf(changes.writes().keySet());
         keys.addAll(own);

@@ -168,7 +168,8 @@ final class WaitingLine {
 
     /**
      * Makes claims until there is one for each waiter, or the lane has its share. A lane with more
-     * waiters than that first uses all claims but one, so that the next ones share a log entry.
+     * waiters than that makes its claims in batches, which share a log entry. It makes the next
+     * batch once a single claim is left.
      */
     private void makeClaims() {
       int share = Math.clamp(CLAIMS_PER_NODE / lanes.size(), 1, CLAIMS_PER_ROW);
@@ -193,6 +194,7 @@ final class WaitingLine {
       if (claim == null) {
         return; // The lane has closed, and released the claim.
       }
+      // Any waiter can use the claim, because it covers the row that all of them contend for.
       Waiter next = waiters.contains(madeFor) && !isLate(madeFor) ? madeFor : waiters.getLast();
       if (!next.turn.complete(claim)) {
         claim.release(); // Its call has only just ended.

@@ -81,6 +81,7 @@ public record KekReplacer(
         report
             .status()
             .orElseThrow(() -> ClusterError.MEMBERS_NOT_READY.fault(node + " is unreachable."));
+    // A member lists its new KEK first.
     if (status.kekIds().indexOf(generator.keys().kekChoice().newKek().id()) != 0) {
       throw ClusterError.MEMBERS_NOT_READY.fault(node + " does not have the new KEK.");
     }
