@@ -32,6 +32,9 @@ public interface LogMaintenance {
    */
   long nextSnapshotBytes();
 
+  /** The size of the entries that were applied after the latest snapshot. Never blocks. */
+  long bytesAfterSnapshot();
+
   /**
    * The disk space of all snapshots but the latest: one that is being written, and older ones,
    * which are deleted before the next is written. Reads the sizes of their files.

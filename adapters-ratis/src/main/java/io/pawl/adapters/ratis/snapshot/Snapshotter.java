@@ -182,6 +182,10 @@ public final class Snapshotter implements AutoCloseable {
     return sizeOf(directory.getLatestSnapshot()) + 2 * bytesAfterSnapshot.get();
   }
 
+  public long bytesAfterSnapshot() {
+    return bytesAfterSnapshot.get();
+  }
+
   /** The size of the snapshot that is being written, and of those that have been replaced. */
   public long extraSnapshotBytes() {
     return tempFile.toFile().length() + directory.oldSnapshotBytes();

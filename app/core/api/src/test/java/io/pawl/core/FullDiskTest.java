@@ -125,6 +125,42 @@ final class FullDiskTest {
     }
   }
 
+  /** The disk is large enough for writes, but never for an erasure. */
+  @Tag("faults")
+  @Test
+  void a_compaction_returns_the_space_while_an_erasure_is_paused() throws IOException {
+    try (SmallDisk disk = SmallDisk.mount(home.resolve("n0"), 190);
+        Nodes nodes = new Nodes(home, 1)) {
+      nodes.startAll(node -> nodes.builder(node).store("mvstore").diskReserve(128 << 20));
+      Database database = nodes.database(0);
+      putAndCompact(database, 12);
+      join(database.keys().rotate(DataKey.Purpose.STORAGE));
+
+      Lists.partition(Removal.RANDOM_ALL.keys(rows), BATCH)
+          .forEach(batch -> join(remove(database, batch)));
+      join(database.compact());
+
+      assertThat(disk.usedBytes()).isLessThan(8 << 20);
+    }
+  }
+
+  /** Their log counts as if the data grew, until a snapshot shows that it has not. */
+  @Tag("faults")
+  @Test
+  void overwrites_need_no_compaction_by_the_application() throws IOException {
+    try (SmallDisk _ = SmallDisk.mount(home.resolve("n0"), DISK_MEBIBYTES);
+        Nodes nodes = new Nodes(home, 1)) {
+      start(nodes, "rocksdb");
+      Database database = nodes.database(0);
+      putAndCompact(database, 12);
+
+      for (int megabytes = 0; megabytes < 32; megabytes++) {
+        rows = 0;
+        Deadline.await(() -> refusalOf(putBatch(database)).isEmpty());
+      }
+    }
+  }
+
   /** Another program leaves too little for a snapshot, so no compaction can help. */
   @Tag("faults")
   @Test

@@ -22,12 +22,18 @@ import java.math.RoundingMode;
  *   removals stop below  1/2 of the reserve   a copy + 1/4 of the reserve
  * </pre>
  *
- * <p>A flush of the store writes at most the last quarter, so a compaction still fits after the
- * last removal. It leaves no log and no garbage, and hence at least the space that was free at the
- * last write. Removals can then continue, and each round leaves more room for the next.
+ * <p>The last quarter is for the flush of the last removals, so that a compaction still fits after
+ * them. At the default reserve, even the largest transaction changes fewer pages than that. The
+ * compaction leaves no log and no garbage, and hence at least the space that was free at the last
+ * write. Removals can then continue, and each round leaves more room for the next.
+ *
+ * <p>The size of a copy is an estimate, which assumes that every entry since the last snapshot has
+ * added rows. Overwrites would therefore stop writes although the data does not grow, unless the
+ * member {@linkplain #callsForSnapshot takes a snapshot} in time.
  *
  * <p>Another program can take so much that not even a snapshot fits. Refusing early would then
- * protect nothing, so only the reserve applies.
+ * protect nothing, so only the reserve applies. This is the one case in which less free space
+ * admits more.
  *
  * @param nextSnapshotBytes see {@link MemberStatus}
  */
@@ -55,8 +61,21 @@ public record Headroom(DiskSpace disk, long nextSnapshotBytes) {
   }
 
   private boolean keepsRoom(long bytes) {
-    boolean isLostAlready = disk.free() < nextSnapshotBytes;
-    return isLostAlready || disk.free() >= bytes;
+    return disk.free() >= bytes || !fitsSnapshot();
+  }
+
+  private boolean fitsSnapshot() {
+    return disk.free() >= nextSnapshotBytes;
+  }
+
+  /**
+   * Whether a log of this size has used about half of the room for writes that the last snapshot
+   * left. Each of its bytes takes one byte of the disk, and adds more than two to the estimate of a
+   * copy. A short log is never worth a snapshot.
+   */
+  boolean callsForSnapshot(long logBytes) {
+    long roomForWrites = disk.free() - bytesForWrites();
+    return logBytes > disk.reserve() / 16 && roomForWrites < 4 * logBytes && fitsSnapshot();
   }
 
   /** Whether less than another reserve is left before writes stop. */

@@ -4,6 +4,7 @@ package io.pawl.core.internal.node.capacity;
 import com.google.common.collect.Streams;
 import com.google.common.io.Files;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
@@ -13,11 +14,21 @@ import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Measures a member's {@link Headroom}, and gives back its store's garbage. Thread-safe. */
+/**
+ * Measures a member's {@link Headroom}, and gives back the space of its log and of its store's
+ * garbage. Thread-safe.
+ */
 public final class MemberDisk {
+  private static final Logger LOG = LoggerFactory.getLogger(MemberDisk.class);
+
+  private static final int TICKS_BETWEEN_RETRIES = 10;
+
   /** A smaller gain is not worth a rewrite, unless it keeps the cluster from accepting writes. */
   private static final long MIN_GARBAGE_BYTES = 8 << 20;
 
@@ -30,6 +41,8 @@ public final class MemberDisk {
 
   /** Empty until the log has started, which needs this object for its admission control. */
   private volatile Optional<LogMaintenance> log = Optional.empty();
+
+  private int ticksUntilRetry;
 
   public MemberDisk(
       Supplier<DiskSpace> space,
@@ -68,7 +81,30 @@ public final class MemberDisk {
   public long backupMargin() {
     Headroom headroom = headroom();
     DiskSpace disk = headroom.disk();
-    return Math.max(disk.margin(), headroom.bytesForWrites() - borrowedBytes() + disk.floor());
+    // The backup measures the real free space, which does not include the borrowed part.
+    long forWrites = headroom.bytesForWrites() - borrowedBytes();
+    return Math.max(disk.margin(), forWrites + disk.floor());
+  }
+
+  /**
+   * Takes a snapshot before the log's own limit does, if the log would stop writes first. Call this
+   * periodically, on one thread at a time. It blocks during the snapshot.
+   */
+  public void tick() {
+    LogMaintenance running = log.orElseThrow();
+    ticksUntilRetry = Math.max(0, ticksUntilRetry - 1);
+    if (ticksUntilRetry > 0 || !headroom().callsForSnapshot(running.bytesAfterSnapshot())) {
+      return;
+    }
+    LOG.info("Taking a snapshot, to keep room for writes.");
+    try {
+      var _ = running.takeSnapshot().join();
+    } catch (Fault | CompletionException e) {
+      LOG.warn(
+          "Cannot take a snapshot to make room. The node will retry. {}",
+          Threads.causeOf(e).toString());
+      ticksUntilRetry = TICKS_BETWEEN_RETRIES;
+    }
   }
 
   /**
@@ -80,10 +116,14 @@ public final class MemberDisk {
    */
   public void compactStore() {
     Headroom headroom = headroom();
-    // An erasure is about to rewrite an outdated store anyway.
-    boolean isWasteful =
-        !store.isOutdated() && storeBytes() > headroom.copyBytes() + MIN_GARBAGE_BYTES;
-    if (isWasteful || !headroom.admitsWrites()) {
+    long rowBytes = headroom.nextSnapshotBytes();
+    // A member that is short of space tries for any gain that is likely, and not only a sure one.
+    long worthwhile =
+        headroom.admitsWrites()
+            ? headroom.copyBytes() + MIN_GARBAGE_BYTES
+            : rowBytes + rowBytes / 8;
+    if (storeBytes() > worthwhile) {
+      requireRoom(rowBytes);
       rewrite();
     }
   }
@@ -100,7 +140,7 @@ public final class MemberDisk {
           new LocalStore.Pacer() {
             @Override
             public void beforeBatch() {
-              requireRoom();
+              requireRoom(0);
             }
 
             @Override
@@ -116,9 +156,9 @@ public final class MemberDisk {
     }
   }
 
-  private void requireRoom() {
+  private void requireRoom(long bytes) {
     DiskSpace disk = space.get();
-    if (disk.free() < disk.logBytes()) {
+    if (disk.free() - bytes < disk.logBytes()) {
       throw StoreError.DISK_SPACE_LOW.fault(
           "A new store does not fit beside the old one, because %s bytes must stay free.",
           disk.logBytes());

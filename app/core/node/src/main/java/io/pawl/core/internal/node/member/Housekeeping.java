@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.member;
 
+import io.pawl.core.internal.node.capacity.MemberDisk;
 import io.pawl.core.internal.node.keys.CachingKek;
 import io.pawl.core.internal.node.keys.SpaceReclaimer;
 import io.pawl.core.internal.node.keys.StoreErasure;
@@ -32,12 +33,13 @@ final class Housekeeping {
     this.monitor = monitor;
   }
 
-  List<Task> list(StoreErasure erasure, SpaceReclaimer reclaimer) {
+  List<Task> list(StoreErasure erasure, SpaceReclaimer reclaimer, MemberDisk disk) {
     return List.of(
         new Task(INTERVAL, this::clearKekCache),
         new Task(StoreErasure.INTERVAL, () -> erasure.tick(replica.consensus().log())),
         new Task(INTERVAL, () -> eraseOnceJoined(erasure)),
-        new Task(INTERVAL, reclaimer::tick));
+        new Task(INTERVAL, reclaimer::tick),
+        new Task(INTERVAL, disk::tick));
   }
 
   /** A rekey does not reach a node whose join was interrupted, although it already has rows. */

@@ -163,7 +163,8 @@ public final class MemberAssembly {
 
     // 4. The periodic work.
     List<Task> periodic = new ArrayList<>(tasks.list());
-    periodic.addAll(new Housekeeping(kek, replica, monitor, resumesJoin).list(erasure, reclaimer));
+    periodic.addAll(
+        new Housekeeping(kek, replica, monitor, resumesJoin).list(erasure, reclaimer, disk));
     periodic.add(served.spoolCleanup());
     if (schedule.isPresent()) {
       schedule.get().recheck();
