@@ -23,6 +23,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -202,6 +203,18 @@ final class RecordCodecTest {
     assertThat(reread(new Before("****1111"), Masked.class)).isEqualTo(new Masked("****1111"));
     assertThat(table(Hashed.class).decodeValue(Bytes.utf8("{\"password\":\"stored\"}")))
         .isEqualTo(new Hashed("stored"));
+  }
+
+  record Defaulted(@Nullable List<String> tags) {
+    @Override
+    public List<String> tags() {
+      return tags == null ? List.of() : tags;
+    }
+  }
+
+  @Test
+  void an_accessor_may_supply_a_default_for_null() {
+    assertThat(reread(new Defaulted(null), Defaulted.class).tags()).isEmpty();
   }
 
   /** Copies and normalizes its components, and wipes the array that it was given. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * same mask for the original and for the copy, and its {@code equals} may be overridden too.
  *
  * <p>This class therefore compares the <em>state</em> of the two: a tree of what their private
- * fields hold, which it builds without running any of the record's code.
+ * fields hold.
  */
 final class RoundTrip {
   private RoundTrip() {}
@@ -57,7 +57,9 @@ final class RoundTrip {
 
   private static @Nullable Object stateOf(Component component, Record instance) {
     try {
-      return stateOf(component.storage().get(instance));
+      Object held = component.storage().get(instance);
+      // A null has no content to lose, so the accessor may store a default in its place.
+      return stateOf(held == null ? component.valueIn(instance) : held);
     } catch (IllegalAccessException e) {
       throw new MismatchException(
           "%s is in a package that is not open. Add an 'opens' directive to its module.",
