@@ -132,26 +132,36 @@ final class KekCommand extends PawlCommand {
       footer = "pawl kek replace")
   static final class Replace extends ClusterCommand {
 
-    private record Replaced(String kek, List<String> members) {
+    /**
+     * @param outcome {@code unchanged} if the replacement had finished before the command began
+     */
+    private record Replaced(String outcome, String kek, List<String> members) {
       @Override
       public String toString() {
+        String summary =
+            outcome.equals("unchanged")
+                ? "unchanged: the KEK had already been replaced, so only the data encryption keys are new"
+                : "replaced: the KEK and every data encryption key";
         return """
-        replaced: the KEK and every data encryption key
+        %s
         The cluster needs only KEK %s, so %s can restart without the old KEK.
         Take a new backup, and delete any from during the replacement. Earlier backups need the old KEK.\
         """
-            .formatted(kek, String.join(", ", members));
+            .formatted(summary, kek, String.join(", ", members));
       }
     }
 
     @Override
     protected Stream<Replaced> run(OperatorClient operator, Console console) {
+      KeyApi.Keks before = keksOf(operator);
       try (Progress display = new Progress(console, /* isVisible= */ true)) {
         operator.replaceKek(progress -> KeyCommands.Rekey.show(progress, display));
       }
+      KeyApi.Keks after = keksOf(operator);
       return Stream.of(
           new Replaced(
-              keksOf(operator).current(),
+              after.equals(before) ? "unchanged" : "accepted",
+              after.current(),
               operator.members().stream().map(MemberApi.MemberReport::name).toList()));
     }
   }

@@ -124,6 +124,7 @@ final class EverySubcommandTest {
       node.awaitReady(Deadline.TIMEOUT);
       assertThat(operate("kek", "status")).doesNotContain("no longer needed");
       assertThat(operate("kek", "replace")).startsWith("replaced: ");
+      assertThat(operate("kek", "replace")).startsWith("unchanged: ");
       assertThat(operate("kek", "status")).contains("no longer needed");
 
       assertThat(operate("snapshot")).startsWith("n1: snapshot at");

@@ -147,7 +147,8 @@ public final class Keys {
    * new KEK, so delete it once you have a later one.
    *
    * <p>Fails with {@code MEMBERS_NOT_READY} unless this node has two KEKs, and every node has the
-   * new one. After any failure, keep both KEKs, and call it again. Each call generates new keys.
+   * new one. After any failure, keep both KEKs, and call it again. Each call generates new keys,
+   * but once the replacement has finished, a further call leaves the KEK as it is.
    *
    * @param listener receives the progress of the rekey
    */

@@ -16,7 +16,8 @@ public sealed interface KeyProcedure permits Rekey, KekReplacer {
   /**
    * Takes the next step. Repeating a step is harmless.
    *
-   * @param since the revision that {@link #begin} returned
+   * @param since the revision that {@link #begin} returned. The step trusts it, as it trusts the
+   *     operator
    */
   CompletableFuture<Rekey.Progress> step(long since, Proposer request);
 }
