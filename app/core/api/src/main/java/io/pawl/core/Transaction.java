@@ -14,8 +14,9 @@ import io.pawl.core.internal.replica.transaction.TransactionLimits;
  *
  * <p>A method throws a {@code Fault} with {@code TRANSACTION_TOO_LARGE} if it would exceed a limit,
  * and with {@code CODEC_FAILED} if a codec rejects its input. A function can catch the fault of a
- * rejected key or value, and carry on. It cannot recover from having read too much: whatever it
- * does after that exception, none of its writes commit.
+ * rejected key or value, or of a write that no longer fits in the commit, and carry on. That write
+ * then has no effect, and the others commit. A function cannot recover from having read too much:
+ * whatever it does after that exception, none of its writes commit.
  */
 public interface Transaction extends View {
   /**
