@@ -194,10 +194,7 @@ final class LargestTransactions {
       return store.get(key);
     }
 
-    /**
-     * A snapshot is written on another kind of thread. The flush that precedes a backup reads pages
-     * too, but holds locks that a commit may need.
-     */
+    /** A snapshot is written on another kind of thread. */
     private static boolean isBackingUp() {
       return Thread.currentThread().getName().startsWith(ThreadRole.OPERATION.prefix())
           && Arrays.stream(Thread.currentThread().getStackTrace())

@@ -235,12 +235,15 @@ final class PageStore {
 
   /** Returns a view of the latest state, which the caller must close. */
   ReadView view() {
-    return pin(this::latest, pager::read);
+    return pin(this::latest, pager::read, this::requestFlush);
   }
 
-  /** Like {@link #view}, for a pass over many rows, which leaves the cache as it is. */
+  /**
+   * Like {@link #view}, for one pass over many rows. It leaves the cache as it is, and causes no
+   * flush.
+   */
   ReadView bulkView() {
-    return pin(this::latest, pager::readOnce);
+    return pin(this::latest, pager::readOnce, /* requestFlush= */ () -> {});
   }
 
   /**
@@ -249,7 +252,9 @@ final class PageStore {
    */
   ReadView durableView(Runnable checkCanceled) {
     flush(checkCanceled);
-    ReadView view = withFlushLock(() -> pin(() -> Version.of(checkpoint), pager::readOnce));
+    ReadView view =
+        withFlushLock(
+            () -> pin(() -> Version.of(checkpoint), pager::readOnce, /* requestFlush= */ () -> {}));
     try {
       syncCheckpoint();
       return view;
@@ -259,12 +264,12 @@ final class PageStore {
     }
   }
 
-  private ReadView pin(Supplier<Version> state, PageSource pages) {
+  private ReadView pin(Supplier<Version> state, PageSource pages, Runnable requestFlush) {
     // Without this lock, the tree could be replaced and collected before it is pinned.
     synchronized (garbage) {
       Version version = state.get();
       garbage.pin(version.tree());
-      return new ReadView(this, version, pages);
+      return new ReadView(this, version, pages, requestFlush);
     }
   }
 

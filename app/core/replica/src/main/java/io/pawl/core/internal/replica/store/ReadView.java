@@ -33,13 +33,19 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
 
   private final PageStore store;
   private final PageSource pages;
+  private final Runnable requestFlush;
 
   /** Null once this view is closed. */
   private final AtomicReference<PageStore.@Nullable Version> pinned;
 
-  /** Takes over a pin on the version's tree. */
-  ReadView(PageStore store, PageStore.Version version, PageSource source) {
+  /**
+   * Takes over a pin on the version's tree.
+   *
+   * @param requestFlush see {@link #MAX_SKIPPED_REMOVALS}
+   */
+  ReadView(PageStore store, PageStore.Version version, PageSource source, Runnable requestFlush) {
     this.store = store;
+    this.requestFlush = requestFlush;
     this.pinned = new AtomicReference<>(version);
     this.pages = ref -> read(source, ref);
   }
@@ -104,7 +110,7 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
             return row;
           }
           if (++skipped == MAX_SKIPPED_REMOVALS) {
-            store.requestFlush();
+            requestFlush.run();
           }
         }
         return endOfData();

@@ -143,6 +143,20 @@ final class PageStoreTest {
     assertThat(pagesReadForFirstRow(store)).isLessThan(10);
   }
 
+  @Test
+  void a_backup_that_steps_over_many_removals_causes_no_flush() {
+    LocalStore store = filled(withLargeFlushes(/* heapBytes= */ 0));
+    store.commit(removalsOf(IntStream.range(0, ROWS / 2)));
+    try (ReadView view = store.bulkView()) {
+      view.scan(Bytes.EMPTY, (key, row) -> true);
+    }
+    operations.clear();
+
+    store.flushIfDue();
+
+    assertThat(operations.count("commit")).isZero();
+  }
+
   private int pagesReadForFirstRow(LocalStore store) {
     operations.clear();
     store.scan(Bytes.EMPTY, (key, row) -> false);
