@@ -137,6 +137,27 @@ final class WaitingLineTest {
   }
 
   @Test
+  void a_writer_that_has_left_does_not_keep_the_readers_of_its_row_in_one_lane() {
+    queueAfterReadingSettings("a");
+    CompletableFuture<Integer> writer = queue(1, BRIEF, "settings").get(0);
+    IntStream.range(0, 2 * CLAIMS_PER_ROW).forEach(_ -> queueAfterReadingSettings("a"));
+    member.advance(BRIEF);
+    assertThat(writer).isCompletedExceptionally();
+    proposed.clear();
+
+    queueAfterReadingSettings("b");
+
+    assertThat(proposed).singleElement().isInstanceOf(Claim.class);
+  }
+
+  private void queueAfterReadingSettings(String key) {
+    var _ =
+        rows.calls.transact(
+            Calls.TIMEOUT, run -> ScriptedRows.count(run, "settings") + increment(run, key));
+    member.advance(Duration.ofMillis(1));
+  }
+
+  @Test
   void a_crowd_on_many_rows_fits_in_the_claim_queue_and_nobody_backs_off() {
     List<String> keys = IntStream.range(0, 100).mapToObj(row -> "row" + row).toList();
     List<Claim> foreign =
