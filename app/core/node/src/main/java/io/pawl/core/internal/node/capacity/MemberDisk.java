@@ -158,10 +158,10 @@ public final class MemberDisk {
 
   private void requireRoom(long bytes) {
     DiskSpace disk = space.get();
-    if (disk.free() - bytes < disk.logBytes()) {
+    long missing = bytes + disk.logBytes() - disk.free();
+    if (missing > 0) {
       throw StoreError.DISK_SPACE_LOW.fault(
-          "A new store does not fit beside the old one, because %s bytes must stay free.",
-          disk.logBytes());
+          "A new store does not fit beside the old one. It needs at least %s more bytes.", missing);
     }
   }
 }
