@@ -6,7 +6,7 @@ import com.google.common.math.LongMath;
 /**
  * The space on a member's data disk, in bytes.
  *
- * @param reserve the free space below which the cluster accepts only removals
+ * @param reserve the least free space with which the cluster accepts writes
  */
 public record DiskSpace(long free, long reserve) {
 

@@ -85,8 +85,8 @@ public sealed class Codec<T> permits PairCodec {
    * UUID}, a {@code BigDecimal}, a time such as an {@code Instant}, an enum, another record, or a
    * {@code List}, {@code Set} or {@code Map} of those. It may be {@code Optional}, but never null.
    * {@code docs/reference/record-format.md} lists all types. The codec stores what the record's
-   * accessors return, and calls its constructor on every read. It rejects a value that either of
-   * them would change, for example by masking or hashing it.
+   * accessors return, and calls its constructor on every read. It rejects a value that would be
+   * read back as another one, for example because it is masked, or hashed again.
    *
    * <p>A later release can add an {@code Optional} component, which is empty in existing rows. <b>A
    * row with a field that the record lacks fails with {@code CODEC_FAILED},</b> so that an earlier

@@ -200,9 +200,8 @@ public final class Database {
   /**
    * Frees the disk space that removed rows still take. Every member writes a snapshot and purges
    * its log, as it also does by itself from time to time. It then rewrites its store, if that is
-   * much larger than its rows, or the member is short of space. Fails with {@code
-   * COMPACTION_INCOMPLETE} unless all members have done it. This does not erase the removed rows:
-   * see {@link Keys#rekey()}.
+   * much larger than its rows. Fails with {@code COMPACTION_INCOMPLETE} unless all members have
+   * done it. This does not erase the removed rows: see {@link Keys#rekey()}.
    */
   public CompletableFuture<Void> compact() {
     return Conversions.withoutValue(cluster.compact());
