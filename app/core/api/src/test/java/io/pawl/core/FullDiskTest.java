@@ -35,6 +35,10 @@ final class FullDiskTest {
       Table.of("document", Codec.INTEGER, Codec.BYTES);
   private static final int DOCUMENT_BYTES = 1000;
   private static final int BATCH = 1000;
+
+  /** The error advises small transactions. At the default reserve, this equals 3,200 rows. */
+  private static final int REMOVAL_BATCH = 100;
+
   private static final int DISK_MEBIBYTES = 96;
   private static final int RESERVE_MEBIBYTES = 16;
 
@@ -77,7 +81,7 @@ final class FullDiskTest {
       assertThat((long) rows * DOCUMENT_BYTES).isGreaterThan(RESERVE_MEBIBYTES << 20);
 
       List<Integer> keys = removal.keys(rows);
-      for (List<Integer> batch : Lists.partition(keys, BATCH)) {
+      for (List<Integer> batch : Lists.partition(keys, REMOVAL_BATCH)) {
         if (refusalOf(remove(database, batch)).isPresent()) {
           compact(nodes);
           Deadline.await(() -> refusalOf(remove(database, batch)).isEmpty());

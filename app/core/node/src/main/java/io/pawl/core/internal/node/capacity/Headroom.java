@@ -23,9 +23,8 @@ import java.math.RoundingMode;
  * </pre>
  *
  * <p>The last quarter is for the flush of the last removals, so that a compaction still fits after
- * them. At the default reserve, even the largest transaction changes fewer pages than that. The
- * compaction leaves no log and no garbage, and hence at least the space that was free at the last
- * write. Removals can then continue, and each round leaves more room for the next.
+ * them. The compaction leaves no log and no garbage, and hence at least the space that was free at
+ * the last write. Removals can then continue, and each round leaves more room for the next.
  *
  * <p>The size of a copy is an estimate, which assumes that every entry since the last snapshot has
  * added rows. Overwrites would therefore stop writes although the data does not grow, unless the
@@ -57,7 +56,7 @@ public record Headroom(DiskSpace disk, long nextSnapshotBytes) {
   }
 
   boolean admitsRemovals() {
-    return !disk.isBelowFloor() && keepsRoom(copyBytes() + disk.flushBytes());
+    return !disk.isBelowFloor() && keepsRoom(copyBytes() + disk.reserve() / 4);
   }
 
   private boolean keepsRoom(long bytes) {
@@ -81,6 +80,14 @@ public record Headroom(DiskSpace disk, long nextSnapshotBytes) {
   /** Whether less than another reserve is left before writes stop. */
   public boolean isLow() {
     return disk.free() - disk.reserve() < bytesForWrites();
+  }
+
+  /**
+   * The most that a flush may write. An engine can take three times the size of scattered pages, so
+   * on a low disk, this is small enough for such a flush to fit in the last quarter.
+   */
+  long flushLimit() {
+    return isLow() ? disk.reserve() / 16 : Long.MAX_VALUE;
   }
 
   /** How much more space lets writes continue. */

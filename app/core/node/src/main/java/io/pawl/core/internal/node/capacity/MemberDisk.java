@@ -87,13 +87,16 @@ public final class MemberDisk {
   }
 
   /**
-   * Takes a snapshot before the log's own limit does, if the log would stop writes first. Call this
-   * periodically, on one thread at a time. It blocks during the snapshot.
+   * Keeps flushes small while the disk is low, and takes a snapshot early if the log would
+   * otherwise stop writes. Call this periodically, on one thread at a time. It blocks during the
+   * snapshot.
    */
   public void tick() {
+    Headroom headroom = headroom();
+    store.limitFlushes(headroom.flushLimit());
     LogMaintenance running = log.orElseThrow();
     ticksUntilRetry = Math.max(0, ticksUntilRetry - 1);
-    if (ticksUntilRetry > 0 || !headroom().callsForSnapshot(running.bytesAfterSnapshot())) {
+    if (ticksUntilRetry > 0 || !headroom.callsForSnapshot(running.bytesAfterSnapshot())) {
       return;
     }
     LOG.info("Taking a snapshot, to keep room for writes.");

@@ -148,6 +148,7 @@ final class PageStore {
 
   private final AtomicLong finishedFlushes = new AtomicLong();
   private volatile boolean isFlushRequested;
+  private volatile long flushLimit;
 
   /** Present once this store is closed. */
   private volatile Optional<Supplier<Fault>> closedFault = Optional.empty();
@@ -170,6 +171,7 @@ final class PageStore {
     this.pager = new Pager(engine, cipher, parts.cache());
     this.garbage = new Garbage(engine);
     this.sizes = parts.sizes();
+    this.flushLimit = sizes.flushBytes();
     this.onReadFailure = parts.onReadFailure();
     this.checkpoint = checkpoint;
     this.isComplete = isComplete;
@@ -333,8 +335,12 @@ final class PageStore {
     long heapBytes = now.memtableBytes();
     long pages = Math.min(now.active().size() + now.frozen().size(), now.tree().pageCount());
     long flushBytes = heapBytes + pages * sizes.pageBytes();
-    return Math.max(
-        (double) heapBytes / sizes.memtableBytes(), (double) flushBytes / sizes.flushBytes());
+    return Math.max((double) heapBytes / sizes.memtableBytes(), (double) flushBytes / flushLimit);
+  }
+
+  /** Lowers the most that a flush may write below {@link StoreSizes#flushBytes}, or restores it. */
+  void limitFlushes(long bytes) {
+    flushLimit = Math.min(bytes, sizes.flushBytes());
   }
 
   long memtableBytes() {

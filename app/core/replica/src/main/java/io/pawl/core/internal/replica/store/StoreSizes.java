@@ -23,6 +23,7 @@ public record StoreSizes(
   private static final int PAGE_BYTES = 4096;
   private static final int PAGES_PER_STEP = 32;
   private static final long MAX_MEMTABLE_BYTES = 64 * MIB;
+  static final long MIN_FLUSH_BYTES = MIB;
   private static final long MAX_FLUSH_BYTES = 65_536L * PAGE_BYTES;
 
   public StoreSizes {
@@ -41,7 +42,7 @@ public record StoreSizes(
         PAGE_BYTES,
         PAGES_PER_STEP * PAGE_BYTES,
         memtableBytes,
-        Longs.constrainToRange(diskBytes, MIB, MAX_FLUSH_BYTES),
+        Longs.constrainToRange(diskBytes, MIN_FLUSH_BYTES, MAX_FLUSH_BYTES),
         Math.max(heapBytes, memtableBytes + MIB));
   }
 }

@@ -157,6 +157,19 @@ final class PageStoreTest {
     assertThat(operations.count("commit")).isZero();
   }
 
+  @Test
+  void a_lower_limit_makes_a_commit_flush_what_would_otherwise_stay_in_memory() {
+    LocalStore store = filled(StoreSizes.of(/* heapBytes= */ 64 << 20, /* diskBytes= */ 64 << 20));
+    operations.clear();
+    store.commit(Map.of(Rows.u64(0), Optional.of(Bytes.wrap(new byte[1 << 20]))));
+    assertThat(operations.count("commit")).isZero();
+
+    store.limitFlushes(1 << 20);
+    store.commit(removalsOf(IntStream.of(1)));
+
+    assertThat(operations.count("commit")).isPositive();
+  }
+
   private int pagesReadForFirstRow(LocalStore store) {
     operations.clear();
     store.scan(Bytes.EMPTY, (key, row) -> false);
