@@ -28,9 +28,10 @@ import java.util.function.Supplier;
  * </pre>
  *
  * <ol>
- *   <li>A transaction joins the first lane with whose keys and first waiter it conflicts, or opens
- *       a lane with its own keys. Each waiter narrows its lane's keys to those of the conflict, so
- *       all waiters of a lane contend for one row, whichever other rows they use.
+ *   <li>A transaction joins a lane if it conflicts with the lane's keys and with its first waiter.
+ *       Otherwise, it opens a lane with its own keys. Each waiter narrows its lane's keys to those
+ *       of the conflict, so all waiters of a lane contend for one row, whichever other rows they
+ *       use.
  *   <li>A lane makes claims for its first waiters, up to its share of the node's claims.
  *   <li>A claim's turn goes to the waiter for which the claim was made. If that waiter has left, or
  *       is too late to use a turn, the turn goes to the lane's newest waiter.
