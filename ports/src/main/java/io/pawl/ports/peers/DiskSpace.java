@@ -33,8 +33,4 @@ public record DiskSpace(long free, long reserve) {
   public boolean isBelowReserve() {
     return free < reserve;
   }
-
-  public boolean isBelowFloor() {
-    return free < floor();
-  }
 }

@@ -2,6 +2,7 @@
 package io.pawl.core.internal.node.capacity;
 
 import com.google.common.math.LongMath;
+import io.pawl.domain.machine.Priority;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 import java.math.RoundingMode;
@@ -52,15 +53,19 @@ public record Headroom(DiskSpace disk, long nextSnapshotBytes) {
   }
 
   boolean admitsWrites() {
-    return !disk.isBelowReserve() && keepsRoom(bytesForWrites());
+    return spareBytes(Priority.ROUTINE) >= 0;
   }
 
   boolean admitsRemovals() {
-    return !disk.isBelowFloor() && keepsRoom(copyBytes() + disk.reserve() / 4);
+    return spareBytes(Priority.REMOVAL) >= 0;
   }
 
-  private boolean keepsRoom(long bytes) {
-    return disk.free() >= bytes || !fitsSnapshot();
+  /** How far the free space is above the threshold for a priority. It is negative below that. */
+  long spareBytes(Priority priority) {
+    boolean isRemoval = priority == Priority.REMOVAL;
+    long withLittleData = isRemoval ? disk.floor() : disk.reserve();
+    long withMuchData = fitsSnapshot() ? copyBytes() + withLittleData / 2 : 0;
+    return disk.free() - Math.max(withLittleData, withMuchData);
   }
 
   private boolean fitsSnapshot() {
