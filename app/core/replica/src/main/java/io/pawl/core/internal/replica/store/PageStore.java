@@ -148,7 +148,7 @@ final class PageStore {
 
   private final AtomicLong finishedFlushes = new AtomicLong();
   private volatile boolean isFlushRequested;
-  private volatile long flushLimit;
+  private volatile long flushLimit = Long.MAX_VALUE;
 
   /** Present once this store is closed. */
   private volatile Optional<Supplier<Fault>> closedFault = Optional.empty();
@@ -171,7 +171,6 @@ final class PageStore {
     this.pager = new Pager(engine, cipher, parts.cache());
     this.garbage = new Garbage(engine);
     this.sizes = parts.sizes();
-    this.flushLimit = sizes.flushBytes();
     this.onReadFailure = parts.onReadFailure();
     this.checkpoint = checkpoint;
     this.isComplete = isComplete;
@@ -335,12 +334,14 @@ final class PageStore {
     long heapBytes = now.memtableBytes();
     long pages = Math.min(now.active().size() + now.frozen().size(), now.tree().pageCount());
     long flushBytes = heapBytes + pages * sizes.pageBytes();
-    return Math.max((double) heapBytes / sizes.memtableBytes(), (double) flushBytes / flushLimit);
+    return Math.max(
+        (double) heapBytes / sizes.memtableBytes(),
+        (double) flushBytes / Math.min(flushLimit, sizes.flushBytes()));
   }
 
-  /** Lowers the most that a flush may write below {@link StoreSizes#flushBytes}, or restores it. */
+  /** See {@link LocalStore#limitFlushes}. */
   void limitFlushes(long bytes) {
-    flushLimit = Math.min(bytes, sizes.flushBytes());
+    flushLimit = bytes;
   }
 
   long memtableBytes() {
@@ -435,6 +436,9 @@ final class PageStore {
     garbage.add(replaced);
     if (rest.isEmpty()) {
       advanceCheckpoint(after);
+      if (flushLimit != Long.MAX_VALUE) {
+        engine.sync();
+      }
     }
   }
 

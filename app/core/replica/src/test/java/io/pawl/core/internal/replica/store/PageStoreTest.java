@@ -168,6 +168,8 @@ final class PageStoreTest {
     store.commit(removalsOf(IntStream.of(1)));
 
     assertThat(operations.count("commit")).isPositive();
+    store.flushIfDue();
+    assertThat(operations.count("sync")).isPositive();
   }
 
   private int pagesReadForFirstRow(LocalStore store) {
