@@ -2,8 +2,10 @@
 package io.pawl.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.pawl.core.internal.replica.SmallDisk;
+import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -46,9 +48,12 @@ final class ReturningFollowerTest {
 
       assertThat(warnings.await("Restarting this member to make room")).hasSize(1);
       follower.awaitReady();
-      other.put("later", "value");
       assertThat(follower.get("v0")).isEqualTo(CONTENT);
       assertThat(follower.get("missed")).isEqualTo("value");
+
+      // Without room for two stores, the member may have none for a compaction, which stops writes.
+      disk.grow(DATA_MEBIBYTES);
+      Deadline.await(() -> catchThrowable(() -> other.put("later", "value")) == null);
       assertThat(follower.get("later")).isEqualTo("value");
       assertThat(follower.memberId()).isEqualTo(id);
     }
