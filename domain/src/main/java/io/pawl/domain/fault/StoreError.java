@@ -44,10 +44,11 @@ public enum StoreError implements Sentinel {
   DISK_SPACE_LOW(
       Kind.NO_SPACE,
       "A member is low on disk space.",
-      "Remove rows in small transactions, and then run `pawl compact` or call `Database.compact`. If a removal is"
-          + " refused, compact first. Wait a few seconds after each compaction, and repeat until"
-          + " writes are accepted. If a compaction does not fit or leaves removals refused, or you"
-          + " need the rows, grow that member's disk or free up space on it.");
+      "Remove rows in small transactions, and then run `pawl compact` or call `Database.compact`."
+          + " If a removal is refused, compact first. Wait a few seconds after each compaction, and"
+          + " repeat until writes are accepted. If a compaction fails twice in a row or leaves"
+          + " removals refused, or you need the rows, grow that member's disk or free up space on"
+          + " it.");
 
   private final Definition definition;
 

@@ -5,10 +5,12 @@ import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.replica.SmallDisk;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -38,6 +40,8 @@ final class FullDiskTest {
 
   /** The error advises small transactions. At the default reserve, this equals 3,200 rows. */
   private static final int REMOVAL_BATCH = 100;
+
+  private static final Duration ADVISED_WAIT = Duration.ofSeconds(2);
 
   private static final int DISK_MEBIBYTES = 96;
   private static final int RESERVE_MEBIBYTES = 16;
@@ -120,9 +124,7 @@ final class FullDiskTest {
       Database database = nodes.database(0);
       putAndCompact(database, 12);
 
-      Lists.partition(Removal.RANDOM_ALL.keys(rows), BATCH)
-          .forEach(batch -> join(remove(database, batch)));
-      join(database.compact());
+      removeAllAndCompact(database);
 
       // The log and RocksDB preallocate about 5 MiB.
       assertThat(disk.usedBytes()).isLessThan(8 << 20);
@@ -140,9 +142,7 @@ final class FullDiskTest {
       putAndCompact(database, 12);
       join(database.keys().rotate(DataKey.Purpose.STORAGE));
 
-      Lists.partition(Removal.RANDOM_ALL.keys(rows), BATCH)
-          .forEach(batch -> join(remove(database, batch)));
-      join(database.compact());
+      removeAllAndCompact(database);
 
       assertThat(disk.usedBytes()).isLessThan(8 << 20);
     }
@@ -193,8 +193,18 @@ final class FullDiskTest {
     nodes.startAll(node -> nodes.builder(node).store(engine).diskReserve(RESERVE_MEBIBYTES << 20));
   }
 
+  /** The first attempt can coincide with RocksDB's own compaction, which borrows the same room. */
   private static void compact(Nodes nodes) {
-    join(nodes.database(0).compact());
+    if (refusalOf(nodes.database(0).compact()).isPresent()) {
+      Uninterruptibles.sleepUninterruptibly(ADVISED_WAIT);
+      join(nodes.database(0).compact());
+    }
+  }
+
+  private void removeAllAndCompact(Database database) {
+    Lists.partition(Removal.RANDOM_ALL.keys(rows), BATCH)
+        .forEach(batch -> join(remove(database, batch)));
+    join(database.compact());
   }
 
   private void putAndCompact(Database database, int megabytes) {
