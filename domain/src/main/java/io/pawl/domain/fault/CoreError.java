@@ -84,6 +84,10 @@ public enum CoreError implements Sentinel {
       Kind.OVERLOADED,
       "The transaction did not finish before its deadline.",
       "The transaction had no effect. Retry it, or allow more time."),
+  INTERRUPTED(
+      Kind.NOT_ADMITTED,
+      "The thread that made the call was interrupted.",
+      "The call had no effect. The thread's flag is still set, so clear it before you retry."),
   READ_EXPIRED(
       Kind.CONFLICT,
       "The member no longer has the state that a read saw, because too much has changed.",

@@ -102,9 +102,10 @@ public final class Bank {
 
   /** Checks the credit limit last, so that a declined transfer has writes to discard. */
   CompletableFuture<Entry> transfer(Transfer transfer) {
-    return database.transact(
-        Duration.ofMillis(transfer.timeoutMillis()),
-        tx -> {
+    return database
+        .withTimeout(Duration.ofMillis(transfer.timeoutMillis()))
+        .async()
+        .transact(tx -> {
           String receipt = UUID.randomUUID().toString();
           tx.put(LEDGER, receipt, transfer);
           tx.put(BALANCES, transfer.from(), balance(tx, transfer.from()) - transfer.amount());
@@ -122,12 +123,14 @@ public final class Bank {
 
   /** Reads the accounts, and the entries whose receipts start with a prefix. */
   CompletableFuture<Statement> statement(String prefix) {
-    return database.read(view ->
-        new Statement(
-            accounts(view),
-            view.scan(LEDGER, KeyRange.prefix(prefix)).stream()
-                .map(row -> new Entry(row.key(), row.value()))
-                .toList()));
+    return database
+        .async()
+        .read(view ->
+            new Statement(
+                accounts(view),
+                view.scan(LEDGER, KeyRange.prefix(prefix)).stream()
+                    .map(row -> new Entry(row.key(), row.value()))
+                    .toList()));
   }
 
   private static List<Account> accounts(View view) throws InterruptedException {
@@ -144,25 +147,29 @@ public final class Bank {
 
   /** Adds a customer or changes their email, unless the email is taken. */
   CompletableFuture<Void> save(Customer customer) {
-    return database.run(tx -> {
-      if (!tx.scan(BY_EMAIL, KeyRange.withFirst(customer.email())).isEmpty()) {
-        throw new Declined();
-      }
-      tx.get(EMAILS, customer.name())
-          .ifPresent(old -> tx.remove(BY_EMAIL, new Pair<>(old, customer.name())));
-      tx.put(EMAILS, customer.name(), customer.email());
-      tx.put(BY_EMAIL, new Pair<>(customer.email(), customer.name()), "");
-    });
+    return database
+        .async()
+        .run(tx -> {
+          if (!tx.scan(BY_EMAIL, KeyRange.withFirst(customer.email())).isEmpty()) {
+            throw new Declined();
+          }
+          tx.get(EMAILS, customer.name())
+              .ifPresent(old -> tx.remove(BY_EMAIL, new Pair<>(old, customer.name())));
+          tx.put(EMAILS, customer.name(), customer.email());
+          tx.put(BY_EMAIL, new Pair<>(customer.email(), customer.name()), "");
+        });
   }
 
   CompletableFuture<Customers> customers() {
-    return database.transact(tx ->
-        new Customers(
-            tx.scan(EMAILS, KeyRange.all()).stream()
-                .map(row -> new Customer(row.key(), row.value()))
-                .toList(),
-            tx.scan(BY_EMAIL, KeyRange.all()).stream()
-                .map(row -> new Customer(row.key().second(), row.key().first()))
-                .toList()));
+    return database
+        .async()
+        .transact(tx ->
+            new Customers(
+                tx.scan(EMAILS, KeyRange.all()).stream()
+                    .map(row -> new Customer(row.key(), row.value()))
+                    .toList(),
+                tx.scan(BY_EMAIL, KeyRange.all()).stream()
+                    .map(row -> new Customer(row.key().second(), row.key().first()))
+                    .toList()));
   }
 }

@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.pawl.core.AsyncKeys;
 import io.pawl.core.Codec;
 import io.pawl.core.DataKey;
 import io.pawl.core.Database;
-import io.pawl.core.Keys;
 import io.pawl.core.Node;
 import io.pawl.core.Table;
 import io.pawl.core.internal.node.peers.PeerClient;
@@ -88,7 +88,7 @@ public final class BankRoutes {
   }
 
   private CompletableFuture<?> route(String method, String path, String body) {
-    Keys keys = database.keys();
+    AsyncKeys keys = database.async().keys();
     return switch (method + " " + (path.startsWith(VALUES_PATH) ? VALUES_PATH : path)) {
       case "POST /transfers" -> bank.transfer(Json.read(body, Bank.Transfer.class));
       case "POST /statement" -> bank.statement(body);
@@ -103,13 +103,13 @@ public final class BankRoutes {
 
       case "GET /readyz" -> inThisThread(() -> node.awaitReady(Duration.ZERO));
       case "GET /v1/status" -> status();
-      case "PUT " + VALUES_PATH -> database.run(tx -> tx.put(VALUES, path, body));
-      case "DELETE " + VALUES_PATH -> database.run(tx -> tx.remove(VALUES, path));
+      case "PUT " + VALUES_PATH -> database.async().run(tx -> tx.put(VALUES, path, body));
+      case "DELETE " + VALUES_PATH -> database.async().run(tx -> tx.remove(VALUES, path));
       case "POST /v1/keys" ->
           keys.rotate(
               DataKey.Purpose.valueOf(
                   Json.read(body, KeyApi.RotateRequest.class).purpose().name()));
-      case "POST /v1/compaction" -> database.compact();
+      case "POST /v1/compaction" -> database.async().compact();
       default -> throw new IllegalArgumentException("Unknown route %s %s.".formatted(method, path));
     };
   }

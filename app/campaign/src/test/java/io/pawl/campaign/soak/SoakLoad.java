@@ -5,7 +5,6 @@ import static io.pawl.ports.testkit.Deadline.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
-import io.pawl.core.BlockingDatabase;
 import io.pawl.core.Codec;
 import io.pawl.core.Database;
 import io.pawl.core.KeyRange;
@@ -47,7 +46,7 @@ final class SoakLoad {
   private static final int INCREMENTS_PER_VALUE = 2;
 
   private final Database database;
-  private final BlockingDatabase blocking;
+  private final Database blocking;
 
   /** One member's part in a round. The first round has the number 1. */
   record Round(int number, String member, int messageBytes) {}
@@ -57,7 +56,7 @@ final class SoakLoad {
 
   SoakLoad(Database database) {
     this.database = database;
-    this.blocking = database.blocking(TIMEOUT);
+    this.blocking = database.withTimeout(TIMEOUT);
   }
 
   /** Adds rows that no round changes. Each rotation of the storage key rewrites them. */

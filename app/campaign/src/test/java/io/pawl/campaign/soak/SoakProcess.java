@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.campaign.soak;
 
-import static io.pawl.ports.testkit.Deadline.join;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Throwables;
@@ -139,7 +138,7 @@ final class SoakProcess {
       case "/archive" -> load.fillArchive(Integer.parseInt(request));
       case "/round" -> load.run(Json.read(request, SoakLoad.Round.class));
       case "/check" -> load.assertContents(Json.read(request, SoakLoad.Progress.class));
-      case "/rotation" -> join(node.database().keys().rotate(Purpose.valueOf(request)));
+      case "/rotation" -> node.database().keys().rotate(Purpose.valueOf(request));
       case "/next-backup" -> awaitNextBackup();
       case "/usage" -> {
         return Json.write(Footprint.ProcessUsage.ofThisProcess());

@@ -13,9 +13,9 @@ import com.google.common.hash.Hashing;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.demo.Line.Tone;
-import io.pawl.core.BlockingDatabase;
 import io.pawl.core.Codec;
 import io.pawl.core.DataKey.Purpose;
+import io.pawl.core.Database;
 import io.pawl.core.KeyRange;
 import io.pawl.core.Keys;
 import io.pawl.core.Member;
@@ -98,7 +98,7 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
         "Start %s again".formatted(leader),
         "it catches up, and reads \"%s\"".formatted(NEW_SECRET));
 
-    long key = cluster.node(leader).database().keys().active(Purpose.RAFT).join();
+    long key = cluster.node(leader).database().keys().active(Purpose.RAFT);
     transcript.show(
         "$ pawl writers list",
         "%s has %s".formatted(leader, operator.findWriter(new NodeName(leader), key)));
@@ -107,8 +107,8 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
   private void rotateKey() {
     transcript.skipLine();
     Keys keys = cluster.node("n1").database().keys();
-    long old = keys.active(Purpose.RAFT).join();
-    long active = keys.rotate(Purpose.RAFT).join();
+    long old = keys.active(Purpose.RAFT);
+    long active = keys.rotate(Purpose.RAFT);
     transcript.show("Rotate the raft key", "key %s replaces key %s".formatted(active, old));
 
     on("n1").run(tx -> tx.put(NOTES, "n1", SECRET + " under the new key"));
@@ -184,8 +184,8 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
   }
 
   /** Returns the database as one node serves it. A node reads from its own store. */
-  private BlockingDatabase on(String node) {
-    return cluster.node(node).database().blocking();
+  private Database on(String node) {
+    return cluster.node(node).database();
   }
 
   private void verify(String node, String key, String expected) {
@@ -202,7 +202,7 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
   }
 
   private List<Member> members(String node) {
-    return cluster.node(node).database().members().join();
+    return cluster.node(node).database().members();
   }
 
   private String awaitLeaderSeenBy(String node) {

@@ -73,7 +73,7 @@ final class ApplicationOperatorTest {
       assertThat(succeed(cluster, "status"))
           .contains("serving", cluster.database, "Leader:    n0")
           .doesNotContain("Warning");
-      long old = join(cluster.node(0).database().keys().active(DataKey.Purpose.RAFT));
+      long old = cluster.node(0).database().keys().active(DataKey.Purpose.RAFT);
       succeed(cluster, "rotate", "--purpose=raft");
       succeed(cluster, "keys", "retire", Long.toString(old));
       succeed(cluster, "rotate", "--every=30d");
@@ -116,7 +116,7 @@ final class ApplicationOperatorTest {
       String first = send(cluster, rotation);
 
       assertThat(send(cluster, rotation)).isEqualTo(first);
-      assertThat(join(cluster.node(0).database().keys().list())).hasSize(3);
+      assertThat(cluster.node(0).database().keys().list()).hasSize(3);
     }
   }
 
@@ -198,7 +198,7 @@ final class ApplicationOperatorTest {
       assertThat(Output.of("rotate", "--purpose=raft", "--addr=http://" + cluster.http(0)).err())
           .contains("cannot authenticate an operator");
 
-      assertThat(join(cluster.node(0).database().keys().list())).hasSize(2);
+      assertThat(cluster.node(0).database().keys().list()).hasSize(2);
     }
   }
 
@@ -206,13 +206,12 @@ final class ApplicationOperatorTest {
   void a_cluster_shrinks_loses_its_quorum_and_is_recovered() throws IOException {
     try (ApplicationCluster cluster = start(3)) {
       Database last = cluster.node(2).database();
-      join(
-          last.removeMember(
-              join(last.members()).stream()
-                  .filter(it -> it.name().equals("n2"))
-                  .findFirst()
-                  .orElseThrow()
-                  .id()));
+      last.removeMember(
+          last.members().stream()
+              .filter(it -> it.name().equals("n2"))
+              .findFirst()
+              .orElseThrow()
+              .id());
       assertThat(succeed(cluster, "members", "list")).contains("n1-").doesNotContain("n2-");
 
       cluster.stop(1);
@@ -222,7 +221,7 @@ final class ApplicationOperatorTest {
       assertThat(status.code()).isEqualTo(ExitCode.NO_QUORUM.code());
       assertThat(status.out()).contains("no quorum", "may be out of date");
       Database survivor = cluster.node(0).database();
-      assertThat(join(survivor.members())).hasSize(2).noneMatch(Member::isConfirmed);
+      assertThat(survivor.members()).hasSize(2).noneMatch(Member::isConfirmed);
 
       assertThat(cluster.run("recover", "--yes").err()).contains("RECOVERY_UNSAFE");
       Output recovery = cluster.run("recover", "--force");

@@ -92,7 +92,7 @@ final class ApplicationSurveyTest {
   @Test
   void an_empty_node_waits_for_a_removal_which_is_safe_to_repeat_by_id() throws IOException {
     String id =
-        Deadline.join(cluster.node(0).database().members()).stream()
+        cluster.node(0).database().members().stream()
             .filter(member -> member.name().equals("n2"))
             .findFirst()
             .orElseThrow()

@@ -4,6 +4,7 @@ package io.pawl.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.app.harness.PawlJvm;
+import io.pawl.core.CheckedConsumer;
 import io.pawl.core.Codec;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
@@ -50,7 +51,8 @@ final class BackupExportTest {
                 tx -> tx.put(SCANS, 1, "front")));
   }
 
-  private static Path backUp(String name, Stream<Transaction.Action> writes) {
+  private static Path backUp(
+      String name, Stream<CheckedConsumer<Transaction, RuntimeException>> writes) {
     Path file = home.resolve(name + ".backup");
     NodeBuilder builder =
         Node.builder()
@@ -58,7 +60,7 @@ final class BackupExportTest {
             .kek(KekSource.file(home.resolve("kek")))
             .store("rocksdb");
     try (Node node = builder.database(builder.create()).start()) {
-      writes.forEach(write -> Deadline.join(node.database().run(write)));
+      writes.forEach(write -> node.database().run(write));
       node.backUp(file);
     }
     return file;

@@ -88,7 +88,7 @@ final class EverySubcommandTest {
     assertThat(operate("compact")).contains("n1", "n2");
 
     operate("members", "remove", "n2");
-    assertThat(join(node.database().members())).hasSize(1);
+    assertThat(node.database().members()).hasSize(1);
   }
 
   private void manageKeys(Node node) {
@@ -114,7 +114,7 @@ final class EverySubcommandTest {
   }
 
   private static long activeRaftKey(Node node) {
-    return join(node.database().keys().active(Purpose.RAFT));
+    return node.database().keys().active(Purpose.RAFT);
   }
 
   private void replaceKek(String database, Path data) {

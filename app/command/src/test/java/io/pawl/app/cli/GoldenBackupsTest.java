@@ -142,8 +142,8 @@ final class GoldenBackupsTest {
     try (Node node = builder().database(builder().restore(MID_ROTATION.backup())).start()) {
       Keys keys = node.database().keys();
 
-      assertThat(join(keys.rotationPeriod())).hasDays(36500);
-      assertThat(join(keys.list()))
+      assertThat(keys.rotationPeriod()).hasDays(36500);
+      assertThat(keys.list())
           .allMatch(DataKey::isActive)
           .map(DataKey::id)
           .doesNotContainAnyElementsOf(keysOfTheValues);

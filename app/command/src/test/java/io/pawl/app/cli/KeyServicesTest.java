@@ -47,7 +47,7 @@ final class KeyServicesTest {
         vault.pause();
         assertServes(node, "paused");
         downloadBackup(backup, members);
-        assertThatThrownBy(() -> join(node.database().keys().rotate(Purpose.STORAGE)))
+        assertThatThrownBy(() -> join(node.database().async().keys().rotate(Purpose.STORAGE)))
             .hasMessageContainingAll("KEK_UNAVAILABLE", "did not respond within 3 seconds");
 
         vault.kill();
@@ -99,7 +99,7 @@ final class KeyServicesTest {
               KekSource.parse(moto.createKey() + "?endpoint=" + moto.endpoint()),
               KekSource.generate(home.resolve("last-kek")))) {
         try (Node node = startReady(next.replacing(old))) {
-          join(node.database().keys().replaceKek());
+          node.database().keys().replaceKek();
         }
         try (Node node = startReady(next)) {
           assertThat(join(Ledger.get(node.database(), "first"))).contains("first");
@@ -182,7 +182,7 @@ final class KeyServicesTest {
   private static void assertServes(Node node, String key) {
     join(Ledger.put(node.database(), key, key));
     assertThat(join(Ledger.get(node.database(), key))).contains(key);
-    join(node.database().compact());
+    node.database().compact();
     assertThat(node.health().isReady()).as("%s", node.health()).isTrue();
   }
 

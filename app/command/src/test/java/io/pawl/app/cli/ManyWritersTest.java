@@ -39,7 +39,7 @@ final class ManyWritersTest {
       ExposedLog log = new ExposedLog();
       cluster.startAll(n -> log.installIn(cluster.builder(n)));
       Node node = cluster.node(0);
-      DekId key = new DekId(Deadline.join(node.database().keys().active(Purpose.RAFT)));
+      DekId key = new DekId(node.database().keys().active(Purpose.RAFT));
 
       for (NodeId writer : writers) {
         Register command =

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli;
 
-import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -26,7 +25,7 @@ final class RefusedNodeTest {
 
       cluster.startAll(cluster::builder);
 
-      assertThat(join(cluster.node(1).database().members())).hasSize(2);
+      assertThat(cluster.node(1).database().members()).hasSize(2);
     }
   }
 }

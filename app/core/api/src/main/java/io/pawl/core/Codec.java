@@ -56,24 +56,22 @@ public sealed class Codec<T> permits PairCodec {
 
   private static final int INSTANT_BYTES = Long.BYTES + Integer.BYTES;
 
-  private final Conversion<T, byte[]> encoder;
-  private final Conversion<byte[], T> decoder;
+  private final CheckedFunction<T, byte[], ?> encoder;
+  private final CheckedFunction<byte[], T, ?> decoder;
   private final boolean suitsKeys;
 
-  /** A function that may throw any exception to reject its input. */
-  @FunctionalInterface
-  public interface Conversion<A, B> {
-    B apply(A input) throws Exception;
-  }
-
-  Codec(Conversion<T, byte[]> encoder, Conversion<byte[], T> decoder, boolean suitsKeys) {
+  Codec(
+      CheckedFunction<T, byte[], ?> encoder,
+      CheckedFunction<byte[], T, ?> decoder,
+      boolean suitsKeys) {
     this.encoder = requireNonNull(encoder);
     this.decoder = requireNonNull(decoder);
     this.suitsKeys = suitsKeys;
   }
 
   /** Adapts a serializer, as in {@code Codec.of(Card::toByteArray, Card::parseFrom)}. */
-  public static <T> Codec<T> of(Conversion<T, byte[]> encoder, Conversion<byte[], T> decoder) {
+  public static <T> Codec<T> of(
+      CheckedFunction<T, byte[], ?> encoder, CheckedFunction<byte[], T, ?> decoder) {
     return new Codec<>(encoder, decoder, /* suitsKeys= */ true);
   }
 
@@ -114,7 +112,7 @@ public sealed class Codec<T> permits PairCodec {
    * Stores another type as this one, as in {@code Codec.LONG.map(LocalDate::toEpochDay,
    * LocalDate::ofEpochDay)}. Keys sort as the stored type does.
    */
-  public <U> Codec<U> map(Conversion<U, T> toStored, Conversion<T, U> fromStored) {
+  public <U> Codec<U> map(CheckedFunction<U, T, ?> toStored, CheckedFunction<T, U, ?> fromStored) {
     return new Codec<>(
         value -> toBytes(toStored.apply(value)),
         bytes -> fromStored.apply(fromBytes(bytes)),

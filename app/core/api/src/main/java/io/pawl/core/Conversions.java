@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Converts the results of internal calls to the types of the API. */
+/** Converts between the futures and functions of the API and those of internal calls. */
 final class Conversions {
   private Conversions() {}
 
@@ -18,5 +20,15 @@ final class Conversions {
   @SuppressWarnings("NullAway") // Null is the only value of Void.
   static CompletableFuture<Void> withoutValue(CompletableFuture<?> call) {
     return map(call, value -> null);
+  }
+
+  @SuppressWarnings("NullAway") // Null is the only value of Void.
+  static <A, X extends Exception> CheckedFunction<A, Void, X> returningNull(
+      CheckedConsumer<A, X> action) {
+    requireNonNull(action);
+    return input -> {
+      action.accept(input);
+      return null;
+    };
   }
 }

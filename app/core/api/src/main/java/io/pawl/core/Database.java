@@ -3,95 +3,91 @@ package io.pawl.core;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.internal.replica.call.CallMode;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.call.ClusterCalls;
-import io.pawl.core.internal.replica.call.KeyCalls;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.domain.fault.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * An application's encrypted, replicated tables. Every call works on any member. Thread-safe.
  *
  * <pre>{@code
- * static final Table<String, Long> VISITS = Table.of("visit", Codec.UTF_8, Codec.LONG);
+ * static final Table<String, Long> BALANCES = Table.of("balance", Codec.UTF_8, Codec.LONG);
  *
- * long visits = database.transact(tx -> {
- *   long count = tx.get(VISITS, page).orElse(0L) + 1;
- *   tx.put(VISITS, page, count);
- *   return count;
- * }).join();
+ * void withdraw(String account, long amount) throws InsufficientFunds {
+ *   database.run(tx -> {
+ *     long balance = tx.get(BALANCES, account).orElse(0L);
+ *     if (balance < amount) {
+ *       throw new InsufficientFunds();
+ *     }
+ *     tx.put(BALANCES, account, balance - amount);
+ *   });
+ * }
  * }</pre>
  *
- * <p>A call is retried during conflicts, elections, repairs and key rotations for up to 30 seconds,
- * and then fails with a {@link Fault}. <b>A transaction that has failed had no effect, unless the
- * fault is {@code OUTCOME_UNKNOWN}.</b> Canceling its future leaves the outcome unknown too.
+ * <p>A call blocks until it has ended. Its function runs on the calling thread, so it sees that
+ * thread's variables, and its exception reaches the caller unwrapped. For futures, use {@link
+ * #async()}.
  *
- * <p>No method of this class blocks. On a node, functions and callbacks run on threads of their
- * own, and may block. To wait for a call, use {@link #blocking()}.
+ * <h2>Failures</h2>
+ *
+ * <p>A call is retried during conflicts, elections, repairs and key rotations until its {@linkplain
+ * #withTimeout timeout}, and then fails with a {@link Fault}. <b>A transaction that has failed had
+ * no effect, unless the fault is {@code OUTCOME_UNKNOWN}.</b>
+ *
+ * <p>An interrupt cancels a call, and the thread keeps its flag. The call then fails with {@code
+ * INTERRUPTED}, or with {@code OUTCOME_UNKNOWN} if its commit is under way. If the function itself
+ * throws {@link InterruptedException}, so does the call. Neither an interrupt nor a timeout can
+ * stop a function that is running, but its next read or write throws, and it commits nothing.
+ *
+ * <h2>Threads</h2>
+ *
+ * <p>Call from as many threads as you like, virtual or not. A node has at most 10,000 calls in
+ * progress, and further callers wait for their turn until their timeout.
  */
 public final class Database {
-  private final Calls calls;
   private final ClusterCalls cluster;
-  private final Keys keys;
+  private final Calls calls;
 
   Database(Calls calls) {
     this(new ClusterCalls(calls));
   }
 
   Database(ClusterCalls cluster) {
-    this.calls = cluster.calls();
     this.cluster = cluster;
-    this.keys = new Keys(new KeyCalls(calls));
+    this.calls = cluster.calls();
   }
 
   /**
-   * Runs a function as a strictly serializable transaction, and completes with its value. The
-   * transaction takes effect at most once, at one instant during this call. If it only reads, it
-   * writes no log entry.
+   * Runs a function as a strictly serializable transaction, and returns its value. The transaction
+   * takes effect at most once, at one instant during this call. If it only reads, it writes no log
+   * entry.
    *
    * <p>The function runs only on this member, and may use clocks and randomness. If it throws,
-   * nothing is written, and the future fails with its exception. <b>It may run several times,</b>
-   * and a discarded run may have read stale rows, so act on its return value instead of causing
-   * side effects in it.
+   * nothing is written. <b>It may run several times,</b> and a discarded run may have read stale
+   * rows, so act on its return value instead of causing side effects in it.
    *
    * <p>A transaction that keeps conflicting gets a turn, during which others that might conflict
    * with it wait. A turn lasts for at most one second plus twice the function's last run, and never
    * more than ten seconds.
    *
-   * @throws IllegalStateException if called from the function of another transaction
+   * @throws X if the function throws it
+   * @throws IllegalStateException if called from the function of another call
    */
-  public <T> CompletableFuture<T> transact(Transaction.Function<T> function) {
-    return transact(Calls.TIMEOUT, function);
+  public <T, X extends Exception> T transact(CheckedFunction<Transaction, T, X> function) throws X {
+    return this.<T, X>runAndWait(CallMode.TRANSACT, TypedTransaction.adapt(function));
   }
 
-  /**
-   * Like {@link #transact(Transaction.Function)}, with another deadline. When it passes, the future
-   * fails with {@code TRANSACTION_TIMED_OUT}, or with {@code OUTCOME_UNKNOWN} if a commit is under
-   * way.
-   */
-  public <T> CompletableFuture<T> transact(Duration timeout, Transaction.Function<T> function) {
-    requireNonNull(function);
-    return calls.transact(timeout, run -> function.apply(new TypedTransaction(run)));
-  }
-
-  /** Like {@link #transact(Transaction.Function)}, for a function without a result. */
-  public CompletableFuture<Void> run(Transaction.Action action) {
-    return run(Calls.TIMEOUT, action);
-  }
-
-  /** Like {@link #transact(Duration, Transaction.Function)}, for a function without a result. */
-  @SuppressWarnings("NullAway") // Null is the only value of Void.
-  public CompletableFuture<Void> run(Duration timeout, Transaction.Action action) {
-    return transact(
-        timeout,
-        tx -> {
-          action.run(tx);
-          return null;
-        });
+  /** Like {@link #transact}, for a function without a result. */
+  public <X extends Exception> void run(CheckedConsumer<Transaction, X> action) throws X {
+    var _ = transact(Conversions.returningNull(action));
   }
 
   /**
@@ -105,41 +101,31 @@ public final class Database {
    * <p>The function rarely runs more than once. It does if its member installs a snapshot, is
    * repaired, or is short of memory.
    *
+   * @throws X if the function throws it
    * @throws IllegalStateException if called from the function of another call
    */
-  public <T> CompletableFuture<T> read(View.Query<T> function) {
-    return read(Calls.TIMEOUT, function);
-  }
-
-  /** Like {@link #read(View.Query)}, with another deadline. */
-  public <T> CompletableFuture<T> read(Duration timeout, View.Query<T> function) {
-    requireNonNull(function);
-    return calls.read(timeout, run -> function.apply(new TypedView(run)));
+  public <T, X extends Exception> T read(CheckedFunction<View, T, X> function) throws X {
+    return this.<T, X>runAndWait(CallMode.READ, TypedView.adaptQuery(function));
   }
 
   /**
-   * Like {@link #read(View.Query)}, but needs no quorum, and <b>may return a stale result.</b> The
-   * function sees one state, which may lack any number of acknowledged writes, even the caller's
-   * own. On one node, that state is never older than that of an earlier read.
+   * Like {@link #read}, but needs no quorum, and <b>may return a stale result.</b> The function
+   * sees one state, which may lack any number of acknowledged writes, even the caller's own. On one
+   * node, that state is never older than that of an earlier read.
    *
    * <p>After a crash or a repair, the node must therefore usually reach a quorum once. So must a
    * node that was closed during a write. Until then, the call waits, and fails at its deadline. A
    * node cannot tell by itself that its files have been rolled back or deleted.
    */
-  public <T> CompletableFuture<T> readStale(View.Query<T> function) {
-    return readStale(Calls.TIMEOUT, function);
-  }
-
-  /** Like {@link #readStale(View.Query)}, with another deadline. */
-  public <T> CompletableFuture<T> readStale(Duration timeout, View.Query<T> function) {
-    requireNonNull(function);
-    return calls.readStale(timeout, run -> function.apply(new TypedView(run)));
+  public <T, X extends Exception> T readStale(CheckedFunction<View, T, X> function) throws X {
+    return this.<T, X>runAndWait(CallMode.READ_STALE, TypedView.adaptQuery(function));
   }
 
   /**
-   * {@linkplain #read(View.Query) Reads} with a function now, and again whenever a row or a range
-   * that it has read changes. The listener gets the results in order. They may skip states, but the
-   * last one is always that of the latest state.
+   * {@linkplain #read Reads} with a function now, and again whenever a row or a range that it has
+   * read changes. This method returns at once, and the function and the listener run on Pawl's
+   * threads. The listener gets the results in order. They may skip states, but the last one is
+   * always that of the latest state.
    *
    * <p>A result can equal the previous one. For example, a watch tracks about 20 separate lookups
    * or scans, or fewer if their keys are long. Beyond that, it also runs again if a key between two
@@ -152,32 +138,40 @@ public final class Database {
    * @throws Fault if the node has stopped, or has 10,000 open watches
    * @throws IllegalStateException if called from the function of another call
    */
-  public <T> Watch watch(View.Query<T> function, Watch.Listener<? super T> listener) {
+  public <T> Watch watch(CheckedFunction<View, T, ?> function, Watch.Listener<? super T> listener) {
     return new Watch(calls, function, listener);
   }
 
-  /** Returns the transactions and reads as methods that wait, for up to 30 seconds. */
-  public BlockingDatabase blocking() {
-    return blocking(Calls.TIMEOUT);
+  /**
+   * Returns this database with another timeout than the default of 30 seconds, as in {@code
+   * database.withTimeout(Duration.ofSeconds(2)).read(...)}. The timeout applies to each call of the
+   * result, and of its {@link #keys()} and {@link #async()}, but not to watches.
+   *
+   * <p>When it passes, a transaction or a read fails with {@code TRANSACTION_TIMED_OUT}, or with
+   * {@code OUTCOME_UNKNOWN} if its commit is under way. A call that manages keys or members is no
+   * longer retried, but finishes its current attempt, which can take much longer.
+   */
+  public Database withTimeout(Duration timeout) {
+    return new Database(cluster.using(calls.withTimeout(timeout)));
   }
 
-  /** Like {@link #blocking()}, with another timeout for each call. */
-  public BlockingDatabase blocking(Duration timeout) {
-    return new BlockingDatabase(calls, keys, timeout);
+  /** The same operations, as methods that return a future instead of blocking. */
+  public AsyncDatabase async() {
+    return new AsyncDatabase(cluster);
   }
 
   /**
-   * Returns the name of every table that has rows, with its row count, as of one {@linkplain
-   * #read(View.Query) read}. Its time grows with the number of rows. To remove the rows of a table
-   * that your code no longer uses, open that table with {@link Codec#BYTES}.
+   * Returns the name of every table that has rows, with its row count, as of one {@linkplain #read
+   * read}. Its time grows with the number of rows. To remove the rows of a table that your code no
+   * longer uses, open that table with {@link Codec#BYTES}.
    */
-  public CompletableFuture<SortedMap<String, Long>> tables() {
-    return calls.read(Calls.TIMEOUT, Run::countByTable);
+  public SortedMap<String, Long> tables() {
+    return runAndWait(CallMode.READ, Run::countByTable);
   }
 
   /** The keys that encrypt this database. */
   public Keys keys() {
-    return keys;
+    return new Keys(calls);
   }
 
   /**
@@ -185,16 +179,19 @@ public final class Database {
    * seconds for one, it returns the members that this node knows of, as not {@linkplain
    * Member#isConfirmed() confirmed}.
    */
-  public CompletableFuture<List<Member>> members() {
-    return Conversions.map(cluster.members(), Member::listOf);
+  public List<Member> members() {
+    return await(AsyncDatabase::members);
   }
 
   /**
    * Removes a member for good, by its {@linkplain Member#id() id}. It may be down, or be this node,
-   * which then halts. Fails with {@link IllegalArgumentException} if no member has that id.
+   * which then halts.
+   *
+   * @throws IllegalArgumentException if no member has that id
    */
-  public CompletableFuture<Void> removeMember(String id) {
-    return cluster.removeMember(id);
+  public void removeMember(String id) {
+    requireNonNull(id);
+    var _ = await(database -> database.removeMember(id));
   }
 
   /**
@@ -203,8 +200,8 @@ public final class Database {
    * much larger than its rows. Fails with {@code COMPACTION_INCOMPLETE} unless all members have
    * done it. This does not erase the removed rows: see {@link Keys#rekey()}.
    */
-  public CompletableFuture<Void> compact() {
-    return Conversions.withoutValue(cluster.compact());
+  public void compact() {
+    var _ = await(AsyncDatabase::compact);
   }
 
   /**
@@ -212,7 +209,21 @@ public final class Database {
    * version. Until this call, the members can be rolled back to the previous release. A new release
    * of the application needs no such step.
    */
-  public CompletableFuture<Integer> upgrade() {
-    return Conversions.map(cluster.upgrade(), upgraded -> upgraded.version().value());
+  @CanIgnoreReturnValue
+  public int upgrade() {
+    return await(AsyncDatabase::upgrade);
+  }
+
+  @SuppressWarnings("unchecked") // A checked exception can only be the function's.
+  private <T, X extends Exception> T runAndWait(CallMode mode, Run.Function<T> function) throws X {
+    try {
+      return calls.runAndWait(mode, function);
+    } catch (Exception e) {
+      throw (X) e;
+    }
+  }
+
+  private <T> T await(Function<AsyncDatabase, CompletableFuture<T>> operation) {
+    return calls.await(blocking -> operation.apply(new AsyncDatabase(cluster.using(blocking))));
   }
 }

@@ -31,18 +31,6 @@ public interface Transaction extends View {
   /** What each row, lookup and scan counts toward those limits, in addition to its length. */
   int OVERHEAD_BYTES = TransactionLimits.OVERHEAD_BYTES;
 
-  /** The function of a transaction that has a result. */
-  @FunctionalInterface
-  interface Function<T> {
-    T apply(Transaction tx) throws Exception;
-  }
-
-  /** The function of a transaction that has no result. */
-  @FunctionalInterface
-  interface Action {
-    void run(Transaction tx) throws Exception;
-  }
-
   /** Adds or replaces a row. On its own, this never causes a conflict. */
   <K, V> void put(Table<K, V> table, K key, V value);
 

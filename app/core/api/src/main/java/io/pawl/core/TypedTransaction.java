@@ -2,6 +2,7 @@
 package io.pawl.core;
 
 import static com.google.common.base.Preconditions.checkState;
+import static java.util.Objects.requireNonNull;
 
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.domain.wire.Bytes;
@@ -22,6 +23,12 @@ final class TypedTransaction extends TypedView implements Transaction {
 
   TypedTransaction(Run run) {
     super(run);
+  }
+
+  /** Adapts the function of an application's transaction. */
+  static <T> Run.Function<T> adapt(CheckedFunction<Transaction, T, ?> function) {
+    requireNonNull(function);
+    return run -> function.apply(new TypedTransaction(run));
   }
 
   @Override

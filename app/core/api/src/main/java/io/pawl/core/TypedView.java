@@ -2,6 +2,7 @@
 package io.pawl.core;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.store.Direction;
@@ -26,6 +27,12 @@ sealed class TypedView implements View permits TypedTransaction {
 
   TypedView(Run run) {
     this.run = run;
+  }
+
+  /** Adapts an application's function that only reads. */
+  static <T> Run.Function<T> adaptQuery(CheckedFunction<View, T, ?> function) {
+    requireNonNull(function);
+    return run -> function.apply(new TypedView(run));
   }
 
   /**

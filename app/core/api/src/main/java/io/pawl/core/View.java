@@ -17,13 +17,6 @@ import java.util.stream.StreamSupport;
  * limits.
  */
 public interface View {
-
-  /** A function that only reads. */
-  @FunctionalInterface
-  interface Query<T> {
-    T apply(View view) throws Exception;
-  }
-
   /** Looks up a row. No row has a key that is longer than {@link Table#MAX_KEY_BYTES}. */
   <K, V> Optional<V> get(Table<K, V> table, K key);
 

@@ -44,12 +44,11 @@ public final class Watch implements AutoCloseable {
     default void onFailure(Throwable cause) throws Exception {}
   }
 
-  <T> Watch(Calls calls, View.Query<T> function, Listener<? super T> listener) {
-    requireNonNull(function);
+  <T> Watch(Calls calls, CheckedFunction<View, T, ?> function, Listener<? super T> listener) {
     requireNonNull(listener);
     this.watch =
         calls.watch(
-            run -> function.apply(new TypedView(run)),
+            TypedView.adaptQuery(function),
             new RunningWatch.Listener<T>() {
               @Override
               public void onResult(T result) throws Exception {

@@ -39,7 +39,7 @@ final class AdvertisedAddressTest {
 
       node.awaitReady(TIMEOUT);
       join(Ledger.put(node.database(), "key", "value"));
-      assertThat(join(node.database().members())).extracting(Member::address).containsExactly(http);
+      assertThat(node.database().members()).extracting(Member::address).containsExactly(http);
       assertThat(node.health().warnings())
           .filteredOn(it -> it.kind() == Warning.Kind.CERTIFICATE_INVALID)
           .singleElement()

@@ -21,7 +21,10 @@ final class CompactionTest {
     try (Nodes nodes = new Nodes(home, 1)) {
       nodes.startAll();
       for (int round = 0; round < ROUNDS; round++) {
-        Stream.generate(nodes.database(0)::compact).limit(CALLERS).toList().forEach(Deadline::join);
+        Stream.generate(nodes.database(0).async()::compact)
+            .limit(CALLERS)
+            .toList()
+            .forEach(Deadline::join);
       }
     }
   }

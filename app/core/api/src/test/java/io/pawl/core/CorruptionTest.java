@@ -98,6 +98,7 @@ final class CorruptionTest {
     CompletableFuture<Boolean> succeeded = new CompletableFuture<>();
     CompletableFuture<Void> call =
         node.database()
+            .async()
             .run(tx -> {
               try {
                 for (int i = 0; i < VALUES && !succeeded.isDone(); i++) {

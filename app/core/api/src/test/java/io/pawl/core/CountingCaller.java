@@ -34,12 +34,12 @@ final class CountingCaller {
 
   private static void count(Database database, String row) {
     for (long expected = 1; ; expected++) {
-      assertThat(database.transact(tx -> increment(row, tx)).join())
+      long written = database.transact(tx -> increment(row, tx));
+      assertThat(written)
           .as("The count that a transaction has written to %s", row)
           .isEqualTo(expected);
-      assertThat(database.read(view -> countOf(row, view)).join())
-          .as("The count that a read has found in %s", row)
-          .isEqualTo(expected);
+      long found = database.read(view -> countOf(row, view));
+      assertThat(found).as("The count that a read has found in %s", row).isEqualTo(expected);
     }
   }
 

@@ -43,14 +43,14 @@ final class DiskReserveTest {
   /** After the restart, the members must also register new epochs in the full store. */
   private static void fillAndRestart(Nodes nodes, Limits limits) {
     nodes.startAll();
-    join(nodes.database(0).run(tx -> IntStream.range(0, ROWS).forEach(id -> tx.put(JOBS, id, ""))));
+    nodes.database(0).run(tx -> IntStream.range(0, ROWS).forEach(id -> tx.put(JOBS, id, "")));
     nodes.startAll(node -> nodes.builder(node).limits(limits));
   }
 
   private static void assertOnlyRemovalsWork(Nodes nodes) {
     // All callers first choose the same row, so all but one of them meet a conflict.
     CountDownLatch haveChosen = new CountDownLatch(CALLERS);
-    Transaction.Function<Integer> takeFirst =
+    CheckedFunction<Transaction, Integer, ?> takeFirst =
         tx -> {
           int id = tx.scan(JOBS, KeyRange.all(), 1).rows().get(0).key();
           tx.remove(JOBS, id);
@@ -60,16 +60,16 @@ final class DiskReserveTest {
         };
     List<CompletableFuture<Integer>> calls =
         IntStream.range(0, CALLERS)
-            .mapToObj(it -> nodes.database(it % 2).transact(takeFirst))
+            .mapToObj(it -> nodes.database(it % 2).async().transact(takeFirst))
             .toList();
 
     assertThat(calls.stream().map(Deadline::join)).doesNotHaveDuplicates();
     assertThatThrownBy(
-            () -> join(nodes.database(1).run(tx -> tx.put(JOBS, -takeFirst.apply(tx), ""))))
+            () -> join(nodes.database(1).async().run(tx -> tx.put(JOBS, -takeFirst.apply(tx), ""))))
         .hasMessageContainingAll("DISK_SPACE_LOW", "can still read and remove rows")
         .hasMessageNotContainingAny("credentials", "revocations");
     List<Row<Integer, String>> left =
-        join(nodes.database(0).transact(tx -> tx.scan(JOBS, KeyRange.all())));
+        nodes.database(0).transact(tx -> tx.scan(JOBS, KeyRange.all()));
     assertThat(left).hasSize(ROWS - CALLERS);
   }
 }

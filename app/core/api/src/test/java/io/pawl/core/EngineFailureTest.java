@@ -275,7 +275,7 @@ final class EngineFailureTest {
       case BACKGROUND_FLUSH -> awaitFlush();
       case COMPACTION -> {
         put();
-        join(database().compact());
+        database().compact();
       }
       case BACKUP -> onFiles(this::backUp);
       case SCRUB -> awaitScrub();
@@ -325,7 +325,7 @@ final class EngineFailureTest {
 
   private void read() {
     List<Row<String, String>> rows =
-        join(database().read(view -> view.stream(Ledger.ENTRIES, KeyRange.all()).toList()));
+        database().read(view -> view.stream(Ledger.ENTRIES, KeyRange.all()).toList());
 
     Set<String> keys = rows.stream().map(Row::key).collect(ImmutableSet.toImmutableSet());
     assertThat(Sets.difference(keys, inDoubt)).as("%s", history).isEqualTo(acknowledged);
@@ -334,12 +334,11 @@ final class EngineFailureTest {
 
   /** Writes more than the memtables hold, so that the applier itself must flush. */
   private void apply() {
-    join(
-        database()
-            .run(tx -> {
-              tx.put(Ledger.ENTRIES, "large0", LARGE);
-              tx.put(Ledger.ENTRIES, "large1", LARGE);
-            }));
+    database()
+        .run(tx -> {
+          tx.put(Ledger.ENTRIES, "large0", LARGE);
+          tx.put(Ledger.ENTRIES, "large1", LARGE);
+        });
   }
 
   private void awaitFlush() {
@@ -370,7 +369,7 @@ final class EngineFailureTest {
   private void rekey() {
     put();
     Set<WriterRegistryStore> before = engine.openStores();
-    join(database().keys().rekey());
+    database().keys().rekey();
 
     assertThat(Sets.intersection(engine.openStores(), before)).as("%s", history).isEmpty();
     // A member that is restarting may have no store at all.

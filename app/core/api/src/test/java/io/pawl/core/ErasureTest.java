@@ -47,12 +47,12 @@ final class ErasureTest {
     try (Nodes nodes = new Nodes(home.resolve("cluster"), 3)) {
       nodes.expect(nodes.builderWithoutId(0).kek(KekSource.file(oldKek)).create());
       nodes.startAll(node -> nodes.builder(node).kek(KekSource.file(oldKek)));
-      join(nodes.database(0).run(ErasureTest::putOtherRows));
+      nodes.database(0).run(ErasureTest::putOtherRows);
       join(Ledger.put(nodes.database(0), CARD, OWNER));
       oldKeys = keyIds(nodes.database(0));
       // A compaction makes the engines write the row to their files.
-      join(nodes.database(0).compact());
-      join(nodes.database(0).run(tx -> tx.remove(Ledger.ENTRIES, CARD)));
+      nodes.database(0).compact();
+      nodes.database(0).run(tx -> tx.remove(Ledger.ENTRIES, CARD));
       nodes.stopAll();
       TestDirectories.copy(home.resolve("cluster"), oldDisks);
       for (int node = 0; node < 3; node++) {
@@ -62,9 +62,9 @@ final class ErasureTest {
       }
 
       nodes.startAll(node -> nodes.builder(node).kek(both));
-      join(nodes.database(1).keys().replaceKek());
+      nodes.database(1).keys().replaceKek();
       join(Ledger.put(nodes.database(2), "later key", "later value"));
-      join(nodes.database(2).compact());
+      nodes.database(2).compact();
     }
 
     for (String node : List.of("n0", "n1", "n2")) {
@@ -91,17 +91,17 @@ final class ErasureTest {
     var _ = builder.create();
     long retired;
     try (Node node = builder.start()) {
-      join(node.database().run(ErasureTest::putOtherRows));
+      node.database().run(ErasureTest::putOtherRows);
       join(Ledger.put(node.database(), CARD, OWNER));
-      retired = join(node.database().keys().active(STORAGE));
+      retired = node.database().keys().active(STORAGE);
     }
     Thief before = new Thief(oldKek).steal(data);
     assertThat(before.dataKeys()).contains(retired);
 
     try (Node node = builder.start()) {
-      join(node.database().run(tx -> tx.remove(Ledger.ENTRIES, CARD)));
-      join(node.database().keys().rotate(STORAGE));
-      join(node.database().keys().retire(retired));
+      node.database().run(tx -> tx.remove(Ledger.ENTRIES, CARD));
+      node.database().keys().rotate(STORAGE);
+      node.database().keys().retire(retired);
     }
 
     Thief after = new Thief(oldKek).steal(data);
@@ -119,24 +119,23 @@ final class ErasureTest {
     long old;
     try (Node node = builder.start()) {
       Keys keys = node.database().keys();
-      old = join(keys.active(STORAGE));
+      old = keys.active(STORAGE);
       // As an abandoned download and a stalled scheduled backup leave them.
       node.backUp(home.resolve("backup"));
       Files.copy(home.resolve("backup"), data.resolve("pawl.internal/backup"));
       Files.copy(home.resolve("backup"), data.resolve("pawl.internal/scheduled"));
-      join(keys.rotate(STORAGE));
+      keys.rotate(STORAGE);
       Files.createDirectories(data.resolve("nginx/log"));
-      String member = join(node.database().members()).get(0).id();
+      String member = node.database().members().get(0).id();
       List<Path> others =
           List.of(data.resolve("n1-00000000/log"), data.resolve(member + "/store-uninstalled"));
 
       for (Path other : others) {
         Files.createDirectories(other);
-        assertThatThrownBy(() -> join(keys.retire(old)))
-            .hasMessageContaining("Delete or move them");
+        assertThatThrownBy(() -> keys.retire(old)).hasMessageContaining("Delete or move them");
         Files.delete(other);
       }
-      join(keys.retire(old));
+      keys.retire(old);
     }
 
     assertThat(new Thief(oldKek).steal(data).dataKeys()).hasSize(2).doesNotContain(old);
@@ -153,9 +152,9 @@ final class ErasureTest {
     Thief before = new Thief(oldKek).steal(data);
 
     try (Node node = builder.start()) {
-      Path store = data.resolve(join(node.database().members()).get(0).id() + "/store-mvstore");
+      Path store = data.resolve(node.database().members().get(0).id() + "/store-mvstore");
       StoreIdentity original = StoreIdentity.now(store);
-      join(node.database().keys().rotate(STORAGE));
+      node.database().keys().rotate(STORAGE);
       Deadline.await(original::hasBeenReplaced);
     }
 
@@ -172,19 +171,19 @@ final class ErasureTest {
       nodes.expect(nodes.builderWithoutId(0).kek(KekSource.file(oldKek)).create());
       nodes.startAll(node -> nodes.builder(node).kek(KekSource.file(oldKek)));
       join(Ledger.put(nodes.database(1), CARD, OWNER));
-      join(nodes.database(1).compact());
+      nodes.database(1).compact();
       Path store = nodes.data(1).resolve(nodes.memberIds(1).get(1) + "/store-rocksdb");
       nodes.remove(1, 0);
       nodes.stop(1);
       markAsJoining(nodes.data(1));
-      join(nodes.database(0).run(tx -> tx.remove(Ledger.ENTRIES, CARD)));
-      join(nodes.database(0).keys().rekey());
+      nodes.database(0).run(tx -> tx.remove(Ledger.ENTRIES, CARD));
+      nodes.database(0).keys().rekey();
       StoreIdentity original = StoreIdentity.now(store);
 
       nodes.start(1, nodes.builder(1).kek(KekSource.file(oldKek))).awaitReady(Deadline.TIMEOUT);
 
       Deadline.await(() -> {
-        join(nodes.database(0).keys().rotate(STORAGE));
+        nodes.database(0).keys().rotate(STORAGE);
         return original.hasBeenReplaced();
       });
     }
@@ -203,6 +202,6 @@ final class ErasureTest {
   }
 
   private static List<Long> keyIds(Database database) {
-    return join(database.keys().list()).stream().map(DataKey::id).toList();
+    return database.keys().list().stream().map(DataKey::id).toList();
   }
 }

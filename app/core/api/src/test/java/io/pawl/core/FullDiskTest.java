@@ -94,7 +94,7 @@ final class FullDiskTest {
       compact(nodes);
 
       Deadline.await(() -> refusalOf(putBatch(database)).isEmpty());
-      assertThat(join(nodes.database(last).tables()))
+      assertThat(nodes.database(last).tables())
           .containsEntry(DOCUMENTS.name(), (long) rows - keys.size());
     }
   }
@@ -140,7 +140,7 @@ final class FullDiskTest {
       nodes.startAll(node -> nodes.builder(node).store("mvstore").diskReserve(128 << 20));
       Database database = nodes.database(0);
       putAndCompact(database, 12);
-      join(database.keys().rotate(DataKey.Purpose.STORAGE));
+      database.keys().rotate(DataKey.Purpose.STORAGE);
 
       removeAllAndCompact(database);
 
@@ -195,23 +195,23 @@ final class FullDiskTest {
 
   /** The first attempt can coincide with RocksDB's own compaction, which borrows the same room. */
   private static void compact(Nodes nodes) {
-    if (refusalOf(nodes.database(0).compact()).isPresent()) {
+    if (refusalOf(nodes.database(0).async().compact()).isPresent()) {
       Uninterruptibles.sleepUninterruptibly(ADVISED_WAIT);
-      join(nodes.database(0).compact());
+      nodes.database(0).compact();
     }
   }
 
   private void removeAllAndCompact(Database database) {
     Lists.partition(Removal.RANDOM_ALL.keys(rows), BATCH)
         .forEach(batch -> join(remove(database, batch)));
-    join(database.compact());
+    database.compact();
   }
 
   private void putAndCompact(Database database, int megabytes) {
     while (rows * DOCUMENT_BYTES < megabytes * 1_000_000) {
       join(putBatch(database));
     }
-    join(database.compact());
+    database.compact();
   }
 
   private void putUntilRefused(Database database) {
@@ -222,12 +222,13 @@ final class FullDiskTest {
   private CompletableFuture<?> putBatch(Database database) {
     List<Integer> keys = IntStream.range(rows, rows + BATCH).boxed().toList();
     return database
+        .async()
         .run(tx -> keys.forEach(key -> tx.put(DOCUMENTS, key, new byte[DOCUMENT_BYTES])))
         .thenRun(() -> rows += BATCH);
   }
 
   private static CompletableFuture<?> remove(Database database, List<Integer> keys) {
-    return database.run(tx -> keys.forEach(key -> tx.remove(DOCUMENTS, key)));
+    return database.async().run(tx -> keys.forEach(key -> tx.remove(DOCUMENTS, key)));
   }
 
   /** Waits for a call, which may fail only for lack of space. */

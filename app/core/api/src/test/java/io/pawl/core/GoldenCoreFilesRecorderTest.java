@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
-import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.kek.KekLocation;
@@ -29,7 +28,7 @@ final class GoldenCoreFilesRecorderTest {
     try (Node node = golden.nodeIn(data).start()) {
       GoldenCoreFiles.writeRows(node.database());
       for (DataKey.Purpose purpose : DataKey.Purpose.values()) {
-        join(node.database().keys().rotate(purpose));
+        node.database().keys().rotate(purpose);
       }
       node.backUp(golden.backup());
     }
@@ -42,7 +41,7 @@ final class GoldenCoreFilesRecorderTest {
     }
 
     try (Node node = golden.nodeIn(data).start()) {
-      join(node.database().compact());
+      node.database().compact();
     }
     Files.copy(TestDirectories.largestFile(data, "snapshot\\.\\d+_\\d+"), golden.snapshot());
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
-import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.protocol.json.Json;
@@ -57,7 +56,7 @@ final class GoldenCoreFilesTest {
     GoldenCoreFiles copy = golden.copyTo(directory);
 
     try (Node node = copy.nodeIn(copy.data()).start()) {
-      join(node.database().run(GoldenCoreFiles::assertHasRows));
+      node.database().run(GoldenCoreFiles::assertHasRows);
     }
   }
 
@@ -70,7 +69,7 @@ final class GoldenCoreFilesTest {
     String id = empty.store("rocksdb").restore(golden.backup());
 
     try (Node node = empty.database(id).start()) {
-      join(node.database().run(GoldenCoreFiles::assertHasRows));
+      node.database().run(GoldenCoreFiles::assertHasRows);
     }
   }
 }

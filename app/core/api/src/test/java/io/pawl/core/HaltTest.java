@@ -140,9 +140,9 @@ final class HaltTest {
   void a_removal_from_the_cluster() {
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.startAll(node -> node == 0 ? nodes.builder(0) : nodes.builder(1).onHalt(this::onHalt));
-      Member second = join(nodes.database(0).members()).get(1);
+      Member second = nodes.database(0).members().get(1);
 
-      join(nodes.database(0).removeMember(second.id()));
+      nodes.database(0).removeMember(second.id());
 
       assertThat(join(halted).sentinel()).isEqualTo(LogError.MEMBER_REMOVED);
       assertReportsItsHalt(nodes.get(1));
@@ -192,6 +192,6 @@ final class HaltTest {
     assertThatThrownBy(() -> node.awaitReady(TIMEOUT)).isSameAs(cause);
     assertThatThrownBy(() -> node.backUp(home.resolve("backup"))).isSameAs(cause);
 
-    assertThatThrownBy(node.database().run(tx -> {})::join).cause().isSameAs(cause);
+    assertThatThrownBy(node.database().async().run(tx -> {})::join).cause().isSameAs(cause);
   }
 }

@@ -27,12 +27,12 @@ final class HangingMemberTest {
           .awaitReady(TIMEOUT);
       engine.beforeOpen = proxy::stall;
 
-      assertThatThrownBy(() -> join(nodes.database(0).keys().rekey()))
+      assertThatThrownBy(() -> join(nodes.database(0).async().keys().rekey()))
           .hasMessageContainingAll("COMPACTION_INCOMPLETE", "n1");
 
       engine.beforeOpen = () -> {};
       proxy.resume();
-      join(nodes.database(0).keys().rekey());
+      nodes.database(0).keys().rekey();
     }
   }
 }

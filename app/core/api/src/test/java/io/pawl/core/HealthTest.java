@@ -80,7 +80,7 @@ final class HealthTest {
     CompletableFuture<Void> mayRebuild = new CompletableFuture<>();
     try (Nodes nodes = new Nodes(home, 1)) {
       Node node = startWithOneRow(nodes);
-      join(node.database().compact()); // The member then rebuilds its store before it starts.
+      node.database().compact(); // The member then rebuilds its store before it starts.
       engine.beforeOpen = () -> join(mayRebuild);
       engine.beforeScrub =
           () -> {

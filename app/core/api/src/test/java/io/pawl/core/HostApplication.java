@@ -191,7 +191,8 @@ final class HostApplication {
       assertThat(JvmState.threads()).hasSizeLessThanOrEqualTo(MAX_STANDALONE_THREADS);
 
       Phaser allRunning = new Phaser(BURST_CALLS);
-      Stream.generate(() -> node.database().read(view -> allRunning.arriveAndAwaitAdvance()))
+      Stream.generate(
+              () -> node.database().async().read(view -> allRunning.arriveAndAwaitAdvance()))
           .limit(BURST_CALLS)
           .toList()
           .forEach(Deadline::join);
@@ -237,12 +238,12 @@ final class HostApplication {
       System.out.println(REMOVAL);
 
       String id =
-          join(database.members()).stream()
+          database.members().stream()
               .map(Member::id)
               .filter(it -> it.startsWith("n2"))
               .findFirst()
               .orElseThrow();
-      join(database.removeMember(id));
+      database.removeMember(id);
       awaitLogLine("MEMBER_REMOVED");
       join(Ledger.put(nodes.database(1), "key", "another value"));
 

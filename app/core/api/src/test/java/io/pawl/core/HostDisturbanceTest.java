@@ -39,13 +39,13 @@ final class HostDisturbanceTest {
     builder.wallClock(() -> Instant.now().plus(error.get()));
     try (Node node = builder.start()) {
       Keys keys = node.database().keys();
-      join(keys.rotate(DataKey.Purpose.RAFT));
-      long future = join(keys.rotate(DataKey.Purpose.STORAGE));
-      join(keys.scheduleRotation(Duration.ofDays(30)));
+      keys.rotate(DataKey.Purpose.RAFT);
+      long future = keys.rotate(DataKey.Purpose.STORAGE);
+      keys.scheduleRotation(Duration.ofDays(30));
 
       error.set(Duration.ZERO);
 
-      Deadline.await(() -> join(keys.active(DataKey.Purpose.STORAGE)) != future);
+      Deadline.await(() -> keys.active(DataKey.Purpose.STORAGE) != future);
       node.awaitReady(Duration.ZERO);
       join(Ledger.put(node.database(), "key", "value"));
     }

@@ -31,9 +31,9 @@ final class JoinOnSmallDiskTest {
       Database database = nodes.database(0);
       for (int i = 0; i < DATA_MEBIBYTES; i++) {
         int key = i;
-        join(database.run(tx -> tx.put(DOCUMENTS, key, new byte[1 << 20])));
+        database.run(tx -> tx.put(DOCUMENTS, key, new byte[1 << 20]));
       }
-      join(database.compact());
+      database.compact();
 
       Node second = nodes.start(1, nodes.builder(1).diskReserve(4 << 20));
 

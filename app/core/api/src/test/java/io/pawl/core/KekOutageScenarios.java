@@ -89,14 +89,14 @@ public abstract class KekOutageScenarios {
     lockOut(nameOf(follower));
 
     Keys keys = nodes.database(leader).keys();
-    join(keys.rotate(Purpose.STORAGE));
+    keys.rotate(Purpose.STORAGE);
 
     nodes.awaitProblem(follower, "KEK_UNAVAILABLE");
     Database lockedOut = nodes.database(follower);
     assertThat(join(Ledger.get(lockedOut, "old"))).contains(SECRET);
     put(follower, "new");
     // A snapshot is encrypted under the active storage key.
-    assertThatThrownBy(() -> join(lockedOut.compact()))
+    assertThatThrownBy(() -> join(lockedOut.async().compact()))
         .hasMessageContaining("COMPACTION_INCOMPLETE");
     put(leader, "new");
     assertRecovers(follower);
@@ -108,7 +108,7 @@ public abstract class KekOutageScenarios {
     int follower = after(leader);
     lockOut(nameOf(follower));
 
-    join(nodes.database(leader).keys().rotate(Purpose.RAFT));
+    nodes.database(leader).keys().rotate(Purpose.RAFT);
 
     nodes.awaitProblem(follower, "KEK_UNAVAILABLE");
     put(leader, "new");
@@ -135,8 +135,8 @@ public abstract class KekOutageScenarios {
     int leader = nodes.leader();
     int lagging = after(leader);
     nodes.stop(lagging);
-    join(nodes.database(leader).keys().rotate(Purpose.STORAGE));
-    assertThatThrownBy(() -> join(nodes.database(leader).compact()))
+    nodes.database(leader).keys().rotate(Purpose.STORAGE);
+    assertThatThrownBy(() -> join(nodes.database(leader).async().compact()))
         .hasMessageContaining("COMPACTION_INCOMPLETE");
     nodes.stopAll();
     start(lagging);
@@ -176,7 +176,10 @@ public abstract class KekOutageScenarios {
   }
 
   private void put(int node, String key) {
-    join(nodes.database(node).run(Deadline.TIMEOUT, tx -> tx.put(Ledger.ENTRIES, key, SECRET)));
+    nodes
+        .database(node)
+        .withTimeout(Deadline.TIMEOUT)
+        .run(tx -> tx.put(Ledger.ENTRIES, key, SECRET));
   }
 
   /** Returns the member's log and store, and anything that a repair has left next to them. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
-import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.DataKey.Purpose;
@@ -32,7 +31,7 @@ final class KekRateLimitTest {
     try (Nodes nodes = new Nodes(directory, 2)) {
       nodes.start(0).awaitReady(Deadline.TIMEOUT);
       for (int i = 0; i < ROTATIONS; i++) {
-        join(nodes.database(0).keys().rotate(Purpose.STORAGE));
+        nodes.database(0).keys().rotate(Purpose.STORAGE);
       }
 
       assertStartsUnderRateLimit(nodes, 0);

@@ -176,13 +176,13 @@ final class KekReplacementProperties {
       newKek = KekSource.generate(home.resolve("new-kek"));
       nodes.expect(nodes.builderWithoutId(0).kek(oldKek).create());
       restartAll(Keks.OLD);
-      firstKeys = join(nodes.database(0).keys().list()).stream().map(DataKey::id).toList();
+      firstKeys = nodes.database(0).keys().list().stream().map(DataKey::id).toList();
       writeOnEveryNode();
     }
 
     void perform(Action action) throws Exception {
       int node = action.node() % size;
-      Keys keys = nodes.database(node).keys();
+      AsyncKeys keys = nodes.database(node).async().keys();
       switch (action.kind()) {
         case RESTART -> restart(node, action.keks());
         case RESTART_ALL_WITH_BOTH -> restartAll(Keks.BOTH);
@@ -297,7 +297,7 @@ final class KekReplacementProperties {
     }
 
     private KekStatus status() {
-      return join(nodes.database(0).keys().kekStatus()).orElseThrow();
+      return nodes.database(0).keys().kekStatus().orElseThrow();
     }
 
     private void writeOnEveryNode() {
@@ -307,8 +307,7 @@ final class KekReplacementProperties {
     }
 
     private void assertHasEveryWrite(Database database) {
-      assertThat(
-              join(database.transact(tx -> tx.scan(Ledger.ENTRIES, KeyRange.all(), 1000))).rows())
+      assertThat(database.transact(tx -> tx.scan(Ledger.ENTRIES, KeyRange.all(), 1000)).rows())
           .hasSize(writes);
     }
   }

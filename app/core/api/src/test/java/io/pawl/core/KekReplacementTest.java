@@ -42,20 +42,20 @@ final class KekReplacementTest {
     try (Node node = builder.start()) {
       join(Ledger.put(node.database(), "earlier", EARLIER_ROW));
       node.backUp(earlier.resolve("backup"));
-      join(node.database().run(tx -> tx.remove(Ledger.ENTRIES, "earlier")));
+      node.database().run(tx -> tx.remove(Ledger.ENTRIES, "earlier"));
     }
     copyDiskTo(earlier);
 
     try (Node node = builder.kek(both).start()) {
       // A schedule might add this key, which the old KEK still wraps.
-      join(node.database().keys().rotate(STORAGE));
+      node.database().keys().rotate(STORAGE);
       interruptAfter(stepsTaken, node.database().keys());
       node.backUp(meanwhile.resolve("backup"));
     }
     copyDiskTo(meanwhile);
 
     try (Node node = builder.start()) {
-      join(node.database().keys().replaceKek());
+      node.database().keys().replaceKek();
       join(Ledger.put(node.database(), "later", LATER_ROW));
       node.backUp(later.resolve("backup"));
     }
@@ -78,12 +78,11 @@ final class KekReplacementTest {
   private static void interruptAfter(int steps, Keys keys) {
     AtomicInteger taken = new AtomicInteger();
     assertThatThrownBy(() ->
-            join(
-                keys.replaceKek(progress -> {
-                  if (taken.incrementAndGet() == steps) {
-                    throw new IllegalStateException("Interrupted.");
-                  }
-                })))
+            keys.replaceKek(progress -> {
+              if (taken.incrementAndGet() == steps) {
+                throw new IllegalStateException("Interrupted.");
+              }
+            }))
         .hasMessageContaining("Interrupted.");
   }
 

@@ -2,7 +2,6 @@
 package io.pawl.core;
 
 import static io.pawl.ports.testkit.Deadline.TIMEOUT;
-import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.replica.TestDirectories;
@@ -30,7 +29,7 @@ final class LargeSnapshotTest {
       for (int key = 0; key < BLOB_COUNT; key++) {
         putBlob(leader, key);
       }
-      join(leader.compact());
+      leader.compact();
       CountingCaller load = CountingCaller.start(leader, "load");
       NodeBuilder joiner = nodes.builder(1).advertise(raftPort.address(), nodes.http(1));
       long third = (long) BLOB_COUNT * BLOB_BYTES / 3;
@@ -64,11 +63,11 @@ final class LargeSnapshotTest {
   }
 
   private static void putBlob(Database database, int key) {
-    join(database.run(TIMEOUT, tx -> tx.put(BLOBS, key, blob(key))));
+    database.withTimeout(TIMEOUT).run(tx -> tx.put(BLOBS, key, blob(key)));
   }
 
   private static void assertHasBlob(Database database, int key) {
-    byte[] stored = join(database.read(view -> view.get(BLOBS, key))).orElseThrow();
+    byte[] stored = database.read(view -> view.get(BLOBS, key)).orElseThrow();
     assertThat(stored).isEqualTo(blob(key));
   }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
-import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.node.directory.Engines;
@@ -147,10 +146,15 @@ final class LargestTransactions {
   }
 
   /** Waits for all calls, and reports their progress to the test, which detects a hang. */
-  private void runAtOnce(String step, int calls, IntFunction<Transaction.Action> actions) {
+  private void runAtOnce(
+      String step, int calls, IntFunction<CheckedConsumer<Transaction, ?>> actions) {
     CompletableFuture.allOf(
             IntStream.range(0, calls)
-                .mapToObj(call -> node.database().run(Duration.ofHours(1), actions.apply(call)))
+                .mapToObj(call ->
+                    node.database()
+                        .withTimeout(Duration.ofHours(1))
+                        .async()
+                        .run(actions.apply(call)))
                 .map(call -> call.whenComplete((done, thrown) -> System.out.println(step)))
                 .toArray(CompletableFuture<?>[]::new))
         .join();
@@ -158,8 +162,7 @@ final class LargestTransactions {
 
   /** Counts the rows, apart from those that fill the cache. */
   private long storedRows() {
-    return join(node.database().tables()).values().stream().mapToLong(Long::longValue).sum()
-        - cachedRows;
+    return node.database().tables().values().stream().mapToLong(Long::longValue).sum() - cachedRows;
   }
 
   /** A real engine, which can hold up a backup when it first reads a page. */

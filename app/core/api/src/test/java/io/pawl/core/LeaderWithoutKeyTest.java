@@ -47,9 +47,13 @@ final class LeaderWithoutKeyTest {
           };
 
       try {
-        join(follower.keys().rotate(DataKey.Purpose.RAFT));
+        follower.keys().rotate(DataKey.Purpose.RAFT);
 
-        assertThat(follower.run(Deadline.TIMEOUT, tx -> tx.put(Ledger.ENTRIES, "key", "value")))
+        assertThat(
+                follower
+                    .withTimeout(Deadline.TIMEOUT)
+                    .async()
+                    .run(tx -> tx.put(Ledger.ENTRIES, "key", "value")))
             .as("A write under the new key")
             .succeedsWithin(Deadline.TIMEOUT);
         assertThat(nodes.leader()).isNotEqualTo(leader);

@@ -11,10 +11,10 @@ public final class Ledger {
   private Ledger() {}
 
   public static CompletableFuture<Void> put(Database database, String key, String value) {
-    return database.run(tx -> tx.put(ENTRIES, key, value));
+    return database.async().run(tx -> tx.put(ENTRIES, key, value));
   }
 
   public static CompletableFuture<Optional<String>> get(Database database, String key) {
-    return database.transact(tx -> tx.get(ENTRIES, key));
+    return database.async().transact(tx -> tx.get(ENTRIES, key));
   }
 }

@@ -42,7 +42,7 @@ final class LostCurrentFileTest {
     var _ = builder().create();
     try (Node node = builder().start()) {
       join(Ledger.put(node.database(), "in the snapshot", "value"));
-      join(node.database().compact());
+      node.database().compact();
       join(Ledger.put(node.database(), "in the log", CONTENT));
     }
     store = requireNonNull(Nodes.logIn(data).getParent()).resolveSibling("store-mvstore");

@@ -3,7 +3,6 @@ package io.pawl.core;
 
 import static io.pawl.core.TestCluster.SECRET;
 import static io.pawl.ports.testkit.Deadline.await;
-import static io.pawl.ports.testkit.Deadline.join;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -69,10 +68,9 @@ final class MembershipTest {
     }
 
     private static void append(Database database, String key) {
-      join(
-          database.run(
-              Deadline.TIMEOUT,
-              tx -> tx.put(Ledger.ENTRIES, key, tx.get(Ledger.ENTRIES, key).orElse("") + SECRET)));
+      database
+          .withTimeout(Deadline.TIMEOUT)
+          .run(tx -> tx.put(Ledger.ENTRIES, key, tx.get(Ledger.ENTRIES, key).orElse("") + SECRET));
     }
 
     /** Waits for the current write, and makes the later ones on another node. */
@@ -127,7 +125,7 @@ final class MembershipTest {
   }
 
   private static Map<String, String> entries(Database database) {
-    return join(database.transact(tx -> tx.scan(Ledger.ENTRIES, KeyRange.all()))).stream()
+    return database.transact(tx -> tx.scan(Ledger.ENTRIES, KeyRange.all())).stream()
         .collect(toMap(Row::key, Row::value));
   }
 
@@ -161,12 +159,12 @@ final class MembershipTest {
   private void killAndRemove(int i) {
     String id = cluster.node(i).memberId();
     kill(i);
-    memberOtherThan(i).run(it -> join(it.database().removeMember(id)));
+    memberOtherThan(i).run(it -> it.database().removeMember(id));
   }
 
   private void remove(int i, TestNode caller) {
     String id = cluster.node(i).memberId();
-    caller.run(it -> join(it.database().removeMember(id)));
+    caller.run(it -> it.database().removeMember(id));
   }
 
   private void removeAndAwaitHalt(int i) {
@@ -307,7 +305,7 @@ final class MembershipTest {
     cluster.start(clone);
     cluster.node(clone).awaitHalt();
     awaitMembers(0, 1, 2, fourth, fifth, sixth);
-    assertThat(join(cluster.node(0).embedded().database().members()))
+    assertThat(cluster.node(0).embedded().database().members())
         .allSatisfy(member -> assertThat(member.status().orElseThrow().problem()).isEmpty());
   }
 }

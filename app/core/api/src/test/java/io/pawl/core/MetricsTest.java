@@ -29,7 +29,7 @@ final class MetricsTest {
       assertThat(node.metrics().isLeader()).isTrue();
 
       commitTwiceWithOneConflict(node.database());
-      join(node.database().transact(tx -> tx.get(JOBS, 0)));
+      node.database().transact(tx -> tx.get(JOBS, 0));
       Deadline.await(() -> node.metrics().rows().equals(OptionalLong.of(2)));
 
       node.close();
@@ -41,14 +41,16 @@ final class MetricsTest {
     CompletableFuture<Void> hasRead = new CompletableFuture<>();
     CompletableFuture<Void> isChanged = new CompletableFuture<>();
     CompletableFuture<Void> copy =
-        database.run(tx -> {
-          String job = tx.get(JOBS, 0).orElse("");
-          hasRead.complete(null);
-          join(isChanged);
-          tx.put(JOBS, 1, job);
-        });
+        database
+            .async()
+            .run(tx -> {
+              String job = tx.get(JOBS, 0).orElse("");
+              hasRead.complete(null);
+              join(isChanged);
+              tx.put(JOBS, 1, job);
+            });
     join(hasRead);
-    join(database.run(tx -> tx.put(JOBS, 0, "")));
+    database.run(tx -> tx.put(JOBS, 0, ""));
     isChanged.complete(null);
     join(copy);
   }

@@ -30,11 +30,11 @@ final class NodeFaultsTest {
           node -> node == 0 ? nodes.builder(0) : nodes.builder(1).kek(new KekSource(() -> kek)));
       kek.beforeUnwrap = response::join;
       try {
-        join(nodes.database(0).keys().rotate(Purpose.STORAGE));
+        nodes.database(0).keys().rotate(Purpose.STORAGE);
         join(Ledger.put(nodes.database(0), "key", "value"));
 
         assertThat(join(Ledger.get(nodes.database(1), "key"))).contains("value");
-        assertThat(join(nodes.database(1).keys().list())).hasSize(3);
+        assertThat(nodes.database(1).keys().list()).hasSize(3);
       } finally {
         response.complete(null);
       }

@@ -41,17 +41,15 @@ final class NodeTest {
   void both_keys_are_retired_only_with_every_member_and_all_restart_afterwards() {
     try (Nodes nodes = clusterWithEntry(3)) {
       Keys keys = nodes.database(1).keys();
-      List<Long> old =
-          Stream.of(Purpose.RAFT, Purpose.STORAGE).map(it -> join(keys.active(it))).toList();
-      Stream.of(Purpose.values()).forEach(it -> join(keys.rotate(it)));
+      List<Long> old = Stream.of(Purpose.RAFT, Purpose.STORAGE).map(it -> keys.active(it)).toList();
+      Stream.of(Purpose.values()).forEach(it -> keys.rotate(it));
       nodes.stop(2);
-      assertThatThrownBy(() -> join(keys.retire(old.get(0))))
-          .hasMessageContaining("n2 is unreachable");
-      assertThat(join(keys.list())).hasSize(4);
+      assertThatThrownBy(() -> keys.retire(old.get(0))).hasMessageContaining("n2 is unreachable");
+      assertThat(keys.list()).hasSize(4);
 
       nodes.start(2).awaitReady(TIMEOUT);
-      old.forEach(key -> join(keys.retire(key)));
-      assertThat(join(keys.list())).hasSize(2);
+      old.forEach(key -> keys.retire(key));
+      assertThat(keys.list()).hasSize(2);
       nodes.startAll();
 
       assertHasEntry(nodes, 0, 1, 2);
@@ -84,7 +82,7 @@ final class NodeTest {
 
       nodes.start(1, nodes.builder(1).peers(nodes.http(0))).awaitReady(TIMEOUT);
 
-      assertThat(join(nodes.database(0).members())).hasSize(2);
+      assertThat(nodes.database(0).members()).hasSize(2);
     }
   }
 
@@ -93,7 +91,7 @@ final class NodeTest {
   void a_backup_starts_a_new_cluster_that_can_retire_its_keys() throws IOException {
     try (Nodes nodes = clusterWithEntry(2)) {
       Path backup = home.resolve("backup");
-      long old = join(nodes.database(0).keys().active(Purpose.STORAGE));
+      long old = nodes.database(0).keys().active(Purpose.STORAGE);
       nodes.get(1).backUp(backup);
       assertThatThrownBy(() -> nodes.get(1).backUp(backup)).hasMessageContaining("exists");
       nodes.wipe(0);
@@ -101,7 +99,7 @@ final class NodeTest {
 
       nodes.expect(nodes.builderWithoutId(0).restore(backup));
       nodes.startAll();
-      join(nodes.database(1).keys().retire(old));
+      nodes.database(1).keys().retire(old);
 
       assertHasEntry(nodes, 0, 1);
     }
@@ -159,12 +157,12 @@ final class NodeTest {
           new KekSource(() -> new InMemoryKek(2))
               .replacing(new KekSource(() -> new InMemoryKek(1)));
       Keys keys = nodes.start(0, nodes.builder(0).kek(both)).database().keys();
-      assertThatThrownBy(() -> join(keys.replaceKek()))
+      assertThatThrownBy(() -> keys.replaceKek())
           .hasMessageContaining("n1 does not have the new KEK");
 
       nodes.start(1, nodes.builder(1).kek(both)).awaitReady(TIMEOUT);
-      join(keys.replaceKek());
-      join(keys.replaceKek()); // Repeating it does no harm.
+      keys.replaceKek();
+      keys.replaceKek(); // Repeating it does no harm.
       nodes.startAll(node -> nodes.builder(node).kek(new KekSource(() -> new InMemoryKek(2))));
 
       assertHasEntry(nodes, 0, 1);
@@ -180,10 +178,10 @@ final class NodeTest {
       nodes.stop(1);
       CompletableFuture<Fault> halted = new CompletableFuture<>();
       nodes.start(1, nodes.builder(1).onHalt(halted::complete)).awaitReady(TIMEOUT);
-      assertThatThrownBy(() -> join(database.removeMember("n1-typo")))
+      assertThatThrownBy(() -> join(database.async().removeMember("n1-typo")))
           .hasMessageContaining("No member has");
 
-      join(database.removeMember(id));
+      database.removeMember(id);
 
       assertThat(join(halted).sentinel()).isEqualTo(LogError.MEMBER_REMOVED);
       assertThatThrownBy(() -> join(Ledger.get(nodes.database(1), "key")))
@@ -202,9 +200,9 @@ final class NodeTest {
       CompletableFuture<Fault> halted = new CompletableFuture<>();
       nodes.start(1, nodes.builder(1).onHalt(halted::complete)).awaitReady(TIMEOUT);
 
-      join(database.removeMember(idOf("n1", database)));
+      database.removeMember(idOf("n1", database));
 
-      Deadline.await(() -> halted.isDone() || join(database.members()).size() > 1);
+      Deadline.await(() -> halted.isDone() || database.members().size() > 1);
       assertThat(halted)
           .isCompletedWithValueMatching(it -> it.sentinel() == LogError.MEMBER_REMOVED);
     }
@@ -245,9 +243,9 @@ final class NodeTest {
 
       Deadline.await(() ->
           joiner.health().problems().toString().contains("n0 has a new address")
-              || join(moved.members()).size() > 1);
+              || moved.members().size() > 1);
 
-      assertThat(join(moved.members())).hasSize(1);
+      assertThat(moved.members()).hasSize(1);
       confirms.set(true);
       joiner.awaitReady(TIMEOUT);
     }
@@ -276,7 +274,7 @@ final class NodeTest {
   }
 
   private static String idOf(String name, Database database) {
-    return join(database.members()).stream()
+    return database.members().stream()
         .filter(it -> it.name().equals(name))
         .map(Member::id)
         .findFirst()

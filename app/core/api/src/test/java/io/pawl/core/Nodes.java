@@ -122,15 +122,15 @@ final class Nodes implements AutoCloseable {
   /** Removes a node's member through another node, as an operator does after the loss of a disk. */
   void remove(int node, int through) {
     Member member =
-        Deadline.join(database(through).members()).stream()
+        database(through).members().stream()
             .filter(it -> it.name().equals("n" + node))
             .collect(onlyElement());
-    Deadline.join(database(through).removeMember(member.id()));
+    database(through).removeMember(member.id());
   }
 
   /** Returns the sorted IDs of the members, as a node lists them. */
   List<String> memberIds(int node) {
-    return Deadline.join(database(node).members()).stream().map(Member::id).sorted().toList();
+    return database(node).members().stream().map(Member::id).sorted().toList();
   }
 
   /** Waits until a node reports a problem with some text, and returns all of its problems. */

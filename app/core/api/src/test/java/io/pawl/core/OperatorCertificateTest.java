@@ -64,7 +64,7 @@ final class OperatorCertificateTest {
 
   @BeforeEach
   void cancelSchedule() {
-    nodes.database(0).keys().scheduleRotation(Duration.ZERO).join();
+    nodes.database(0).keys().scheduleRotation(Duration.ZERO);
   }
 
   /** The positive control. */
@@ -106,7 +106,7 @@ final class OperatorCertificateTest {
   }
 
   private static Duration rotationPeriod() {
-    return nodes.database(0).keys().rotationPeriod().join();
+    return nodes.database(0).keys().rotationPeriod();
   }
 
   @Test

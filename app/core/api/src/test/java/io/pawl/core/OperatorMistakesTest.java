@@ -226,7 +226,7 @@ final class OperatorMistakesTest {
     List<Path> later = finishedBackups().stream().filter(it -> !earlier.contains(it)).toList();
 
     try (Node clone = standalone("staging").database(id).backups(backups(), INTERVAL, 1).start()) {
-      assertThat(join(clone.database().keys().active(Purpose.STORAGE))).isEqualTo(key);
+      assertThat(clone.database().keys().active(Purpose.STORAGE)).isEqualTo(key);
       // Without the earlier ones, this many means that the clone has pruned several times.
       Set<Path> seen = new HashSet<>(later);
       Deadline.await(() -> {
@@ -243,7 +243,7 @@ final class OperatorMistakesTest {
   private long runUntilBackups(String directory, int count) {
     try (Node node = standalone(directory).backups(backups(), INTERVAL, 100).start()) {
       Deadline.await(() -> finishedBackups().size() >= count);
-      return join(node.database().keys().active(Purpose.STORAGE));
+      return node.database().keys().active(Purpose.STORAGE);
     }
   }
 

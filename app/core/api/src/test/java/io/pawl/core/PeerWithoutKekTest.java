@@ -127,7 +127,7 @@ final class PeerWithoutKekTest {
   void even_without_tls_it_sees_no_table_name_no_key_and_no_value(@TempDir Path home)
       throws IOException {
     Table<String, String> table = Table.of("table-" + MARKER, Codec.UTF_8, Codec.UTF_8);
-    Transaction.Action write =
+    CheckedConsumer<Transaction, RuntimeException> write =
         tx -> tx.put(table, "key-" + MARKER, tx.get(table, "key-" + MARKER).orElse("") + MARKER);
     List<SlowProxy> raftPorts = new ArrayList<>();
     List<SlowProxy> httpPorts = new ArrayList<>();
@@ -144,10 +144,10 @@ final class PeerWithoutKekTest {
             nodes.builder(node).advertise(raftPorts.get(node).address(), peers[node]).peers(peers);
         nodes.start(node, tapped).awaitReady(Deadline.TIMEOUT);
         // The next node must fetch the row in a snapshot.
-        join(nodes.database(node).run(write));
-        join(nodes.database(node).compact());
+        nodes.database(node).run(write);
+        nodes.database(node).compact();
       }
-      Background.forEach(List.of(0, 1, 2), node -> join(nodes.database(node).run(write)));
+      Background.forEach(List.of(0, 1, 2), node -> nodes.database(node).run(write));
       Proposal last = lastCommitOf(nodes, nodes.leader());
 
       assertThat(wiretaps)

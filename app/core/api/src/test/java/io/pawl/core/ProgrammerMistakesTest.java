@@ -65,6 +65,7 @@ final class ProgrammerMistakesTest {
         length ->
             nodes
                 .database(0)
+                .async()
                 .run(tx -> {
                   checkArgument(length >= minLength.get(), "The number is too short.");
                   tx.put(CARDS, length, "4".repeat(length));
@@ -81,16 +82,16 @@ final class ProgrammerMistakesTest {
   @Test
   void a_changed_codec_fails_only_the_reads_that_it_cannot_decode() {
     Table<Integer, Long> changed = Table.of(CARDS.name(), Codec.INTEGER, Codec.LONG);
-    join(nodes.database(0).run(tx -> tx.put(CARDS, 1, NUMBER)));
-    join(nodes.database(1).run(tx -> tx.put(changed, 2, 42L)));
+    nodes.database(0).run(tx -> tx.put(CARDS, 1, NUMBER));
+    nodes.database(1).run(tx -> tx.put(changed, 2, 42L));
 
     rebuildStores();
 
     Database database = nodes.database(0);
-    assertThatThrownBy(() -> join(database.transact(tx -> tx.get(changed, 1))))
+    assertThatThrownBy(() -> join(database.async().transact(tx -> tx.get(changed, 1))))
         .hasMessageContaining("CODEC_FAILED")
         .hasMessageNotContaining(NUMBER);
-    join(database.run(tx -> tx.put(changed, 1, Long.valueOf(tx.get(CARDS, 1).orElseThrow()))));
+    database.run(tx -> tx.put(changed, 1, Long.valueOf(tx.get(CARDS, 1).orElseThrow())));
     assertThat(rowsOf(changed)).extracting(Row::value).containsExactly(Long.valueOf(NUMBER), 42L);
   }
 
@@ -103,6 +104,7 @@ final class ProgrammerMistakesTest {
         caller ->
             nodes
                 .database(caller % 2)
+                .async()
                 .run(tx -> {
                   tx.put(CARDS, caller, "claimed");
                   if (tx.get(CARDS, -1).isPresent()) {
@@ -127,10 +129,11 @@ final class ProgrammerMistakesTest {
   @Test
   void an_index_leaves_nothing_readable_in_any_file() throws IOException {
     Table<String, String> index = Table.of("holder-by-number", Codec.UTF_8, Codec.UTF_8);
-    Transaction.Action add = tx -> tx.put(index, NUMBER, "Erin Example");
-    join(nodes.database(0).run(add));
+    CheckedConsumer<Transaction, RuntimeException> add =
+        tx -> tx.put(index, NUMBER, "Erin Example");
+    nodes.database(0).run(add);
     replaceKey(Purpose.RAFT); // Every member writes a snapshot, and purges its log.
-    join(nodes.database(1).run(add));
+    nodes.database(1).run(add);
     assertThat(rowsOf(index)).hasSize(1);
     nodes.get(0).backUp(home.resolve("backup"));
     nodes.stopAll();
@@ -150,15 +153,17 @@ final class ProgrammerMistakesTest {
         id ->
             nodes
                 .database(id % 2)
+                .async()
                 .run(tx ->
                     tx.get(merchants, "shop").ifPresent(merchant -> tx.put(CARDS, id, NUMBER)));
-    join(nodes.database(0).run(tx -> tx.put(merchants, "shop", "open")));
+    nodes.database(0).run(tx -> tx.put(merchants, "shop", "open"));
     CompletableFuture<Void> scanned = new CompletableFuture<>();
     CompletableFuture<Void> inserted = scanned.thenComposeAsync(done -> addCard.apply(0));
 
     CompletableFuture<Void> deletion =
         nodes
             .database(1)
+            .async()
             .run(tx -> {
               tx.remove(merchants, "shop");
               tx.scan(CARDS, KeyRange.all()).forEach(card -> tx.remove(CARDS, card.key()));
@@ -178,7 +183,7 @@ final class ProgrammerMistakesTest {
     assertThat(Transaction.class.getMethods())
         .extracting(Method::toGenericString)
         .noneMatch(signature -> signature.contains("io.pawl.domain"));
-    join(nodes.database(0).run(tx -> tx.put(CARDS, 1, NUMBER)));
+    nodes.database(0).run(tx -> tx.put(CARDS, 1, NUMBER));
     assertThat(rowsOf(Table.of(CARDS.name(), Codec.BYTES, Codec.BYTES)).get(0).value())
         .asString(UTF_8)
         .isEqualTo(NUMBER);
@@ -209,25 +214,28 @@ final class ProgrammerMistakesTest {
     try {
       CompletableFuture<Void> callbacksAdded = new CompletableFuture<>();
       for (int i = 0; i < BLOCKED_CALLS; i++) {
-        var _ = database.run(TIMEOUT, tx -> join(callbacksAdded)).thenRun(block);
+        var _ =
+            database.withTimeout(TIMEOUT).async().run(tx -> join(callbacksAdded)).thenRun(block);
         var _ =
             database
-                .run(
-                    Duration.ofDays(1),
-                    tx -> {
-                      var _ = tx.scan(CARDS, KeyRange.all());
-                      block.run();
-                    })
+                .withTimeout(Duration.ofDays(1))
+                .async()
+                .run(tx -> {
+                  var _ = tx.scan(CARDS, KeyRange.all());
+                  block.run();
+                })
                 .whenComplete((done, aborted) -> block.run());
       }
       callbacksAdded.complete(null);
       Deadline.await(() -> blocked.get() == 2 * BLOCKED_CALLS);
 
-      join(database.run(tx -> tx.put(CARDS, 1, NUMBER)));
-      join(database.keys().rotate(Purpose.STORAGE));
-      join(database.compact());
+      database.run(tx -> tx.put(CARDS, 1, NUMBER));
+      database.keys().rotate(Purpose.STORAGE);
+      database.compact();
       assertThat(rowsOf(CARDS)).hasSize(1);
-      assertThatThrownBy(() -> join(database.run(Duration.ofMillis(100), tx -> testEnded.join())))
+      assertThatThrownBy(() ->
+              join(
+                  database.withTimeout(Duration.ofMillis(100)).async().run(tx -> testEnded.join())))
           .hasMessageContaining("TRANSACTION_TIMED_OUT");
 
       nodes.stop(0);
@@ -246,9 +254,10 @@ final class ProgrammerMistakesTest {
     CompletableFuture<Void> hasRead = new CompletableFuture<>();
     CompletableFuture<Void> mayReturn = new CompletableFuture<>();
     CompletableFuture<Long> cardsSeen =
-        database.read(
-            TIMEOUT,
-            view -> {
+        database
+            .withTimeout(TIMEOUT)
+            .async()
+            .read(view -> {
               var _ = view.get(CARDS, 1);
               hasRead.complete(null);
               join(mayReturn);
@@ -258,9 +267,9 @@ final class ProgrammerMistakesTest {
     StoreIdentity old =
         StoreIdentity.now(nodes.data(0).resolve(nodes.memberIds(0).get(0) + "/store-mvstore"));
 
-    CompletableFuture<?> rekey = database.keys().rekey();
+    CompletableFuture<?> rekey = database.async().keys().rekey();
     Deadline.await(() -> !old.isCurrent());
-    join(database.run(tx -> tx.put(CARDS, 1, NUMBER)));
+    database.run(tx -> tx.put(CARDS, 1, NUMBER));
 
     assertThat(rekey).isNotDone();
     mayReturn.complete(null);
@@ -272,13 +281,14 @@ final class ProgrammerMistakesTest {
   @Test
   void functions_that_never_stop_reading_do_not_starve_the_applier() {
     Database database = nodes.database(0);
-    join(database.run(tx -> tx.put(CARDS, 0, NUMBER)));
+    database.run(tx -> tx.put(CARDS, 0, NUMBER));
     AtomicInteger reading = new AtomicInteger();
     for (int i = 0; i < BLOCKED_CALLS; i++) {
       var _ =
-          database.run(
-              Duration.ofDays(1),
-              tx -> {
+          database
+              .withTimeout(Duration.ofDays(1))
+              .async()
+              .run(tx -> {
                 reading.incrementAndGet();
                 while (tx.get(CARDS, 0).isPresent()) {
                   Thread.onSpinWait();
@@ -287,7 +297,7 @@ final class ProgrammerMistakesTest {
     }
     Deadline.await(() -> reading.get() >= BLOCKED_CALLS);
 
-    IntStream.rangeClosed(1, 10).forEach(id -> join(database.run(tx -> tx.put(CARDS, id, NUMBER))));
+    IntStream.rangeClosed(1, 10).forEach(id -> database.run(tx -> tx.put(CARDS, id, NUMBER)));
 
     assertThat(rowsOf(CARDS)).hasSize(11);
   }
@@ -299,16 +309,17 @@ final class ProgrammerMistakesTest {
 
   private void replaceKey(Purpose purpose) {
     Keys keys = nodes.database(0).keys();
-    long old = join(keys.active(purpose));
-    join(keys.rotate(purpose));
-    join(keys.retire(old));
+    long old = keys.active(purpose);
+    keys.rotate(purpose);
+    keys.retire(old);
   }
 
   /** Reads a table, on which both members must agree. */
   private <K, V> List<Row<K, V>> rowsOf(Table<K, V> table) {
-    Transaction.Function<List<Row<K, V>>> scan = tx -> tx.scan(table, KeyRange.all());
-    List<Row<K, V>> rows = join(nodes.database(0).transact(scan));
-    assertThat(join(nodes.database(1).transact(scan))).usingRecursiveComparison().isEqualTo(rows);
+    CheckedFunction<Transaction, List<Row<K, V>>, RuntimeException> scan =
+        tx -> tx.scan(table, KeyRange.all());
+    List<Row<K, V>> rows = nodes.database(0).transact(scan);
+    assertThat(nodes.database(1).transact(scan)).usingRecursiveComparison().isEqualTo(rows);
     return rows;
   }
 }

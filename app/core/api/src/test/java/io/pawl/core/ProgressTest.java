@@ -55,9 +55,8 @@ final class ProgressTest {
     Table<Integer, Long> balances = Table.of("balance", Codec.INTEGER, Codec.LONG);
     nodes
         .database(0)
-        .blocking()
         .run(tx -> IntStream.range(0, ACCOUNTS).forEach(id -> tx.put(balances, id, 1L)));
-    View.Query<List<Long>> totals =
+    CheckedFunction<View, List<Long>, RuntimeException> totals =
         view ->
             List.of(
                 total(view, balances, KeyRange.all()),
@@ -71,12 +70,12 @@ final class ProgressTest {
                   .mapToObj(n ->
                       nodes
                           .database(n % 2)
-                          .run(
-                              Deadline.TIMEOUT,
-                              tx -> moveAll(tx, balances, n % ACCOUNTS, n * 7 % ACCOUNTS)))
+                          .withTimeout(Deadline.TIMEOUT)
+                          .async()
+                          .run(tx -> moveAll(tx, balances, n % ACCOUNTS, n * 7 % ACCOUNTS)))
                   .toArray(CompletableFuture<?>[]::new));
       for (int n = 0; !transfers.isDone(); n++) {
-        seen.add(join(nodes.database(n % 2).read(totals)));
+        seen.add(nodes.database(n % 2).read(totals));
       }
       join(transfers);
       assertThat(watch.failure()).isEmpty();
@@ -102,7 +101,8 @@ final class ProgressTest {
   @Test
   void blocked_listeners_hold_up_neither_calls_nor_other_watches() {
     Database database = nodes.database(1);
-    View.Query<Optional<String>> setting = view -> view.get(ENTRIES, "setting");
+    CheckedFunction<View, Optional<String>, RuntimeException> setting =
+        view -> view.get(ENTRIES, "setting");
     CompletableFuture<Void> testEnded = new CompletableFuture<>();
     AtomicInteger blocked = new AtomicInteger();
     AtomicReference<Optional<String>> latest = new AtomicReference<>(Optional.empty());
@@ -118,7 +118,7 @@ final class ProgressTest {
       Deadline.await(() -> blocked.get() == watches.size());
       join(Ledger.put(nodes.database(0), "setting", "new"));
       Deadline.await(() -> Optional.of("new").equals(latest.get()));
-      assertThat(join(database.read(setting))).contains("new");
+      assertThat(database.read(setting)).contains("new");
       assertThat(other.failure()).isEmpty();
     } finally {
       watches.forEach(Watch::close);
@@ -128,7 +128,7 @@ final class ProgressTest {
 
   @Test
   void a_blocking_call_throws_its_functions_exception_with_the_callers_stack() {
-    BlockingDatabase database = nodes.database(1).blocking();
+    Database database = nodes.database(1);
 
     IOException thrown =
         catchThrowableOfType(
@@ -148,7 +148,7 @@ final class ProgressTest {
 
   @Test
   void a_blocking_call_that_times_out_throws_a_fault_with_the_callers_stack() {
-    BlockingDatabase database = nodes.database(1).blocking(Duration.ZERO);
+    Database database = nodes.database(1).withTimeout(Duration.ZERO);
 
     Fault fault = catchThrowableOfType(Fault.class, () -> database.run(tx -> {}));
 
@@ -168,7 +168,6 @@ final class ProgressTest {
     Thread used =
         nodes
             .database(node)
-            .blocking()
             .transact(tx -> {
               tx.put(ENTRIES, "interrupted", tx.scan(ENTRIES, KeyRange.all()).size() + " rows");
               return Thread.currentThread();

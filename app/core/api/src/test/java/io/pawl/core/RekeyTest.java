@@ -27,15 +27,15 @@ final class RekeyTest {
       join(Ledger.put(node.database(), "kept", "still here"));
       join(Ledger.put(node.database(), CARD, OWNER));
       // Puts the row in a snapshot and in the engine's files, and its key in the log.
-      join(node.database().compact());
-      join(node.database().run(tx -> tx.remove(Ledger.ENTRIES, CARD)));
+      node.database().compact();
+      node.database().run(tx -> tx.remove(Ledger.ENTRIES, CARD));
     }
     Thief before = new Thief(kek).steal(data);
     assertThat(List.of(CARD, OWNER)).allMatch(before::hasRead);
     assertThat(before.dataKeys()).hasSize(2);
 
     try (Node node = builder.start()) {
-      join(node.database().keys().rekey());
+      node.database().keys().rekey();
     }
 
     Thief after = new Thief(kek).steal(data);

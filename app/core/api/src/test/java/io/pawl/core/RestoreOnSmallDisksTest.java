@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
-import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.replica.SmallDisk;
@@ -52,7 +51,7 @@ final class RestoreOnSmallDisksTest {
               assertThat(message).contains("No space left on device", "repeat the restore"));
       disk.grow(64);
       nodes.startAll(node -> nodes.builder(node).store(engine));
-      assertThat(join(nodes.database(0).tables())).containsEntry(DOCUMENTS.name(), (long) ROWS);
+      assertThat(nodes.database(0).tables()).containsEntry(DOCUMENTS.name(), (long) ROWS);
     }
   }
 
@@ -60,12 +59,11 @@ final class RestoreOnSmallDisksTest {
     Path backup = home.resolve("backup");
     try (Nodes nodes = new Nodes(original, 1)) {
       nodes.startAll();
-      join(
-          nodes
-              .database(0)
-              .run(tx ->
-                  IntStream.range(0, ROWS)
-                      .forEach(id -> tx.put(DOCUMENTS, id, new byte[DOCUMENT_BYTES]))));
+      nodes
+          .database(0)
+          .run(tx ->
+              IntStream.range(0, ROWS)
+                  .forEach(id -> tx.put(DOCUMENTS, id, new byte[DOCUMENT_BYTES])));
       nodes.get(0).backUp(backup);
     }
     return backup;

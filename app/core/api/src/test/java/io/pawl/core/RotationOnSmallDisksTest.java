@@ -4,6 +4,7 @@ package io.pawl.core;
 import static io.pawl.ports.testkit.Deadline.join;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.collect.Lists;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -65,8 +66,13 @@ final class RotationOnSmallDisksTest {
 
       CompletableFuture<?> call =
           switch (operation) {
-            case ROTATION -> database.keys().rotate(DataKey.Purpose.STORAGE);
-            case REKEY -> database.keys().rekey().thenCompose(first -> database.keys().rekey());
+            case ROTATION -> database.async().keys().rotate(DataKey.Purpose.STORAGE);
+            case REKEY ->
+                database
+                    .async()
+                    .keys()
+                    .rekey()
+                    .thenCompose(first -> database.async().keys().rekey());
           };
       List<BooleanSupplier> stages = List.of(call::isDone, original::hasBeenReplaced);
       for (BooleanSupplier isDone : stages) {
@@ -81,7 +87,7 @@ final class RotationOnSmallDisksTest {
       }
 
       join(call);
-      assertThat(join(nodes.database(last).tables()))
+      assertThat(nodes.database(last).tables())
           .containsEntry(DOCUMENTS.name(), (long) TRANSACTIONS * DOCUMENTS_PER_TRANSACTION);
     }
   }
@@ -104,12 +110,12 @@ final class RotationOnSmallDisksTest {
       Database database = nodes.database(0);
       int logMebibytes = 8;
       for (int i = 0; i < logMebibytes; i++) {
-        join(database.run(tx -> tx.put(DOCUMENTS, 0, new byte[1 << 20])));
+        database.run(tx -> tx.put(DOCUMENTS, 0, new byte[1 << 20]));
       }
       disk.fillLeaving(3 * logMebibytes);
       StoreIdentity original = StoreIdentity.now(storeOf(nodes, 0, "mvstore"));
 
-      join(database.keys().rotate(DataKey.Purpose.STORAGE));
+      database.keys().rotate(DataKey.Purpose.STORAGE);
 
       writeUntil(database, original::hasBeenReplaced);
     }
@@ -127,16 +133,16 @@ final class RotationOnSmallDisksTest {
       nodes.startAll(node -> nodes.builder(node).diskReserve(RESERVE));
       load(nodes.database(0));
       Keys keys = nodes.database(0).keys();
-      long old = join(keys.active(DataKey.Purpose.STORAGE));
+      long old = keys.active(DataKey.Purpose.STORAGE);
       disk.fillLeaving(8);
-      join(keys.rotate(DataKey.Purpose.STORAGE));
+      keys.rotate(DataKey.Purpose.STORAGE);
 
-      Throwable failure = join(keys.retire(old).handle((retired, thrown) -> thrown));
+      Throwable failure = catchThrowable(() -> keys.retire(old));
       nodes.stop(0);
       nodes.startAll(node -> nodes.builder(node).diskReserve(RESERVE));
 
       assertThat(failure).hasMessageContaining("DISK_SPACE_LOW");
-      assertThat(join(nodes.database(0).keys().list())).extracting(DataKey::id).contains(old);
+      assertThat(nodes.database(0).keys().list()).extracting(DataKey::id).contains(old);
     }
   }
 
@@ -158,12 +164,11 @@ final class RotationOnSmallDisksTest {
   private static void load(Database database) {
     for (int i = 0; i < TRANSACTIONS; i++) {
       int first = i * DOCUMENTS_PER_TRANSACTION;
-      join(
-          database.run(tx ->
-              IntStream.range(first, first + DOCUMENTS_PER_TRANSACTION)
-                  .forEach(id -> tx.put(DOCUMENTS, id, new byte[DOCUMENT_BYTES]))));
+      database.run(tx ->
+          IntStream.range(first, first + DOCUMENTS_PER_TRANSACTION)
+              .forEach(id -> tx.put(DOCUMENTS, id, new byte[DOCUMENT_BYTES])));
     }
-    join(database.compact());
+    database.compact();
   }
 
   /** Writes slowly enough that these writes alone do not fill the disk. */

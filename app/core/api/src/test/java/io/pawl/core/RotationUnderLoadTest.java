@@ -78,9 +78,8 @@ final class RotationUnderLoadTest {
       }
       writers.forEach(writer -> join(writer.loop));
 
-      assertThat(join(members.get(0).keys().list())).hasSize(2 + 2 * ROTATIONS);
-      List<Row<Long, String>> left =
-          join(members.get(0).read(view -> view.scan(INBOX, KeyRange.all())));
+      assertThat(members.get(0).keys().list()).hasSize(2 + 2 * ROTATIONS);
+      List<Row<Long, String>> left = members.get(0).read(view -> view.scan(INBOX, KeyRange.all()));
       assertThat(left).as("The messages that appeared again").isEmpty();
     }
   }
@@ -100,15 +99,14 @@ final class RotationUnderLoadTest {
   private static void increment(Database database, int row, long expected) {
     AtomicInteger runs = new AtomicInteger();
     long count =
-        join(
-            database.transact(
-                Deadline.TIMEOUT,
-                tx -> {
-                  runs.incrementAndGet();
-                  long next = tx.get(COUNTS, row).orElse(0L) + 1;
-                  tx.put(COUNTS, row, next);
-                  return next;
-                }));
+        database
+            .withTimeout(Deadline.TIMEOUT)
+            .transact(tx -> {
+              runs.incrementAndGet();
+              long next = tx.get(COUNTS, row).orElse(0L) + 1;
+              tx.put(COUNTS, row, next);
+              return next;
+            });
 
     assertThat(count).as("The effects of the increments").isEqualTo(expected);
     assertThat(runs).as("The runs of an increment").hasValue(1);
@@ -123,9 +121,10 @@ final class RotationUnderLoadTest {
     long id = messageIds.incrementAndGet();
     AtomicInteger runs = new AtomicInteger();
     CompletableFuture<Void> sent =
-        sender.run(
-            Deadline.TIMEOUT,
-            tx -> {
+        sender
+            .withTimeout(Deadline.TIMEOUT)
+            .async()
+            .run(tx -> {
               runs.incrementAndGet();
               tx.put(INBOX, id, TestCluster.SECRET);
             });
@@ -133,7 +132,8 @@ final class RotationUnderLoadTest {
     boolean wasAcknowledged;
     do {
       wasAcknowledged = sent.isDone();
-      arrivals += join(receiver.transact(Deadline.TIMEOUT, tx -> tx.remove(INBOX, id))) ? 1 : 0;
+      arrivals +=
+          receiver.withTimeout(Deadline.TIMEOUT).transact(tx -> tx.remove(INBOX, id)) ? 1 : 0;
     } while (!wasAcknowledged);
     join(sent);
 

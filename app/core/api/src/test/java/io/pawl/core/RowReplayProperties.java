@@ -7,7 +7,6 @@ import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
-import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +36,7 @@ final class RowReplayProperties {
       node.start();
       node.put("changed", "new");
       node.put("added", "new");
-      Deadline.join(node.embedded().database().run(tx -> tx.remove(Ledger.ENTRIES, "removed")));
+      node.embedded().database().run(tx -> tx.remove(Ledger.ENTRIES, "removed"));
       node.stop();
       tamper(node, earlier, random);
 

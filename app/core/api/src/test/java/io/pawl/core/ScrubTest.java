@@ -9,7 +9,6 @@ import io.pawl.core.internal.node.repair.Scrubber;
 import io.pawl.core.internal.node.settings.NodeSettings.Limits;
 import io.pawl.core.internal.replica.FileDamage;
 import io.pawl.core.internal.replica.TestDirectories;
-import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,7 +124,7 @@ final class ScrubTest {
     for (int i = 0; i < 300; i++) {
       node.put("v" + i % 7, "x".repeat(i * 10));
       if (i % 30 == 0) {
-        Deadline.join(node.embedded().database().compact());
+        node.embedded().database().compact();
       }
     }
 

@@ -32,13 +32,12 @@ final class StackOverflowTest {
       join(Ledger.put(database, "key", "old"));
 
       for (int i = 0; i < 2; i++) {
-        join(
-            database.run(
-                Deadline.TIMEOUT,
-                tx -> {
-                  atEndOfStack(() -> tx.get(ENTRIES, Integer.toString(keys.incrementAndGet())));
-                  atEndOfStack(() -> tx.scan(ENTRIES, KeyRange.all()));
-                }));
+        database
+            .withTimeout(Deadline.TIMEOUT)
+            .run(tx -> {
+              atEndOfStack(() -> tx.get(ENTRIES, Integer.toString(keys.incrementAndGet())));
+              atEndOfStack(() -> tx.scan(ENTRIES, KeyRange.all()));
+            });
         join(Ledger.put(database, "key", "new"));
       }
 
@@ -55,12 +54,11 @@ final class StackOverflowTest {
       join(Ledger.put(database, "b", "is scanned at the end of the stack"));
 
       long rows =
-          join(
-              database.transact(tx -> {
-                AtomicReference<String> prefix = new AtomicReference<>("a");
-                atEndOfStack(() -> tx.scan(ENTRIES, KeyRange.prefix(prefix.getAndSet("b"))));
-                return tx.count(ENTRIES, KeyRange.all());
-              }));
+          database.transact(tx -> {
+            AtomicReference<String> prefix = new AtomicReference<>("a");
+            atEndOfStack(() -> tx.scan(ENTRIES, KeyRange.prefix(prefix.getAndSet("b"))));
+            return tx.count(ENTRIES, KeyRange.all());
+          });
 
       assertThat(rows).isEqualTo(2);
     }
@@ -74,7 +72,7 @@ final class StackOverflowTest {
 
       for (int i = 0; i < 2; i++) {
         atEndOfStack(() -> readOrOverflow(database));
-        atEndOfStack(() -> database.blocking().readStale(view -> view.get(ENTRIES, "key")));
+        atEndOfStack(() -> database.readStale(view -> view.get(ENTRIES, "key")));
         assertThat(join(Ledger.get(database, "key"))).isEmpty();
       }
     }

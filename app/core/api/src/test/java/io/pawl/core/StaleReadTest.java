@@ -40,6 +40,6 @@ final class StaleReadTest {
   }
 
   private static Optional<String> readStale(Nodes nodes, Duration timeout) {
-    return nodes.database(1).blocking(timeout).readStale(view -> view.get(ENTRIES, "setting"));
+    return nodes.database(1).withTimeout(timeout).readStale(view -> view.get(ENTRIES, "setting"));
   }
 }

@@ -43,11 +43,11 @@ final class StandaloneNodeTest {
 
     try (Node node = standalone("data").kek(kek(2).replacing(kek(1))).start()) {
       Keys keys = node.database().keys();
-      long old = join(keys.active(Purpose.RAFT));
-      join(keys.rotate(Purpose.RAFT));
-      join(keys.retire(old));
-      join(keys.replaceKek());
-      join(node.database().compact());
+      long old = keys.active(Purpose.RAFT);
+      keys.rotate(Purpose.RAFT);
+      keys.retire(old);
+      keys.replaceKek();
+      node.database().compact();
     }
 
     assertThatThrownBy(standalone("data")::start).hasMessageStartingWith("KEK_MISMATCH");
@@ -65,8 +65,8 @@ final class StandaloneNodeTest {
         Node copy = standalone("copy").start()) {
       assertHasEntry(copy);
       assertThat(Node.databaseIdOf(home.resolve("copy"))).get().isNotEqualTo(id);
-      assertThat(join(copy.database().keys().active(Purpose.STORAGE)))
-          .isNotEqualTo(join(original.database().keys().active(Purpose.STORAGE)));
+      assertThat(copy.database().keys().active(Purpose.STORAGE))
+          .isNotEqualTo(original.database().keys().active(Purpose.STORAGE));
     }
   }
 
@@ -142,7 +142,7 @@ final class StandaloneNodeTest {
     try (Nodes nodes = new Nodes(home, 3)) {
       nodes.expect(createWithEntry(standalone("n1")));
       nodes.startAll();
-      Deadline.await(() -> join(nodes.database(0).members()).size() == 3);
+      Deadline.await(() -> nodes.database(0).members().size() == 3);
       assertHasEntry(nodes.get(2));
 
       nodes.stop(1);

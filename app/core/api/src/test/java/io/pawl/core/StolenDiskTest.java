@@ -11,7 +11,6 @@ import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
-import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +42,7 @@ final class StolenDiskTest {
   void the_files_contain_no_table_name_no_key_and_no_row(String engine) throws IOException {
     try (TestCluster single = new TestCluster(directory, engine)) {
       TestNode node = single.node(0);
-      Deadline.join(node.embedded().database().run(tx -> tx.put(TABLE, "key-" + MARKER, SECRET)));
+      node.embedded().database().run(tx -> tx.put(TABLE, "key-" + MARKER, SECRET));
       node.takeSnapshot();
       ClusterId cluster = node.embedded().cluster();
       node.stop();

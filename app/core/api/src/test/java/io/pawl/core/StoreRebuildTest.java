@@ -95,7 +95,7 @@ final class StoreRebuildTest {
       node.put("v" + i, CONTENT);
     }
     node.takeSnapshot();
-    node.run(it -> Deadline.join(it.database().keys().rotate(DataKey.Purpose.RAFT)));
+    node.run(it -> it.database().keys().rotate(DataKey.Purpose.RAFT));
     node.put("last", CONTENT);
   }
 

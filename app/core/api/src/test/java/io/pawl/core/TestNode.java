@@ -145,22 +145,26 @@ final class TestNode {
   }
 
   void put(String key, String value) {
-    run(it -> join(it.database().run(Deadline.TIMEOUT, tx -> tx.put(Ledger.ENTRIES, key, value))));
+    run(it ->
+        it.database().withTimeout(Deadline.TIMEOUT).run(tx -> tx.put(Ledger.ENTRIES, key, value)));
   }
 
   /** Returns the value of a key that must exist. */
   String get(String key) {
     return query(it ->
-        join(it.database().transact(Deadline.TIMEOUT, tx -> tx.get(Ledger.ENTRIES, key)))
+        it.database()
+            .withTimeout(Deadline.TIMEOUT)
+            .transact(tx -> tx.get(Ledger.ENTRIES, key))
             .orElseThrow(() -> new AssertionError("No entry has the key " + key)));
   }
 
   /** Returns the keys of all entries, in order. */
   List<String> keys() {
     return query(it ->
-        join(
-                it.database()
-                    .read(Deadline.TIMEOUT, view -> view.scan(Ledger.ENTRIES, KeyRange.all())))
+        it
+            .database()
+            .withTimeout(Deadline.TIMEOUT)
+            .read(view -> view.scan(Ledger.ENTRIES, KeyRange.all()))
             .stream()
             .map(Row::key)
             .toList());
@@ -169,7 +173,7 @@ final class TestNode {
   /** Rotates the key for a purpose, and returns the ID of the new key. */
   @CanIgnoreReturnValue
   long rotate(DataKey.Purpose purpose) {
-    return query(it -> join(it.database().keys().rotate(purpose)));
+    return query(it -> it.database().keys().rotate(purpose));
   }
 
   /** Takes a snapshot on this member alone, which also flushes its store to its files. */
@@ -213,7 +217,7 @@ final class TestNode {
 
   /** Returns the sorted names of the members. */
   List<String> memberNames() {
-    return query(it -> join(it.database().members()).stream().map(Member::name).sorted().toList());
+    return query(it -> it.database().members().stream().map(Member::name).sorted().toList());
   }
 
   /** Returns an empty string if the node is ready. */

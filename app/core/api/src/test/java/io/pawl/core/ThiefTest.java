@@ -45,14 +45,14 @@ final class ThiefTest {
     try (Node node = builder.start()) {
       Database database = node.database();
       for (DataKey.Purpose purpose : DataKey.Purpose.values()) {
-        join(database.keys().rotate(purpose));
+        database.keys().rotate(purpose);
       }
       join(Ledger.put(database, "0", FILLER));
       join(Ledger.put(database, CARD, OWNER));
-      keys = join(database.keys().list()).stream().map(DataKey::id).toList();
+      keys = database.keys().list().stream().map(DataKey::id).toList();
       node.backUp(disk.resolve("backup"));
       if (compacts) {
-        join(database.compact());
+        database.compact();
       }
     }
     deleteAllExcept(stolenFiles, disk);
@@ -78,7 +78,7 @@ final class ThiefTest {
       join(Ledger.put(node.database(), CARD, OWNER));
     }
     try (Node node = builder.start()) {
-      join(node.database().run(tx -> tx.remove(Ledger.ENTRIES, CARD)));
+      node.database().run(tx -> tx.remove(Ledger.ENTRIES, CARD));
     }
     deleteAllExcept(stolenFiles, data);
 

@@ -38,11 +38,11 @@ final class UnreachableApplicantTest {
 
       for (int i = 0; i < 10; i++) {
         join(Ledger.put(nodes.database(0), "key", "value " + i));
-        join(nodes.database(0).compact());
+        nodes.database(0).compact();
       }
-      join(nodes.database(0).keys().rekey());
+      nodes.database(0).keys().rekey();
 
-      assertThat(join(nodes.database(0).keys().list())).hasSize(2);
+      assertThat(nodes.database(0).keys().list()).hasSize(2);
       assertThat(nodes.get(2).health().problems())
           .isNotEmpty()
           .noneMatch(it -> it.contains("pawl database create"));
@@ -87,7 +87,7 @@ final class UnreachableApplicantTest {
       nodes.start(2, nodes.builder(2).advertise(proxy.address(), nodes.http(2)));
       proxy.awaitStall();
 
-      CompletableFuture<Void> compaction = nodes.database(0).compact();
+      CompletableFuture<Void> compaction = nodes.database(0).async().compact();
 
       assertThatThrownBy(() -> compaction.get(2, TimeUnit.SECONDS))
           .isInstanceOf(TimeoutException.class);

@@ -9,7 +9,6 @@ import static io.pawl.core.Warning.Kind.DISK_SPACE_LOW;
 import static io.pawl.core.Warning.Kind.KEK_REPLACEMENT_UNFINISHED;
 import static io.pawl.core.Warning.Kind.MEMBER_UNREACHABLE;
 import static io.pawl.core.Warning.Kind.WATCH_FAILED;
-import static io.pawl.ports.testkit.Deadline.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -89,8 +88,7 @@ final class WarningsTest {
           database.watch(view -> view.stream(blobs, KeyRange.all()).count(), streamed::set);
 
       IntStream.range(0, 9)
-          .forEach(
-              key -> join(database.run(tx -> tx.put(blobs, key, new byte[Table.MAX_VALUE_BYTES]))));
+          .forEach(key -> database.run(tx -> tx.put(blobs, key, new byte[Table.MAX_VALUE_BYTES])));
       awaitMessage(nodes.get(0), WATCH_FAILED, "TRANSACTION_TOO_LARGE");
       Deadline.await(() -> streamed.get() == 9);
 
@@ -124,7 +122,7 @@ final class WarningsTest {
       nodes.startAll(n -> builder(nodes, n).kek(next.replacing(old)));
       awaitMessage(nodes.get(0), KEK_REPLACEMENT_UNFINISHED, "still needs the old KEK");
 
-      join(nodes.database(0).keys().replaceKek());
+      nodes.database(0).keys().replaceKek();
       awaitMessage(nodes.get(0), KEK_REPLACEMENT_UNFINISHED, "with only KEK " + next.id());
 
       nodes.startAll(n -> builder(nodes, n).kek(next));

@@ -235,7 +235,7 @@ final class KillPointsTest {
     NodeBuilder builder = site.standalone();
     String id = builder.create();
     try (Node node = builder.start()) {
-      join(node.database().run(tx -> ROWS.forEach((k, v) -> tx.put(Ledger.ENTRIES, k, v))));
+      node.database().run(tx -> ROWS.forEach((k, v) -> tx.put(Ledger.ENTRIES, k, v)));
     }
     return id;
   }

@@ -44,7 +44,7 @@ enum Step {
 
   static void rekey(NodeBuilder builder) {
     try (Node node = builder.start()) {
-      Deadline.join(node.database().keys().rekey());
+      node.database().keys().rekey();
     }
   }
 
@@ -63,6 +63,6 @@ enum Step {
   }
 
   private static List<String> memberNames(Node node) {
-    return Deadline.join(node.database().members()).stream().map(Member::name).sorted().toList();
+    return node.database().members().stream().map(Member::name).sorted().toList();
   }
 }

@@ -41,6 +41,7 @@ final class ApplicationObserver implements CallObserver {
     if (!node.isRunning()) {
       return Runs.UNOBSERVED;
     }
+    world.track(outcome);
     Activity call = world.timeline().startCall(node, mode, world.caller());
     var _ = outcome.whenComplete((value, thrown) -> onEnd(call, value, thrown));
     return new Reruns(call, world.nextCallReruns());

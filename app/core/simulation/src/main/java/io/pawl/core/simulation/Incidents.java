@@ -5,8 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
+import io.pawl.core.AsyncKeys;
 import io.pawl.core.DataKey.Purpose;
-import io.pawl.core.Keys;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.simulation.Incident.Kind;
@@ -127,7 +127,7 @@ final class Incidents {
       case STORE_LOSS -> crash(node, nodes.disks().withSameEngine(node.disk()), end);
       case CLONE -> runClone(node, end);
       case REPLACEMENT -> replace(node, end);
-      case REKEY -> report(node, "rekey", node.database().keys().rekey());
+      case REKEY -> report(node, "rekey", node.database().async().keys().rekey());
       case ENGINE_SWITCH -> switchEngine(node, end);
       case LOST_ACKNOWLEDGMENT -> loseAcknowledgment(node);
     };
@@ -154,7 +154,7 @@ final class Incidents {
   }
 
   private CompletableFuture<?> rotate(SimulatedNode node, Purpose purpose, Duration pause) {
-    Keys keys = node.database().keys();
+    AsyncKeys keys = node.database().async().keys();
     return report(
         node,
         "retirement",
@@ -203,6 +203,7 @@ final class Incidents {
   private void encryptOnce(SimulatedNode node) {
     var _ =
         node.database()
+            .async()
             .keys()
             .active(Purpose.RAFT)
             .thenCompose(key -> node.replica().keys().sealers().active(Threads.DIRECT))

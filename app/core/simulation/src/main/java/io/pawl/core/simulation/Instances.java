@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.Objects.requireNonNull;
 
+import io.pawl.core.CheckedFunction;
 import io.pawl.core.Database;
 import io.pawl.domain.fault.Fault;
 import java.time.Duration;
@@ -22,7 +23,7 @@ import java.util.Optional;
  * Instances&lt;Gate&gt; gates = Instances.of(Gate::new);
  * Simulation.of(3)
  *     .hosting(gates)
- *     .runBlocking(keys, (db, key) -&gt; gates.on(db).admits(key), (cluster, attempts) -&gt; ...);
+ *     .run(keys, (db, key) -&gt; gates.on(db).admits(key), (cluster, attempts) -&gt; ...);
  * </pre>
  *
  * @param <S> the application. If it is {@link AutoCloseable}, it is closed once its node has
@@ -31,28 +32,24 @@ import java.util.Optional;
 public final class Instances<S> {
   private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
 
-  private final Factory<S> factory;
+  private final CheckedFunction<Database, S, ?> factory;
 
   /** Includes the processes that have exited, until the run ends. */
   private final Map<Database, Instance> instances = new LinkedHashMap<>();
 
-  /** Starts an application on a node. */
-  @FunctionalInterface
-  public interface Factory<S> {
-    /**
-     * May open watches and make blocking calls. It cannot wait for a watch's first result, so fill
-     * a cache with a blocking read before you watch. If an incident makes it throw a {@link Fault},
-     * even a wrapped one, it runs again a second later, as a supervisor would restart it. Any other
-     * exception fails the run.
-     */
-    S start(Database database) throws Exception;
-  }
-
-  private Instances(Factory<S> factory) {
+  private Instances(CheckedFunction<Database, S, ?> factory) {
     this.factory = factory;
   }
 
-  public static <S> Instances<S> of(Factory<S> factory) {
+  /**
+   * Returns the instances that a factory starts.
+   *
+   * @param factory may open watches and make calls. It cannot wait for a watch's first result, so
+   *     fill a cache with a read before you watch. If an incident makes it throw a {@link Fault},
+   *     even a wrapped one, it runs again a second later, as a supervisor would restart it. Any
+   *     other exception fails the run
+   */
+  public static <S> Instances<S> of(CheckedFunction<Database, S, ?> factory) {
     return new Instances<>(requireNonNull(factory));
   }
 
@@ -109,7 +106,7 @@ public final class Instances<S> {
       try {
         node.world()
             .runAs(
-                "the application", () -> application = Optional.of(factory.start(node.database())));
+                "the application", () -> application = Optional.of(factory.apply(node.database())));
       } catch (Exception e) {
         node.world().record(node, "the application's start " + Timeline.describeEnd(null, e));
         requireCausedByIncident(e);

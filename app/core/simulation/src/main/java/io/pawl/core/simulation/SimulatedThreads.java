@@ -235,7 +235,7 @@ final class SimulatedThreads {
   private void abandon(Worker worker, Thread stuck) {
     AssertionError deadlock =
         new AssertionError(
-            "The test is waiting for a future, a lock or a real timer, which stops the whole cluster. Use cluster.await or database.blocking() to wait, and hold no lock during a blocking call. Instead of waiting for a watch's first result, make a blocking read.");
+            "The test is waiting for a future, a lock or a real timer, which stops the whole cluster. Use cluster.await or a blocking call to wait, and hold no lock during a blocking call. Instead of waiting for a watch's first result, make a blocking read.");
     deadlock.setStackTrace(stuck.getStackTrace());
     fail(deadlock);
     threads.remove(worker);

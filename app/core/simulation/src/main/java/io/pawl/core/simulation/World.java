@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.simulation;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.pawl.core.simulation.Timeline.Activity;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.VirtualTime;
@@ -39,6 +41,9 @@ final class World {
    */
   @SuppressWarnings("ThreadLocalUsage") // It ends with the run's threads.
   private final ThreadLocal<Optional<Activity>> caller = ThreadLocal.withInitial(Optional::empty);
+
+  /** The caller of each transaction or read that is in progress. */
+  private final Multiset<Optional<Activity>> callersOfOpenCalls = HashMultiset.create();
 
   /** The time that has passed without any task being run. */
   private Duration skipped = Duration.ZERO;
@@ -126,6 +131,17 @@ final class World {
 
   Optional<Activity> caller() {
     return caller.get();
+  }
+
+  /** Counts a call of the current {@link #caller} as in progress, until it has an outcome. */
+  void track(CompletableFuture<?> outcome) {
+    Optional<Activity> activity = caller();
+    callersOfOpenCalls.add(activity);
+    var _ = outcome.whenComplete((value, thrown) -> callersOfOpenCalls.remove(activity));
+  }
+
+  boolean callerHasCallInProgress() {
+    return callersOfOpenCalls.contains(caller());
   }
 
   /** Code of an application, which may throw one type of checked exception. */

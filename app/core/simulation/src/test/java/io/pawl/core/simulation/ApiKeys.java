@@ -69,13 +69,14 @@ final class ApiKeys {
     return switch (bug) {
       case SEPARATE_CHECK_WITH_FUTURES ->
           database
+              .async()
               .read(view -> isNew(view, key))
-              .thenCompose(isNew -> database.transact(tx -> issueIf(isNew, tx, key)));
+              .thenCompose(isNew -> database.async().transact(tx -> issueIf(isNew, tx, key)));
       case SEPARATE_CHECK_WITH_BLOCKING_CALLS -> {
-        boolean isNew = database.blocking().read(view -> isNew(view, key));
-        yield completedFuture(database.blocking().transact(tx -> issueIf(isNew, tx, key)));
+        boolean isNew = database.read(view -> isNew(view, key));
+        yield completedFuture(database.transact(tx -> issueIf(isNew, tx, key)));
       }
-      default -> database.transact(tx -> issueIf(isNew(tx, key), tx, key));
+      default -> database.async().transact(tx -> issueIf(isNew(tx, key), tx, key));
     };
   }
 
@@ -92,32 +93,30 @@ final class ApiKeys {
 
   /** Returns false if the key has never been issued. */
   boolean revoke(String key) {
-    return database
-        .blocking()
-        .transact(tx -> {
-          if (isNew(tx, key)) {
-            return false;
-          }
-          tx.put(KEYS, key, false);
-          return true;
-        });
+    return database.transact(tx -> {
+      if (isNew(tx, key)) {
+        return false;
+      }
+      tx.put(KEYS, key, false);
+      return true;
+    });
   }
 
   boolean authorize(String key) {
     return bug == Bug.AUTHORIZATION_FROM_A_STALE_READ
-        ? database.blocking().readStale(view -> view.get(KEYS, key).orElse(false))
-        : database.blocking().read(view -> view.get(KEYS, key).orElse(false));
+        ? database.readStale(view -> view.get(KEYS, key).orElse(false))
+        : database.read(view -> view.get(KEYS, key).orElse(false));
   }
 
   /** Retries once if the outcome is unknown. Returns whether the last attempt has counted it. */
   boolean meter(int request) {
     try {
-      return database.blocking().transact(tx -> count(tx, request));
+      return database.transact(tx -> count(tx, request));
     } catch (Fault fault) {
       if (fault.sentinel() != CoreError.OUTCOME_UNKNOWN) {
         throw fault;
       }
-      return database.blocking().transact(tx -> count(tx, request));
+      return database.transact(tx -> count(tx, request));
     }
   }
 

@@ -46,7 +46,7 @@ final class ApiKeysCheck {
     Simulation.of(3)
         .hosting(services)
         .onceSettled(this::checkUsage)
-        .run(scenario, this::perform, (cluster, attempts) -> checkKeys(attempts));
+        .runAsync(scenario, this::perform, (cluster, attempts) -> checkKeys(attempts));
   }
 
   private CompletableFuture<Boolean> perform(Database database, Action action) {
@@ -60,7 +60,7 @@ final class ApiKeysCheck {
   }
 
   private void checkUsage(SimulatedCluster cluster) {
-    List<Integer> usage = cluster.call(db -> db.read(ApiKeys::usage));
+    List<Integer> usage = cluster.call(db -> db.async().read(ApiKeys::usage));
     assertThat(usage).as("Metered requests").doesNotHaveDuplicates();
     for (ApiKeys service : services.all()) {
       assertThat(service.cachedUsage()).as("Cached usage").containsExactlyElementsOf(usage);

@@ -23,15 +23,16 @@ import org.junit.jupiter.api.Test;
 /** What {@link Simulation#run} tells a test about each call. */
 final class AttemptTest {
   private final Simulation simulation =
-      Simulation.of(1).setUp(db -> Ledger.put(db, "key", "draft"));
+      Simulation.of(1).setUpAsync(db -> Ledger.put(db, "key", "draft"));
 
   @Test
   void the_values_show_which_compare_and_set_has_won() {
-    simulation.run(
+    simulation.runAsync(
         Scenarios.of("a", "b", "c"),
-        (db, text) -> db.transact(tx -> replaceDraft(tx, text)),
+        (db, text) -> db.async().transact(tx -> replaceDraft(tx, text)),
         (cluster, attempts) -> {
-          Optional<String> stored = cluster.call(db -> db.transact(tx -> tx.get(ENTRIES, "key")));
+          Optional<String> stored =
+              cluster.call(db -> db.async().transact(tx -> tx.get(ENTRIES, "key")));
           assertThat(attempts)
               .filteredOn(attempt -> attempt.value().orElseThrow())
               .map(Attempt::action)
@@ -43,9 +44,10 @@ final class AttemptTest {
   void a_call_that_returns_nothing_or_fails_has_no_value() {
     simulation
         .expecting(NoSuchElementException.class)
-        .run(
+        .runAsync(
             Scenarios.of("key", "missing"),
-            (db, key) -> db.run(tx -> tx.put(ENTRIES, "copy", tx.get(ENTRIES, key).orElseThrow())),
+            (db, key) ->
+                db.async().run(tx -> tx.put(ENTRIES, "copy", tx.get(ENTRIES, key).orElseThrow())),
             (cluster, attempts) ->
                 assertThat(attempts)
                     .map(attempt -> tuple(attempt.outcome(), attempt.value()))
@@ -57,10 +59,9 @@ final class AttemptTest {
   void the_expected_exception_of_a_blocking_call_is_a_refusal() {
     simulation
         .expecting(NoSuchElementException.class)
-        .run(
+        .runAsync(
             Scenarios.of("missing"),
-            (db, key) ->
-                completedFuture(db.blocking().read(view -> view.get(ENTRIES, key).orElseThrow())),
+            (db, key) -> completedFuture(db.read(view -> view.get(ENTRIES, key).orElseThrow())),
             (cluster, attempts) -> assertThat(attempts.get(0).outcome()).isEqualTo(REFUSED));
   }
 
@@ -70,11 +71,11 @@ final class AttemptTest {
 
     simulation
         .expecting(IOException.class)
-        .runBlocking(
+        .run(
             new Scenario<>(0, List.of(new Scenario.Step<>(List.of(loss), "text"))),
             (db, text) -> {
               try {
-                return db.blocking().transact(tx -> replaceDraft(tx, text));
+                return db.transact(tx -> replaceDraft(tx, text));
               } catch (Fault fault) {
                 throw new IOException(fault);
               }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.core.BlockingDatabase;
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.Database;
 import io.pawl.core.Ledger;
@@ -36,15 +35,15 @@ final class BlockingCallsTest {
     List<Optional<String>> seen = new ArrayList<>();
     Function<Database, CompletableFuture<?>> readThenWrite =
         db -> {
-          seen.add(db.blocking().readStale(view -> view.get(ENTRIES, "key")));
+          seen.add(db.readStale(view -> view.get(ENTRIES, "key")));
           return write(db);
         };
 
     Scenarios.drive(
         simulation,
         cluster -> {
-          cluster.start(readThenWrite);
-          cluster.start(readThenWrite);
+          cluster.startAsync(readThenWrite);
+          cluster.startAsync(readThenWrite);
         });
 
     assertThat(seen).containsExactly(Optional.empty(), Optional.empty());
@@ -54,11 +53,11 @@ final class BlockingCallsTest {
   void a_function_sees_the_variables_of_its_callers_thread() {
     ThreadLocal<String> tenant = new ThreadLocal<>();
 
-    simulation.runBlocking(
+    simulation.run(
         Scenarios.of("a", "b", "c"),
         (db, name) -> {
           tenant.set(name);
-          return db.blocking().read(view -> tenant.get());
+          return db.read(view -> tenant.get());
         },
         (cluster, attempts) ->
             assertThat(attempts)
@@ -83,7 +82,7 @@ final class BlockingCallsTest {
                         cluster.await(new CompletableFuture<>());
                       });
           cluster.await(listener);
-          assertThat(cluster.await(cluster.start(BlockingCallsTest::write)))
+          assertThat(cluster.await(cluster.startAsync(BlockingCallsTest::write)))
               .isEqualTo(Outcome.SUCCEEDED);
         });
 
@@ -92,30 +91,31 @@ final class BlockingCallsTest {
 
   @Test
   void a_synchronous_service_manages_its_keys_as_on_a_real_node() {
-    Scenarios.drive(simulation, cluster -> replaceKeys(cluster.database().blocking()));
+    Scenarios.drive(simulation, cluster -> replaceKeys(cluster.database()));
     try (TestDatabase real = TestDatabase.start()) {
-      replaceKeys(real.database().blocking());
+      replaceKeys(real.database());
     }
   }
 
-  private static void replaceKeys(BlockingDatabase database) {
-    long first = database.activeKey(Purpose.STORAGE);
-    assertThatThrownBy(() -> database.retire(first))
+  private static void replaceKeys(Database database) {
+    long first = database.keys().active(Purpose.STORAGE);
+    assertThatThrownBy(() -> database.keys().retire(first))
         .isInstanceOf(Fault.class)
         .hasStackTraceContaining("replaceKeys");
 
-    long second = database.rotate(Purpose.STORAGE);
-    database.retire(first);
-    assertThat(database.activeKey(Purpose.STORAGE)).isEqualTo(second);
+    long second = database.keys().rotate(Purpose.STORAGE);
+    database.keys().retire(first);
+    assertThat(database.keys().active(Purpose.STORAGE)).isEqualTo(second);
 
-    database.rekey();
-    assertThat(database.activeKey(Purpose.STORAGE)).isNotIn(first, second);
+    database.keys().rekey();
+    assertThat(database.keys().active(Purpose.STORAGE)).isNotIn(first, second);
   }
 
   @Test
   void joining_a_future_fails_with_advice() {
     assertFails(
-        "Use cluster.await", cluster -> cluster.start(db -> completedFuture(db.members().join())));
+        "Use cluster.await",
+        cluster -> cluster.startAsync(db -> completedFuture(db.async().members().join())));
   }
 
   @Test
@@ -123,8 +123,8 @@ final class BlockingCallsTest {
     assertFails(
         "hold no lock",
         cluster -> {
-          cluster.start(this::writeUnderLock);
-          cluster.start(this::writeUnderLock);
+          cluster.startAsync(this::writeUnderLock);
+          cluster.startAsync(this::writeUnderLock);
         });
   }
 
@@ -164,7 +164,7 @@ final class BlockingCallsTest {
   }
 
   private static CompletableFuture<?> write(Database database) {
-    database.blocking().run(tx -> tx.put(ENTRIES, "key", "value"));
+    database.run(tx -> tx.put(ENTRIES, "key", "value"));
     return completedFuture(null);
   }
 

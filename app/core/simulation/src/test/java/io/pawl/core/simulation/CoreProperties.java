@@ -54,7 +54,7 @@ final class CoreProperties {
    */
   static void removeARowDuringAPartition(long seed) {
     Simulation.of(3)
-        .setUp(db -> Ledger.put(db, "key", "value"))
+        .setUpAsync(db -> Ledger.put(db, "key", "value"))
         .drive(
             new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "remove"))),
             (cluster, action) -> {
@@ -62,7 +62,7 @@ final class CoreProperties {
               cluster.inject(new Incident(Incident.Kind.PARTITION, 3, Duration.ofSeconds(20)));
               cluster.await(cluster.after(Duration.ofSeconds(1)));
               for (int call = 0; call < 5; call++) {
-                cluster.start(db -> db.run(tx -> tx.remove(Ledger.ENTRIES, "key")));
+                cluster.startAsync(db -> db.async().run(tx -> tx.remove(Ledger.ENTRIES, "key")));
               }
               cluster.await(cluster.after(Duration.ofSeconds(10)));
               cluster.inject(new Incident(Incident.Kind.SNAPSHOT, 1, Duration.ZERO));
@@ -77,15 +77,17 @@ final class CoreProperties {
         .drive(
             new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "retire"))),
             (cluster, action) -> {
-              long old = cluster.call(db -> db.keys().active(Purpose.STORAGE));
-              cluster.call(db -> db.keys().rotate(Purpose.STORAGE));
-              CompletableFuture<Outcome> retirement = cluster.start(db -> db.keys().retire(old));
+              long old = cluster.call(db -> db.async().keys().active(Purpose.STORAGE));
+              cluster.call(db -> db.async().keys().rotate(Purpose.STORAGE));
+              CompletableFuture<Outcome> retirement =
+                  cluster.startAsync(db -> db.async().keys().retire(old));
               cluster.await(cluster.after(Duration.ofMillis(delayMillis)));
               cluster.await(
                   cluster.inject(new Incident(Incident.Kind.CRASH, 1, Duration.ofSeconds(1))));
 
               Outcome outcome = cluster.await(retirement);
-              if (cluster.call(db -> db.keys().list()).stream().noneMatch(it -> it.id() == old)) {
+              if (cluster.call(db -> db.async().keys().list()).stream()
+                  .noneMatch(it -> it.id() == old)) {
                 assertThat(outcome).isIn(Outcome.SUCCEEDED, Outcome.IN_DOUBT);
               }
             });

@@ -4,6 +4,7 @@ package io.pawl.core.simulation;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.core.CheckedConsumer;
 import io.pawl.core.Codec;
 import io.pawl.core.Database;
 import io.pawl.core.KeyRange;
@@ -36,7 +37,6 @@ final class FairnessTest {
       assertThat(
               cluster
                   .database()
-                  .blocking()
                   .<Optional<Long>, RuntimeException>read(view -> view.get(COUNTS, "hot")))
           .contains(commits.stream().mapToLong(it -> it).sum());
     });
@@ -67,10 +67,7 @@ final class FairnessTest {
   void every_consumer_of_a_queue_gets_its_share() {
     Table<Integer, String> queue = Table.of("queue", Codec.INTEGER, Codec.UTF_8);
     simulate(cluster -> {
-      cluster
-          .database()
-          .blocking()
-          .run(tx -> IntStream.range(0, 1000).forEach(id -> tx.put(queue, id, "")));
+      cluster.database().run(tx -> IntStream.range(0, 1000).forEach(id -> tx.put(queue, id, "")));
 
       assertFair(
           compete(
@@ -92,7 +89,8 @@ final class FairnessTest {
   }
 
   /** Returns the number of commits of each caller. */
-  static List<Long> compete(SimulatedCluster cluster, Duration load, Transaction.Action action) {
+  static List<Long> compete(
+      SimulatedCluster cluster, Duration load, CheckedConsumer<Transaction, ?> action) {
     CompletableFuture<Void> end = cluster.after(load);
     List<CompletableFuture<Long>> callers =
         Stream.generate(() -> repeat(cluster.database(), action, end)).limit(CALLERS).toList();
@@ -100,10 +98,11 @@ final class FairnessTest {
   }
 
   private static CompletableFuture<Long> repeat(
-      Database database, Transaction.Action action, CompletableFuture<?> end) {
+      Database database, CheckedConsumer<Transaction, ?> action, CompletableFuture<?> end) {
     return end.isDone()
         ? completedFuture(0L)
         : database
+            .async()
             .run(action)
             .thenCompose(done -> repeat(database, action, end))
             .thenApply(later -> later + 1);

@@ -30,7 +30,7 @@ final class InstancesTest {
 
     @Override
     public void close() {
-      assertThatThrownBy(() -> database.blocking().run(tx -> {})).isInstanceOf(Fault.class);
+      assertThatThrownBy(() -> database.run(tx -> {})).isInstanceOf(Fault.class);
       timesClosed++;
     }
   }
@@ -38,7 +38,7 @@ final class InstancesTest {
   private Cache startCache(Database database) {
     Cache cache = new Cache(database);
     try {
-      cache.value = database.blocking().read(view -> view.get(ENTRIES, "key"));
+      cache.value = database.read(view -> view.get(ENTRIES, "key"));
     } catch (Fault fault) {
       throw new IllegalStateException("Cannot fill the cache.", fault);
     }
@@ -98,17 +98,17 @@ final class InstancesTest {
   @Test
   void the_first_instances_see_the_rows_of_the_set_up() {
     Instances<String> settings =
-        Instances.of(db -> db.blocking().read(view -> view.get(ENTRIES, "key").orElseThrow()));
+        Instances.of(db -> db.read(view -> view.get(ENTRIES, "key").orElseThrow()));
 
     Scenarios.drive(
-        Simulation.of(3).hosting(settings).setUp(db -> Ledger.put(db, "key", "value")),
+        Simulation.of(3).hosting(settings).setUpAsync(db -> Ledger.put(db, "key", "value")),
         cluster -> assertThat(settings.all()).containsExactly("value", "value", "value"));
   }
 
   @Test
   void a_bug_in_the_start_fails_the_run() {
     Instances<String> broken =
-        Instances.of(db -> db.blocking().read(view -> view.get(ENTRIES, "missing").orElseThrow()));
+        Instances.of(db -> db.read(view -> view.get(ENTRIES, "missing").orElseThrow()));
 
     assertThatThrownBy(() -> Scenarios.drive(Simulation.of(1).hosting(broken), cluster -> {}))
         .hasMessageContaining("The application on n1 has thrown java.util.NoSuchElementException");

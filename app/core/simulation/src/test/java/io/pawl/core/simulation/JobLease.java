@@ -47,6 +47,7 @@ final class JobLease {
   /** Renews the lease, or acquires it if it has expired. Completes with the token, if any. */
   CompletableFuture<OptionalLong> acquireOrRenew() {
     return database
+        .async()
         .transact(tx -> {
           long now = clock.millis();
           long current = tx.get(TOKENS, job).orElse(0L);
@@ -68,13 +69,15 @@ final class JobLease {
 
   /** Runs a step of the job, or completes with false if the lease has another holder. */
   CompletableFuture<Boolean> runAsHolder(long held, Step step) {
-    return database.transact(tx -> {
-      boolean isHolder = tx.get(TOKENS, job).orElse(0L) == held;
-      if (isHolder) {
-        step.run(tx, held);
-      }
-      return isHolder;
-    });
+    return database
+        .async()
+        .transact(tx -> {
+          boolean isHolder = tx.get(TOKENS, job).orElse(0L) == held;
+          if (isHolder) {
+            step.run(tx, held);
+          }
+          return isHolder;
+        });
   }
 
   /** Every instance calls this three times in each TTL, even if the last call has failed. */

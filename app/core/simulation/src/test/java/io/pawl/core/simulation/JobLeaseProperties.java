@@ -43,11 +43,11 @@ final class JobLeaseProperties {
         .drive(
             instances,
             (cluster, offset) ->
-                cluster.start(db -> acquireAndWork(cluster, lease(cluster, db, offset))),
+                cluster.startAsync(db -> acquireAndWork(cluster, lease(cluster, db, offset))),
             cluster ->
                 assertThat(
                         cluster
-                            .call(db -> db.read(view -> view.scan(STEPS, KeyRange.all())))
+                            .call(db -> db.async().read(view -> view.scan(STEPS, KeyRange.all())))
                             .stream()
                             .map(Row::value)
                             .toList())
@@ -138,7 +138,6 @@ final class JobLeaseProperties {
 
               cluster
                   .database()
-                  .blocking()
                   .run(tx -> {
                     tx.put(JobLease.TOKENS, JOB, backedUp);
                     tx.put(JobLease.EXPIRIES, JOB, backedUp + JobLease.TTL.toMillis());

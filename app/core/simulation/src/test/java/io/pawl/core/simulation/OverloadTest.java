@@ -48,7 +48,7 @@ final class OverloadTest {
   /** Starts this many calls, spread evenly over one period. */
   private void offer(SimulatedCluster cluster, long count) {
     for (long i = 0; i < count; i++) {
-      calls.add(cluster.database().run(TIMEOUT, FairnessTest::increment));
+      calls.add(cluster.database().withTimeout(TIMEOUT).async().run(FairnessTest::increment));
       cluster.await(cluster.after(PERIOD.dividedBy(count)));
     }
   }

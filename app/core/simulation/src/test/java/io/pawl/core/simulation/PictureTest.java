@@ -86,9 +86,9 @@ final class PictureTest {
     Throwable failure =
         catchThrowable(() ->
             Simulation.of(nodes)
-                .run(
+                .runAsync(
                     scenario,
-                    (db, action) -> db.transact(PictureTest::append),
+                    (db, action) -> db.async().transact(PictureTest::append),
                     (cluster, attempts) -> {
                       throw new AssertionError(HOSTILE);
                     }));

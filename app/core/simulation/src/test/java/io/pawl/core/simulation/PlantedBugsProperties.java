@@ -53,13 +53,14 @@ final class PlantedBugsProperties {
     sellOneTicket(
         buyers,
         db ->
-            db.transact(PlantedBugsProperties::stockAfterSale)
-                .thenCompose(left -> db.run(tx -> tx.put(STOCK, "ticket", left))));
+            db.async()
+                .transact(PlantedBugsProperties::stockAfterSale)
+                .thenCompose(left -> db.async().run(tx -> tx.put(STOCK, "ticket", left))));
   }
 
   @Property(tries = 5, seed = "2")
   void one_transaction_fixes_that_race(@ForAll("scenarios") Scenario<String> buyers) {
-    sellOneTicket(buyers, db -> db.run(tx -> tx.put(STOCK, "ticket", stockAfterSale(tx))));
+    sellOneTicket(buyers, db -> db.async().run(tx -> tx.put(STOCK, "ticket", stockAfterSale(tx))));
   }
 
   private static int stockAfterSale(Transaction tx) {
@@ -71,9 +72,9 @@ final class PlantedBugsProperties {
   private void sellOneTicket(
       Scenario<String> buyers, Function<Database, CompletableFuture<?>> sell) {
     simulation
-        .setUp(db -> db.run(tx -> tx.put(STOCK, "ticket", 1)))
+        .setUpAsync(db -> db.async().run(tx -> tx.put(STOCK, "ticket", 1)))
         .expecting(IllegalStateException.class)
-        .run(
+        .runAsync(
             buyers,
             (db, buyer) -> sell.apply(db),
             (cluster, attempts) ->
@@ -87,7 +88,7 @@ final class PlantedBugsProperties {
   @PerProperty(CannotStart.class)
   void a_retirement_that_ignores_the_members_logs(@ForAll("scenarios") Scenario<String> scenario) {
     withNeedsKey(false)
-        .run(scenario, (db, value) -> Ledger.put(db, "key", value), (cluster, attempts) -> {});
+        .runAsync(scenario, (db, value) -> Ledger.put(db, "key", value), (cluster, attempts) -> {});
   }
 
   @Provide
@@ -138,9 +139,10 @@ final class PlantedBugsProperties {
       assertFinds(
           "NoSuchElementException",
           cluster ->
-              cluster.start(db ->
+              cluster.startAsync(db ->
                   Ledger.put(db, "key", "value")
-                      .thenCompose(done -> db.transact(PlantedBugsProperties::stockAfterSale))));
+                      .thenCompose(
+                          done -> db.async().transact(PlantedBugsProperties::stockAfterSale))));
     }
   }
 
@@ -155,7 +157,8 @@ final class PlantedBugsProperties {
 
   @Example
   void a_codec_that_rejects_a_value() {
-    assertFinds("CODEC_FAILED", cluster -> cluster.start(db -> Ledger.put(db, "key", "\ud800")));
+    assertFinds(
+        "CODEC_FAILED", cluster -> cluster.startAsync(db -> Ledger.put(db, "key", "\ud800")));
   }
 
   @Example
@@ -182,7 +185,7 @@ final class PlantedBugsProperties {
             simulation.drive(
                 ONE_STEP,
                 (cluster, any) -> {},
-                cluster -> cluster.start(db -> db.transact(tx -> fail("Too late.")))))
+                cluster -> cluster.startAsync(db -> db.async().transact(tx -> fail("Too late.")))))
         .hasMessageContaining("Too late.");
   }
 
@@ -191,7 +194,8 @@ final class PlantedBugsProperties {
     assertThatThrownBy(() ->
             withNeedsKey(true)
                 .drive(
-                    ONE_STEP, (cluster, any) -> cluster.call(db -> db.keys().rotate(Purpose.RAFT))))
+                    ONE_STEP,
+                    (cluster, any) -> cluster.call(db -> db.async().keys().rotate(Purpose.RAFT))))
         .hasMessageContaining("KEY_IN_LOG");
   }
 

@@ -71,7 +71,8 @@ final class RotationProperties {
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     List<Integer> writers = IntStream.range(0, WRITERS).boxed().toList();
     Simulation.of(3)
-        .setUp(db -> db.run(tx -> writers.forEach(writer -> tx.put(COUNTERS, writer, 0))))
+        .setUpAsync(
+            db -> db.async().run(tx -> writers.forEach(writer -> tx.put(COUNTERS, writer, 0))))
         .drive(
             Scenarios.withoutForcedReruns(
                 new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "increment")))),
@@ -80,14 +81,15 @@ final class RotationProperties {
               cluster.await(cluster.after(Duration.ofSeconds(1)));
               for (int writer : writers) {
                 Purpose purpose = writer % 3 == 0 ? Purpose.STORAGE : Purpose.RAFT;
-                cluster.start(db -> db.keys().rotate(purpose));
+                cluster.startAsync(db -> db.async().keys().rotate(purpose));
                 cluster.await(cluster.after(PAUSE.multipliedBy(cluster.random().nextInt(4))));
                 outcomes.add(
-                    cluster.start(db ->
-                        db.run(tx -> {
-                          runs.add(writer);
-                          tx.put(COUNTERS, writer, tx.get(COUNTERS, writer).orElseThrow() + 1);
-                        })));
+                    cluster.startAsync(db ->
+                        db.async()
+                            .run(tx -> {
+                              runs.add(writer);
+                              tx.put(COUNTERS, writer, tx.get(COUNTERS, writer).orElseThrow() + 1);
+                            })));
               }
             },
             cluster -> {

@@ -50,50 +50,58 @@ record Shop(Database database) {
               stored -> new Product(stored.title().or(stored::name).orElseThrow()));
 
   CompletableFuture<Long> withdraw(UUID customer, long amount) {
-    return database.transact(tx -> {
-      long balance = tx.get(BALANCES, customer).orElse(0L) - amount;
-      checkArgument(balance >= 0, "Insufficient funds.");
-      tx.put(BALANCES, customer, balance);
-      return balance;
-    });
+    return database
+        .async()
+        .transact(tx -> {
+          long balance = tx.get(BALANCES, customer).orElse(0L) - amount;
+          checkArgument(balance >= 0, "Insufficient funds.");
+          tx.put(BALANCES, customer, balance);
+          return balance;
+        });
   }
 
   CompletableFuture<Long> deposit(UUID payment, UUID customer, long amount) {
-    return database.transact(tx -> {
-      Optional<Long> receipt = tx.get(RECEIPTS, payment);
-      if (receipt.isPresent()) {
-        return receipt.get();
-      }
-      long balance = tx.get(BALANCES, customer).orElse(0L) + amount;
-      tx.put(BALANCES, customer, balance);
-      tx.put(RECEIPTS, payment, balance);
-      return balance;
-    });
+    return database
+        .async()
+        .transact(tx -> {
+          Optional<Long> receipt = tx.get(RECEIPTS, payment);
+          if (receipt.isPresent()) {
+            return receipt.get();
+          }
+          long balance = tx.get(BALANCES, customer).orElse(0L) + amount;
+          tx.put(BALANCES, customer, balance);
+          tx.put(RECEIPTS, payment, balance);
+          return balance;
+        });
   }
 
   CompletableFuture<Void> save(UUID id, Customer customer) {
-    return database.run(tx -> {
-      tx.get(CUSTOMERS, id).ifPresent(old -> tx.remove(BY_EMAIL, old.email()));
-      checkArgument(tx.get(BY_EMAIL, customer.email()).isEmpty(), "The address is taken.");
-      tx.put(BY_EMAIL, customer.email(), id);
-      tx.put(CUSTOMERS, id, customer);
-    });
+    return database
+        .async()
+        .run(tx -> {
+          tx.get(CUSTOMERS, id).ifPresent(old -> tx.remove(BY_EMAIL, old.email()));
+          checkArgument(tx.get(BY_EMAIL, customer.email()).isEmpty(), "The address is taken.");
+          tx.put(BY_EMAIL, customer.email(), id);
+          tx.put(CUSTOMERS, id, customer);
+        });
   }
 
   CompletableFuture<List<Row<Pair<UUID, Long>, String>>> orders(UUID customer) {
-    return database.read(view -> view.scan(ORDERS, KeyRange.withFirst(customer)));
+    return database.async().read(view -> view.scan(ORDERS, KeyRange.withFirst(customer)));
   }
 
   CompletableFuture<List<Row<Pair<UUID, Long>, String>>> latestOrders(UUID customer) {
     KeyRange<Long> newestFirst = KeyRange.<Long>all().descending();
-    return database.read(
-        view -> view.scan(ORDERS, KeyRange.withFirst(customer, newestFirst), 3).rows());
+    return database
+        .async()
+        .read(view -> view.scan(ORDERS, KeyRange.withFirst(customer, newestFirst), 3).rows());
   }
 
   CompletableFuture<Long> totalBalance() {
-    return database.read(
-        Duration.ofMinutes(5),
-        view -> view.stream(BALANCES, KeyRange.all()).mapToLong(Row::value).sum());
+    return database
+        .withTimeout(Duration.ofMinutes(5))
+        .async()
+        .read(view -> view.stream(BALANCES, KeyRange.all()).mapToLong(Row::value).sum());
   }
 
   Watch watchBalance(UUID customer, LongConsumer display) {
@@ -101,14 +109,12 @@ record Shop(Database database) {
   }
 
   void close(UUID customer) throws AccountNotEmpty {
-    database
-        .blocking()
-        .run(tx -> {
-          if (tx.get(BALANCES, customer).orElse(0L) != 0) {
-            throw new AccountNotEmpty();
-          }
-          tx.remove(BALANCES, customer);
-        });
+    database.run(tx -> {
+      if (tx.get(BALANCES, customer).orElse(0L) != 0) {
+        throw new AccountNotEmpty();
+      }
+      tx.remove(BALANCES, customer);
+    });
   }
 
   static final class AccountNotEmpty extends Exception {
@@ -117,11 +123,14 @@ record Shop(Database database) {
 
   CompletableFuture<Page<Pair<UUID, Long>, String>> ordersAfter(UUID customer, long lastSeen) {
     KeyRange<Long> numbers = KeyRange.<Long>all().after(lastSeen);
-    return database.read(view -> view.scan(ORDERS, KeyRange.withFirst(customer, numbers), 20));
+    return database
+        .async()
+        .read(view -> view.scan(ORDERS, KeyRange.withFirst(customer, numbers), 20));
   }
 
   <K> CompletableFuture<Void> removeAll(Table<K, ?> table, KeyRange<K> range) {
     return database
+        .async()
         .transact(tx -> removePage(tx, table, range))
         .thenCompose(next -> next.isEmpty() ? completedFuture(null) : removeAll(table, next.get()));
   }

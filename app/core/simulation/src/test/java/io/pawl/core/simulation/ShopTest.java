@@ -53,7 +53,7 @@ final class ShopTest {
   @Test
   void pages_and_batches_cover_the_orders_of_one_customer() {
     simulate((cluster, shop) -> {
-      cluster.await(shop.database().run(ShopTest::putOrders));
+      cluster.await(shop.database().async().run(ShopTest::putOrders));
       assertThat(cluster.await(shop.ordersAfter(ALICE, 148)).rows())
           .map(row -> row.key().second())
           .containsExactly(149L, 150L);

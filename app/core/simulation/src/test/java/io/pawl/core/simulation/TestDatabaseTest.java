@@ -20,10 +20,10 @@ final class TestDatabaseTest {
 
     try (TestDatabase first = TestDatabase.startIn(home);
         TestDatabase second = TestDatabase.start()) {
-      first.database().blocking().run(tx -> tx.put(NOTES, "title", "text"));
+      first.database().run(tx -> tx.put(NOTES, "title", "text"));
 
-      assertThat(Deadline.join(first.database().tables())).containsOnlyKeys("note");
-      assertThat(Deadline.join(second.database().tables())).isEmpty();
+      assertThat(first.database().tables()).containsOnlyKeys("note");
+      assertThat(second.database().tables()).isEmpty();
       assertThat(first.node().health().isReady()).isTrue();
       assertThat(home.path()).isNotEmptyDirectory();
     }
@@ -34,7 +34,7 @@ final class TestDatabaseTest {
   @Test
   void a_restart_keeps_the_rows_and_ends_the_old_databases_watches() {
     try (TestDatabase pawl = TestDatabase.start()) {
-      pawl.database().blocking().run(tx -> tx.put(NOTES, "title", "text"));
+      pawl.database().run(tx -> tx.put(NOTES, "title", "text"));
       Watch old = pawl.database().watch(view -> view.get(NOTES, "title"), note -> {});
 
       pawl.restart();

@@ -71,14 +71,15 @@ final class TimelineTest {
         cluster -> {
           for (String name : List.of("first", "second")) {
             var _ =
-                cluster.start(
+                cluster.startAsync(
                     name,
                     db ->
-                        db.keys()
+                        db.async()
+                            .keys()
                             .rotate(Purpose.RAFT)
-                            .thenCompose(rotated -> db.read(view -> name))
+                            .thenCompose(rotated -> db.async().read(view -> name))
                             .thenCompose(read -> cluster.after(Duration.ofMillis(1)))
-                            .thenCompose(waited -> db.transact(tx -> name)));
+                            .thenCompose(waited -> db.async().transact(tx -> name)));
           }
         });
 
@@ -109,10 +110,11 @@ final class TimelineTest {
   private static List<String> timelineOfAppends(Scenario<String> scenario) {
     List<String> timeline = new ArrayList<>();
     Simulation.of(3)
-        .run(
+        .runAsync(
             scenario,
             (db, suffix) ->
-                db.run(tx -> tx.put(ENTRIES, "key", tx.get(ENTRIES, "key").orElse("") + suffix)),
+                db.async()
+                    .run(tx -> tx.put(ENTRIES, "key", tx.get(ENTRIES, "key").orElse("") + suffix)),
             (cluster, attempts) -> timeline.addAll(cluster.timeline()));
     return timeline;
   }
@@ -130,8 +132,7 @@ final class TimelineTest {
 
   @Test
   void they_also_appear_if_the_application_has_written_during_them() {
-    Instances<Boolean> wipes =
-        Instances.of(db -> db.blocking().transact(tx -> tx.remove(ENTRIES, "key")));
+    Instances<Boolean> wipes = Instances.of(db -> db.transact(tx -> tx.remove(ENTRIES, "key")));
 
     assertThatThrownBy(() ->
             Simulation.of(1)
@@ -145,13 +146,12 @@ final class TimelineTest {
     List<String> timeline = new ArrayList<>();
     simulation
         .hosting(Instances.of(db -> db.watch(view -> view.get(ENTRIES, "key"), value -> {})))
-        .runBlocking(
+        .run(
             new Scenario<>(
                 0, Stream.of(actions).map(it -> new Scenario.Step<>(incidents, it)).toList()),
             (db, suffix) -> {
-              String value =
-                  db.blocking().read(view -> view.get(ENTRIES, "key")).orElse("") + suffix;
-              db.blocking().run(tx -> tx.put(ENTRIES, "key", value));
+              String value = db.read(view -> view.get(ENTRIES, "key")).orElse("") + suffix;
+              db.run(tx -> tx.put(ENTRIES, "key", value));
               return value;
             },
             (cluster, attempts) -> timeline.addAll(cluster.timeline()));

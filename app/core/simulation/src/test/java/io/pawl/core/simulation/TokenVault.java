@@ -2,7 +2,6 @@
 package io.pawl.core.simulation;
 
 import com.google.common.collect.ImmutableList;
-import io.pawl.core.BlockingDatabase;
 import io.pawl.core.Codec;
 import io.pawl.core.Database;
 import io.pawl.core.KeyRange;
@@ -26,7 +25,7 @@ final class TokenVault {
   private static final Table<Integer, String> IMPORTED =
       Table.of("imported", Codec.INTEGER, Codec.UTF_8);
 
-  private final BlockingDatabase database;
+  private final Database database;
   private final Clock clock;
   private final Duration lifetime;
   private final Bug bug;
@@ -41,7 +40,7 @@ final class TokenVault {
   }
 
   TokenVault(Database database, Clock clock, Duration lifetime, Bug bug) {
-    this.database = database.blocking();
+    this.database = database;
     this.clock = clock;
     this.lifetime = lifetime;
     this.bug = bug;

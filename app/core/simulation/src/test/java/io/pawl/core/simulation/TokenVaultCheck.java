@@ -47,7 +47,7 @@ final class TokenVaultCheck {
   }
 
   void run(Scenario<Action> scenario) {
-    Simulation.of(3).hosting(vaults).runBlocking(scenario, this::perform, this::check);
+    Simulation.of(3).hosting(vaults).run(scenario, this::perform, this::check);
   }
 
   private Object perform(Database database, Action action) {
@@ -74,7 +74,7 @@ final class TokenVaultCheck {
 
     List<Object> acknowledged =
         select(attempts, Verb.IMPORT).flatMap(it -> it.value().stream()).toList();
-    List<Object> stored = List.copyOf(cluster.call(db -> db.read(TokenVault::imported)));
+    List<Object> stored = List.copyOf(cluster.call(db -> db.async().read(TokenVault::imported)));
     assertThat(stored).as("Imported rows").containsAll(acknowledged);
   }
 

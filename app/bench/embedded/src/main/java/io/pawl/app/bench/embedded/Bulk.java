@@ -56,7 +56,7 @@ final class Bulk {
 
   List<Long> run(String command, Scanner in) throws InterruptedException {
     switch (command) {
-      case "snapshot" -> store.database().compact().join();
+      case "snapshot" -> store.database().compact();
       case "scan" -> scan(in.nextInt());
       case "remove" -> remove(in.next());
       case "backup" -> store.node().backUp(Path.of(in.nextLine().strip()));
@@ -70,15 +70,15 @@ final class Bulk {
 
   private void remove(String node) {
     Database database = store.database();
-    for (Member member : database.members().join()) {
+    for (Member member : database.members()) {
       if (member.name().equals(node)) {
-        database.removeMember(member.id()).join();
+        database.removeMember(member.id());
       }
     }
   }
 
   private void scan(int expected) {
-    int rows = store.database().read(SCAN_TIMEOUT, Bulk::readAll).join();
+    int rows = store.database().withTimeout(SCAN_TIMEOUT).read(Bulk::readAll);
     verify(rows == expected, "The scan returned %s rows, not %s.", rows, expected);
   }
 
@@ -99,6 +99,7 @@ final class Bulk {
     CompletableFuture<?> rekey =
         store
             .database()
+            .async()
             .keys()
             .rekey(it -> starts.putIfAbsent(it.stage(), clock.elapsed(MILLISECONDS)));
     List<Long> latencies = updateDuring(rekey, rows, rate);
@@ -131,6 +132,7 @@ final class Bulk {
   private CompletableFuture<Void> rewrite(String key) {
     return store
         .database()
+        .async()
         .run(tx -> tx.put(PawlStore.RECORDS, key, tx.get(PawlStore.RECORDS, key).orElseThrow()));
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.bench.embedded;
 
-import io.pawl.core.BlockingDatabase;
 import io.pawl.core.Codec;
 import io.pawl.core.Database;
 import io.pawl.core.KekSource;
@@ -20,13 +19,13 @@ final class PawlStore implements Store {
   static final Table<String, byte[]> RECORDS = Table.of(TABLE, Codec.UTF_8, Codec.BYTES);
 
   private final Node node;
-  private final BlockingDatabase database;
+  private final Database database;
 
   /** Starts a member of a cluster, or a standalone node if the settings name no peers. */
   PawlStore(Settings settings) {
     node = (settings.has("peers") ? member(settings) : storage(settings)).start();
     node.awaitReady(Duration.ofMinutes(5));
-    database = node.database().blocking();
+    database = node.database();
   }
 
   /** Generates the KEK, creates the database on the first member, and returns the database's ID. */
@@ -95,7 +94,7 @@ final class PawlStore implements Store {
 
   @Override
   public void rekey() {
-    database.rekey();
+    database.keys().rekey();
   }
 
   @Override

@@ -9,6 +9,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import com.google.common.base.Stopwatch;
 import com.google.common.collect.Lists;
 import com.google.common.util.concurrent.RateLimiter;
+import io.pawl.core.CheckedFunction;
 import io.pawl.core.Codec;
 import io.pawl.core.Database;
 import io.pawl.core.KeyRange;
@@ -112,7 +113,7 @@ final class Progress {
   }
 
   private CompletableFuture<Void> increment() {
-    return database.run(Progress::addOne);
+    return database.async().run(Progress::addOne);
   }
 
   private static void addOne(Transaction tx) {
@@ -129,7 +130,8 @@ final class Progress {
 
   private Overload newOverload(int seconds) {
     return new Overload(
-        timeout -> database.run(timeout, Progress::addOne), Duration.ofSeconds(seconds));
+        timeout -> database.withTimeout(timeout).async().run(Progress::addOne),
+        Duration.ofSeconds(seconds));
   }
 
   private List<Long> increments(int rate, int seconds) {
@@ -155,13 +157,11 @@ final class Progress {
 
   private List<Long> slowUpdate() throws InterruptedException {
     Stopwatch elapsed = Stopwatch.createStarted();
-    database
-        .blocking()
-        .run(tx -> {
-          long count = tx.get(COUNTS, "hot").orElse(0L);
-          Thread.sleep(200);
-          tx.put(COUNTS, "hot", count + 1);
-        });
+    database.run(tx -> {
+      long count = tx.get(COUNTS, "hot").orElse(0L);
+      Thread.sleep(200);
+      tx.put(COUNTS, "hot", count + 1);
+    });
     return List.of(elapsed.elapsed().toMillis());
   }
 
@@ -169,7 +169,7 @@ final class Progress {
     accounts = count;
     for (List<Integer> ids :
         Lists.partition(IntStream.range(0, count).boxed().toList(), PAGE_SIZE)) {
-      database.blocking().run(tx -> ids.forEach(id -> tx.put(BALANCES, id, OPENING_BALANCE)));
+      database.run(tx -> ids.forEach(id -> tx.put(BALANCES, id, OPENING_BALANCE)));
     }
     return List.of();
   }
@@ -186,10 +186,12 @@ final class Progress {
   private CompletableFuture<Void> transfer() {
     int from = ThreadLocalRandom.current().nextInt(accounts);
     int to = ThreadLocalRandom.current().nextInt(accounts);
-    return database.run(tx -> {
-      tx.put(BALANCES, from, tx.get(BALANCES, from).orElseThrow() - 1);
-      tx.put(BALANCES, to, tx.get(BALANCES, to).orElseThrow() + 1);
-    });
+    return database
+        .async()
+        .run(tx -> {
+          tx.put(BALANCES, from, tx.get(BALANCES, from).orElseThrow() - 1);
+          tx.put(BALANCES, to, tx.get(BALANCES, to).orElseThrow() + 1);
+        });
   }
 
   private List<Long> stopTransfers() {
@@ -202,7 +204,7 @@ final class Progress {
     Stopwatch elapsed = Stopwatch.createStarted();
     LongSummaryStatistics balances =
         database
-            .blocking(Duration.ofMinutes(10))
+            .withTimeout(Duration.ofMinutes(10))
             .read(view -> {
               runs.incrementAndGet();
               return summarize(view);
@@ -238,7 +240,7 @@ final class Progress {
     List<String> acknowledged = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       long stamp = micros();
-      database.blocking().run(tx -> tx.put(COUNTS, "stamp", stamp));
+      database.run(tx -> tx.put(COUNTS, "stamp", stamp));
       acknowledged.add(stamp + " " + micros());
       Thread.sleep(50);
     }
@@ -256,7 +258,7 @@ final class Progress {
     CountDownLatch started = new CountDownLatch(count);
     for (int i = 0; i < count; i++) {
       String key = Bulk.key(i) + "-idle";
-      View.Query<?> query =
+      CheckedFunction<View, ?, ?> query =
           i % 2 == 0
               ? view -> view.get(PawlStore.RECORDS, key)
               : view -> view.count(PawlStore.RECORDS, KeyRange.prefix(key));

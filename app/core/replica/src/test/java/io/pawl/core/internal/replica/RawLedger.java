@@ -12,16 +12,14 @@ public final class RawLedger {
   private RawLedger() {}
 
   public static CompletableFuture<String> put(Calls calls, String key, String value) {
-    return calls.transact(
-        Calls.TIMEOUT,
-        run -> {
-          run.put(storedKey(key), Bytes.utf8(value), () -> {});
-          return value;
-        });
+    return calls.transact(run -> {
+      run.put(storedKey(key), Bytes.utf8(value), () -> {});
+      return value;
+    });
   }
 
   public static CompletableFuture<Optional<String>> get(Calls calls, String key) {
-    return calls.transact(Calls.TIMEOUT, run -> run.get(storedKey(key)).flatMap(Bytes::decodeUtf8));
+    return calls.transact(run -> run.get(storedKey(key)).flatMap(Bytes::decodeUtf8));
   }
 
   /** The key under which the state machine stores an entry. */

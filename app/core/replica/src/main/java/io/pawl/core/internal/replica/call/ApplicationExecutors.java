@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.call;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -20,17 +19,27 @@ import java.util.function.Function;
 public record ApplicationExecutors(
     Executor functions, Executor callbacks, Executor watches, Caller caller) {
 
-  /** How the caller of a blocking call waits. */
+  /** The event loop in which a {@link BlockedCaller} waits. A simulation has its own. */
   public interface Caller {
-    /** Runs the call's tasks on the calling thread. It ignores interrupts, but keeps the flag. */
+    /** Runs the tasks on the calling thread, which keeps its interrupt flag. */
     Caller BLOCKS =
         new Caller() {
           @Override
-          public <T> CompletableFuture<T> await(Function<Executor, CompletableFuture<T>> call) {
+          public <T> CompletableFuture<T> await(
+              Function<Executor, CompletableFuture<T>> call, Runnable onInterrupt) {
             BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
             CompletableFuture<T> result = call.apply(tasks::add);
+            boolean wasInterrupted = false;
             while (!result.isDone()) {
-              Uninterruptibles.takeUninterruptibly(tasks).run();
+              try {
+                tasks.take().run();
+              } catch (InterruptedException e) {
+                wasInterrupted = true;
+                onInterrupt.run();
+              }
+            }
+            if (wasInterrupted) {
+              Thread.currentThread().interrupt();
             }
             return result;
           }
@@ -40,7 +49,9 @@ public record ApplicationExecutors(
      * Starts a call, and returns its future once that has completed.
      *
      * @param call must complete its future in a task of the executor that it receives
+     * @param onInterrupt must make the call end soon
      */
-    <T> CompletableFuture<T> await(Function<Executor, CompletableFuture<T>> call);
+    <T> CompletableFuture<T> await(
+        Function<Executor, CompletableFuture<T>> call, Runnable onInterrupt);
   }
 }

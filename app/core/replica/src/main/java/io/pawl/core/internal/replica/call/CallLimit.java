@@ -1,28 +1,69 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.call;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Limits the calls in progress on a node. A call counts until it has ended, and its function and
- * callbacks have returned, so this also limits the threads that they can block. A call beyond the
- * limit is refused rather than queued, because the calls in progress may be waiting for it.
- * Thread-safe.
+ * callbacks have returned, so this also limits the threads that they can block. Thread-safe.
+ *
+ * <p>An asynchronous call beyond the limit is refused, because nothing else would bound a queue of
+ * them. A blocking call waits for its turn instead: each one takes a thread of the application.
  */
 final class CallLimit {
   private final int limit;
-  private final AtomicInteger taken = new AtomicInteger();
+
+  @GuardedBy("this")
+  private int taken;
+
+  /** In the order of their arrival. Empty unless the limit has been reached. */
+  @GuardedBy("this")
+  private final SequencedSet<Slot> waiting = new LinkedHashSet<>();
 
   CallLimit(int limit) {
     this.limit = limit;
   }
 
   /** Returns empty at the limit. Otherwise, the caller must release the slot when its call ends. */
-  Optional<Slot> tryAcquire() {
-    int before = taken.getAndUpdate(count -> count < limit ? count + 1 : count);
-    return before < limit ? Optional.of(new Slot()) : Optional.empty();
+  synchronized Optional<Slot> tryAcquire() {
+    if (taken >= limit) {
+      return Optional.empty();
+    }
+    taken++;
+    return Optional.of(new Slot(CompletableFuture.completedFuture(null)));
+  }
+
+  /** Returns a slot that may have to wait. The caller must release it, even if it still waits. */
+  synchronized Slot enqueue() {
+    Optional<Slot> free = tryAcquire();
+    if (free.isPresent()) {
+      return free.get();
+    }
+    Slot slot = new Slot(new CompletableFuture<>());
+    waiting.add(slot);
+    return slot;
+  }
+
+  /** Ends a slot's wait or frees its place, and returns the slot that gets that place. */
+  private synchronized Optional<Slot> giveUp(Slot slot) {
+    if (waiting.remove(slot)) {
+      return Optional.empty();
+    }
+    if (taken > limit || waiting.isEmpty()) {
+      taken--;
+      return Optional.empty();
+    }
+    return Optional.of(waiting.removeFirst());
+  }
+
+  private synchronized void takeAgain() {
+    taken++;
   }
 
   /** One call's place within the limit. */
@@ -30,7 +71,16 @@ final class CallLimit {
     /** The call itself, and each of its tasks that is queued or running. */
     private final AtomicInteger holders = new AtomicInteger(1);
 
-    private Slot() {}
+    private final CompletableFuture<Void> turn;
+
+    private Slot(CompletableFuture<Void> turn) {
+      this.turn = turn;
+    }
+
+    /** Completes once the call may start, on a thread that must not block. */
+    CompletableFuture<Void> turn() {
+      return turn;
+    }
 
     /**
      * Returns an executor whose tasks hold this slot until they return.
@@ -63,13 +113,13 @@ final class CallLimit {
      */
     private void hold() {
       if (holders.getAndIncrement() == 0) {
-        taken.incrementAndGet();
+        takeAgain();
       }
     }
 
     void release() {
       if (holders.decrementAndGet() == 0) {
-        taken.decrementAndGet();
+        giveUp(this).ifPresent(next -> next.turn.complete(null));
       }
     }
   }

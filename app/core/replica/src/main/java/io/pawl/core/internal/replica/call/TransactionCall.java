@@ -4,7 +4,6 @@ package io.pawl.core.internal.replica.call;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import com.google.common.collect.Comparators;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.call.CallObserver.Discard;
 import io.pawl.core.internal.replica.cluster.Freshness;
@@ -30,6 +29,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -92,13 +92,11 @@ final class TransactionCall<T> {
   private static final Set<Sentinel> RETRIED_IF_WRITING =
       Set.of(CoreError.TRANSACTION_CONFLICT, CoreError.READ_EXPIRED, CoreError.KEY_UNKNOWN);
 
-  /** Timers count nanoseconds, which a much longer timeout would overflow. */
-  private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
-
   private final Call<T> call;
   private final CallMode mode;
   private final Run.Function<T> function;
   private final Executor functionThreads;
+  private final BooleanSupplier isInterrupted;
   private final Claimant claimant;
   private final PendingWrites.Share pendingWrites;
   private final TransactionMemory.Share memory;
@@ -120,18 +118,21 @@ final class TransactionCall<T> {
 
   /**
    * @param call must follow {@link #policy}
+   * @param isInterrupted whether the function should stop, although the call has not ended yet
    */
   TransactionCall(
       Call<T> call,
       CallMode mode,
       Run.Function<T> function,
       Executor functionThreads,
+      BooleanSupplier isInterrupted,
       Shared shared,
       CallObserver.Runs observer) {
     this.call = call;
     this.mode = mode;
     this.function = function;
     this.functionThreads = functionThreads;
+    this.isInterrupted = isInterrupted;
     this.claimant = new Claimant(shared.line());
     this.pendingWrites = shared.pendingWrites().newShare();
     this.memory = shared.memory().newShare();
@@ -142,7 +143,7 @@ final class TransactionCall<T> {
   static Call.Policy policy(CallMode mode, Duration timeout) {
     return new Call.Policy(
         mode == CallMode.TRANSACT ? RETRIED_IF_WRITING : Set.of(),
-        Comparators.min(timeout, MAX_TIMEOUT),
+        timeout,
         /* grace= */ Duration.ZERO,
         CoreError.TRANSACTION_TIMED_OUT);
   }
@@ -257,8 +258,9 @@ final class TransactionCall<T> {
   }
 
   private Run.Finished<T> callFunction(Replica replica, Optional<CompletableFuture<Void>> trigger) {
+    BooleanSupplier hasEnded = () -> call.hasEnded() || isInterrupted.getAsBoolean();
     Run.Context context =
-        new Run.Context(mode.access, replica.transactions(), memory, call::hasEnded, trigger);
+        new Run.Context(mode.access, replica.transactions(), memory, hasEnded, trigger);
     observer.onRun();
     long start = call.scheduler().nanos();
     Run.Finished<T> run = Run.execute(function, context);

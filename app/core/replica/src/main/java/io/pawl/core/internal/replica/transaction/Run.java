@@ -406,6 +406,7 @@ public final class Run {
 
   private void requireCallInProgress() {
     checkState(
-        !context.hasCallEnded().getAsBoolean(), "The transaction has timed out or was aborted.");
+        !context.hasCallEnded().getAsBoolean(),
+        "The transaction has timed out, or was interrupted or aborted.");
   }
 }

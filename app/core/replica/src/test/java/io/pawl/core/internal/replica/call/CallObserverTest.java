@@ -93,7 +93,7 @@ final class CallObserverTest implements CallObserver, CallObserver.Runs {
   }
 
   private void transact(Run.Function<Object> function) {
-    var _ = member.await(rows.calls.transact(Calls.TIMEOUT, function));
+    var _ = member.await(rows.calls.transact(function));
   }
 
   @Override

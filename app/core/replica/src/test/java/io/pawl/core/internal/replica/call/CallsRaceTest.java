@@ -132,8 +132,7 @@ final class CallsRaceTest {
 
   @CanIgnoreReturnValue
   private static List<CompletableFuture<Integer>> increment(Calls calls, int callers) {
-    return Stream.generate(
-            () -> calls.transact(Calls.TIMEOUT, it -> ScriptedRows.increment(it, ROW)))
+    return Stream.generate(() -> calls.transact(it -> ScriptedRows.increment(it, ROW)))
         .limit(callers)
         .toList();
   }
@@ -143,7 +142,7 @@ final class CallsRaceTest {
   }
 
   private int stored() {
-    return calls.read(Calls.TIMEOUT, run -> count(run, ROW)).join();
+    return calls.read(run -> count(run, ROW)).join();
   }
 
   private static final class Recorder implements RunningWatch.Listener<Integer> {

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.keys.KeyLifecycle;
 import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.core.internal.replica.transaction.TransactionLimits;
@@ -41,7 +42,7 @@ final class CallsTest {
 
   @Test
   void a_run_cannot_be_used_once_its_function_has_returned() {
-    Run leaked = member.await(calls.transact(Calls.TIMEOUT, run -> run));
+    Run leaked = member.await(calls.transact(run -> run));
 
     assertThat(operations())
         .allSatisfy(operation ->
@@ -53,9 +54,9 @@ final class CallsTest {
   void a_run_cannot_be_used_once_its_call_has_timed_out() {
     List<Throwable> failures = new ArrayList<>();
     CompletableFuture<Boolean> call =
-        calls.transact(
-            Duration.ofSeconds(1),
-            run -> {
+        calls
+            .withTimeout(Duration.ofSeconds(1))
+            .transact(run -> {
               member.advance(Duration.ofSeconds(2));
               operations().forEach(it -> failures.add(catchThrowable(() -> it.accept(run))));
               return true;
@@ -82,12 +83,12 @@ final class CallsTest {
   void a_function_cannot_start_a_call() {
     List<Run.Function<Object>> nesting =
         List.of(
-            run -> calls.read(Calls.TIMEOUT, inner -> true),
-            run -> calls.await(() -> CompletableFuture.completedFuture(true)),
-            run -> calls.runAndWait(CallMode.READ, Calls.TIMEOUT, inner -> true));
+            run -> calls.read(inner -> true),
+            run -> calls.await(blocking -> CompletableFuture.completedFuture(true)),
+            run -> calls.runAndWait(CallMode.READ, inner -> true));
 
     for (Run.Function<Object> function : nesting) {
-      assertThatThrownBy(() -> member.await(calls.transact(Calls.TIMEOUT, function)))
+      assertThatThrownBy(() -> member.await(calls.transact(function)))
           .hasMessageContaining("cannot be nested");
     }
   }
@@ -98,12 +99,10 @@ final class CallsTest {
 
     List<Object> seen =
         member.await(
-            calls.transact(
-                Calls.TIMEOUT,
-                run -> {
-                  var _ = catchThrowable(() -> run.put(KEY, KEY, () -> fail("Rejected.")));
-                  return List.of(get(run, "a"), run.remove(KEY), run.remove(KEY));
-                }));
+            calls.transact(run -> {
+              var _ = catchThrowable(() -> run.put(KEY, KEY, () -> fail("Rejected.")));
+              return List.of(get(run, "a"), run.remove(KEY), run.remove(KEY));
+            }));
 
     assertThat(seen).containsExactly("old", true, false);
     assertThat(calls.counts().commits()).isOne();
@@ -128,11 +127,9 @@ final class CallsTest {
     Fault own = LogError.NO_LEADER.fault("Of another database.");
 
     CompletableFuture<Boolean> call =
-        calls.transact(
-            Calls.TIMEOUT,
-            run -> {
-              throw own;
-            });
+        calls.transact(run -> {
+          throw own;
+        });
 
     assertThatThrownBy(() -> member.await(call)).cause().isSameAs(own);
   }
@@ -148,18 +145,16 @@ final class CallsTest {
             new ApplicationExecutors(
                 Runnable::run, Runnable::run, Runnable::run, ApplicationExecutors.Caller.BLOCKS));
 
-    assertThat(direct.<String>runAndWait(CallMode.READ, Calls.TIMEOUT, run -> get(run, "a")))
-        .isEqualTo("none");
+    assertThat(direct.<String>runAndWait(CallMode.READ, run -> get(run, "a"))).isEqualTo("none");
     assertThatThrownBy(() ->
             direct.runAndWait(
                 CallMode.READ,
-                Calls.TIMEOUT,
                 run -> {
                   throw own;
                 }))
         .isSameAs(own);
     member.log.hasQuorum = false;
-    assertThatThrownBy(() -> calls.runAndWait(CallMode.READ, Calls.TIMEOUT, run -> true))
+    assertThatThrownBy(() -> calls.runAndWait(CallMode.READ, run -> true))
         .isInstanceOf(Fault.class)
         .hasMessageStartingWith("TRANSACTION_TIMED_OUT");
   }
@@ -171,7 +166,6 @@ final class CallsTest {
     assertThatThrownBy(() ->
             calls.runAndWait(
                 CallMode.READ,
-                Calls.TIMEOUT,
                 _ -> {
                   throw own;
                 }))
@@ -181,11 +175,12 @@ final class CallsTest {
   @Test
   void each_blocked_caller_gets_a_copy_of_a_shared_fault() {
     Fault reason = StoreError.STORE_CLOSED.fault("Stopped.");
-    assertThat(calls.await(member.keys::list)).isNotNull();
+    KeyLifecycle.Listing listing = calls.await(blocking -> new KeyCalls(blocking).list());
+    assertThat(listing).isNotNull();
 
     calls.abort(reason);
 
-    assertThatThrownBy(() -> calls.await(member.keys::list))
+    assertThatThrownBy(() -> calls.await(blocking -> new KeyCalls(blocking).list()))
         .isNotSameAs(reason)
         .hasMessage(reason.getMessage());
   }
@@ -208,16 +203,15 @@ final class CallsTest {
     // None of these can end until the test lets time pass.
     List<CompletableFuture<?>> running = new ArrayList<>(List.of(member.keys.list()));
     while (running.size() < Calls.MAX_CALLS) {
-      running.add(calls.read(Calls.TIMEOUT, _ -> true));
+      running.add(calls.read(_ -> true));
     }
 
-    assertThat(calls.read(Calls.TIMEOUT, _ -> true).exceptionNow())
-        .hasMessageStartingWith("OVERLOADED");
-    String stale = member.await(calls.readStale(Calls.TIMEOUT, run -> get(run, "a")));
+    assertThat(calls.read(_ -> true).exceptionNow()).hasMessageStartingWith("OVERLOADED");
+    String stale = member.await(calls.readStale(run -> get(run, "a")));
     assertThat(stale).isEqualTo("none");
 
     running.forEach(member::await);
-    assertThat(Stream.generate(() -> calls.read(Calls.TIMEOUT, _ -> true)).limit(Calls.MAX_CALLS))
+    assertThat(Stream.generate(() -> calls.read(_ -> true)).limit(Calls.MAX_CALLS))
         .noneMatch(CompletableFuture::isCompletedExceptionally);
   }
 
@@ -250,12 +244,10 @@ final class CallsTest {
     member.log.loseNextResponse(() -> member.rotate(Purpose.RAFT));
 
     member.await(
-        calls.transact(
-            Calls.TIMEOUT,
-            run -> {
-              run.put(KEY, KEY, () -> {});
-              return runs.add(run);
-            }));
+        calls.transact(run -> {
+          run.put(KEY, KEY, () -> {});
+          return runs.add(run);
+        }));
 
     assertThat(runs).hasSize(1);
   }
@@ -279,13 +271,11 @@ final class CallsTest {
 
     String read =
         member.await(
-            calls.transact(
-                Calls.TIMEOUT,
-                run -> {
-                  String value = get(run, "a");
-                  run.put(KEY, KEY, () -> {});
-                  return value;
-                }));
+            calls.transact(run -> {
+              String value = get(run, "a");
+              run.put(KEY, KEY, () -> {});
+              return value;
+            }));
 
     assertThat(read).isEqualTo("other");
     assertThat(calls.counts().conflicts()).isOne();

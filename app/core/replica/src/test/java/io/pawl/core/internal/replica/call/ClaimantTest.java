@@ -111,12 +111,10 @@ final class ClaimantTest {
     Stream<String> sides = IntStream.range(0, 30).boxed().flatMap(n -> Stream.of("A" + n, "z" + n));
     List<Bytes> keys =
         Stream.concat(sides, Stream.of(center)).map(key -> storedKey(key + suffix)).toList();
-    return rows.calls.transact(
-        Calls.TIMEOUT,
-        run -> {
-          keys.forEach(key -> run.put(key, run.get(key).orElse(Bytes.EMPTY), () -> {}));
-          return true;
-        });
+    return rows.calls.transact(run -> {
+      keys.forEach(key -> run.put(key, run.get(key).orElse(Bytes.EMPTY), () -> {}));
+      return true;
+    });
   }
 
   @Test
@@ -148,7 +146,8 @@ final class ClaimantTest {
   void a_call_that_times_out_in_the_queue_had_no_effect_and_leaves_the_queue() {
     member.commit(FOREIGN);
 
-    CompletableFuture<Boolean> call = rows.calls.transact(Duration.ofSeconds(1), ClaimantTest::put);
+    CompletableFuture<Boolean> call =
+        rows.calls.withTimeout(Duration.ofSeconds(1)).transact(ClaimantTest::put);
 
     assertThatThrownBy(() -> member.await(call))
         .hasMessageContainingAll("TRANSACTION_TIMED_OUT", "claimed the same rows");
@@ -185,9 +184,9 @@ final class ClaimantTest {
   /** Reads and writes a row, which another member changes during the first runs. */
   private CompletableFuture<Boolean> update(int losses, Consumer<Run> work) {
     AtomicInteger runs = new AtomicInteger();
-    return rows.calls.transact(
-        Duration.ofMinutes(5),
-        run -> {
+    return rows.calls
+        .withTimeout(Duration.ofMinutes(5))
+        .transact(run -> {
           var _ = get(run, "a");
           work.accept(run);
           if (runs.incrementAndGet() <= losses) {

@@ -119,11 +119,9 @@ final class PendingRunTest {
   @CanIgnoreReturnValue
   private int increment() {
     return member.await(
-        rows.calls.transact(
-            Calls.TIMEOUT,
-            run -> {
-              runs++;
-              return ScriptedRows.increment(run, "a");
-            }));
+        rows.calls.transact(run -> {
+          runs++;
+          return ScriptedRows.increment(run, "a");
+        }));
   }
 }

@@ -193,12 +193,13 @@ final class ReadTest {
   }
 
   private <T> T call(CallMode mode, Run.Function<T> function) throws Exception {
-    return rows.calls.runAndWait(
-        mode,
-        Duration.ofHours(1),
-        run -> {
-          runs.incrementAndGet();
-          return function.apply(run);
-        });
+    return rows.calls
+        .withTimeout(Duration.ofHours(1))
+        .runAndWait(
+            mode,
+            run -> {
+              runs.incrementAndGet();
+              return function.apply(run);
+            });
   }
 }

@@ -137,17 +137,15 @@ final class StaleStateTest {
 
   private String transactAfterRead(Consumer<Run> rest) {
     return member.await(
-        rows.calls.transact(
-            Calls.TIMEOUT,
-            run -> {
-              String value = get(run, "a");
-              runs.add(value);
-              rest.accept(run);
-              return value;
-            }));
+        rows.calls.transact(run -> {
+          String value = get(run, "a");
+          runs.add(value);
+          rest.accept(run);
+          return value;
+        }));
   }
 
   private String readStale() {
-    return member.await(rows.calls.readStale(Calls.TIMEOUT, run -> get(run, "a")));
+    return member.await(rows.calls.readStale(run -> get(run, "a")));
   }
 }

@@ -47,7 +47,7 @@ final class TransactionCallProperties {
       @ForAll boolean endsWithoutQuorum) {
     Model model = new Model(responses, startsBehind, endsWithoutQuorum);
 
-    CompletableFuture<Integer> call = model.rows.calls.transact(Calls.TIMEOUT, model::increment);
+    CompletableFuture<Integer> call = model.rows.calls.transact(model::increment);
     Throwable failure = catchThrowable(() -> model.member.await(call));
 
     int stored = model.stored();
@@ -135,7 +135,7 @@ final class TransactionCallProperties {
 
     int stored() {
       member.log.hasQuorum = true;
-      return member.await(rows.calls.read(Calls.TIMEOUT, run -> ScriptedRows.count(run, "a")));
+      return member.await(rows.calls.read(run -> ScriptedRows.count(run, "a")));
     }
   }
 }

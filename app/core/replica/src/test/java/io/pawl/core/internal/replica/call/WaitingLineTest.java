@@ -151,9 +151,7 @@ final class WaitingLineTest {
   }
 
   private void queueAfterReadingSettings(String key) {
-    var _ =
-        rows.calls.transact(
-            Calls.TIMEOUT, run -> ScriptedRows.count(run, "settings") + increment(run, key));
+    var _ = rows.calls.transact(run -> ScriptedRows.count(run, "settings") + increment(run, key));
     member.advance(Duration.ofMillis(1));
   }
 
@@ -230,8 +228,9 @@ final class WaitingLineTest {
   }
 
   private CompletableFuture<Integer> increments(Duration timeout, String... keys) {
-    return rows.calls.transact(
-        timeout, run -> Stream.of(keys).map(key -> increment(run, key)).toList().get(0));
+    return rows.calls
+        .withTimeout(timeout)
+        .transact(run -> Stream.of(keys).map(key -> increment(run, key)).toList().get(0));
   }
 
   private void release(Claim claim) {

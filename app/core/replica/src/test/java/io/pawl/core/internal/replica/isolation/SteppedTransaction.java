@@ -7,7 +7,6 @@ import static com.google.common.base.Preconditions.checkState;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.RawLedger;
-import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.core.internal.replica.transaction.Run;
@@ -66,7 +65,7 @@ final class SteppedTransaction implements AutoCloseable {
     var _ =
         member
             .calls(this::runOnNewThread)
-            .transact(Calls.TIMEOUT, this::function)
+            .transact(this::function)
             .whenComplete((value, thrown) -> end(thrown));
     time.runUntil(() -> isWaitingForStep || hasEnded);
   }

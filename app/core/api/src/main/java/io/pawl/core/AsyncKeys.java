@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.Lists;
+import io.pawl.core.internal.replica.call.Calls;
+import io.pawl.core.internal.replica.call.KeyCalls;
+import io.pawl.core.internal.replica.keys.KeyLifecycle.KeyUsage;
+import io.pawl.core.internal.replica.keys.Rekey;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KekHistory;
+import io.pawl.domain.key.KekId;
+import io.pawl.domain.key.KeyState;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * The operations of {@link Keys}, as methods that return a future, like those of {@link
+ * AsyncDatabase}. A listener runs on Pawl's threads, and never concurrently. Thread-safe.
+ */
+public final class AsyncKeys {
+  private final KeyCalls calls;
+
+  AsyncKeys(Calls calls) {
+    this.calls = new KeyCalls(calls);
+  }
+
+  /** See {@link Keys#list}. */
+  public CompletableFuture<List<DataKey>> list() {
+    return Conversions.map(
+        calls.list(), ring -> ring.keys().stream().map(AsyncKeys::describe).toList());
+  }
+
+  /** See {@link Keys#active}. */
+  public CompletableFuture<Long> active(DataKey.Purpose purpose) {
+    return Conversions.map(calls.active(toDomain(purpose)), DekId::value);
+  }
+
+  /** See {@link Keys#rotate}. */
+  public CompletableFuture<Long> rotate(DataKey.Purpose purpose) {
+    return Conversions.map(calls.rotate(toDomain(purpose)), key -> key.id().value());
+  }
+
+  /** See {@link Keys#scheduleRotation}. */
+  public CompletableFuture<Void> scheduleRotation(Duration period) {
+    checkArgument(
+        period.isZero() || period.toHours() >= 1,
+        "The rotation period must be at least an hour, or zero for never, not %s.",
+        period);
+    return Conversions.withoutValue(calls.scheduleRotation(period));
+  }
+
+  /** See {@link Keys#rotationPeriod}. */
+  public CompletableFuture<Duration> rotationPeriod() {
+    return Conversions.map(calls.list(), ring -> ring.rotationPeriod());
+  }
+
+  /** See {@link Keys#retire}. */
+  public CompletableFuture<Void> retire(long id) {
+    return Conversions.withoutValue(calls.retire(new DekId(id)));
+  }
+
+  /** See {@link Keys#rekey()}. */
+  public CompletableFuture<Void> rekey() {
+    return rekey(progress -> {});
+  }
+
+  /** See {@link Keys#rekey(Consumer)}. */
+  public CompletableFuture<Void> rekey(Consumer<RekeyProgress> listener) {
+    requireNonNull(listener);
+    return Conversions.withoutValue(calls.rekey(progress -> listener.accept(describe(progress))));
+  }
+
+  /** See {@link Keys#kekStatus}. */
+  public CompletableFuture<Optional<KekStatus>> kekStatus() {
+    return Conversions.map(calls.list(), ring -> ring.kek().map(AsyncKeys::describe));
+  }
+
+  /** See {@link Keys#replaceKek()}. */
+  public CompletableFuture<Void> replaceKek() {
+    return replaceKek(progress -> {});
+  }
+
+  /** See {@link Keys#replaceKek(Consumer)}. */
+  public CompletableFuture<Void> replaceKek(Consumer<RekeyProgress> listener) {
+    requireNonNull(listener);
+    return Conversions.withoutValue(
+        calls.replaceKek(progress -> listener.accept(describe(progress))));
+  }
+
+  private static RekeyProgress describe(Rekey.Progress progress) {
+    return new RekeyProgress(
+        switch (progress.stage()) {
+          case ROTATING -> RekeyProgress.Stage.ROTATING;
+          case RETIRING -> RekeyProgress.Stage.RETIRING;
+          case ERASING -> RekeyProgress.Stage.ERASING;
+          case DONE -> RekeyProgress.Stage.DONE;
+        },
+        progress.remaining());
+  }
+
+  private static KekStatus describe(KekHistory history) {
+    return new KekStatus(
+        history.current().toString(),
+        Lists.transform(history.stillNeeded(), KekId::toString),
+        Lists.transform(history.released(), KekId::toString));
+  }
+
+  private static DataKey describe(KeyUsage usage) {
+    RingKey key = usage.key();
+    return new DataKey(
+        key.id().value(),
+        switch (key.purpose()) {
+          case STORAGE -> DataKey.Purpose.STORAGE;
+          case RAFT -> DataKey.Purpose.RAFT;
+        },
+        usage.state() == KeyState.ACTIVE,
+        Instant.ofEpochMilli(key.createdAt().unixMillis()));
+  }
+
+  private static Purpose toDomain(DataKey.Purpose purpose) {
+    return switch (purpose) {
+      case STORAGE -> Purpose.STORAGE;
+      case RAFT -> Purpose.RAFT;
+    };
+  }
+}

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.call;
+
+import com.google.common.base.Throwables;
+import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.transaction.Run;
+import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.Faults;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * An application's thread, for the duration of one blocking operation. Thread-safe.
+ *
+ * <p>Inside Pawl, every call is a chain of futures. A blocking operation starts the same chain, but
+ * offers its own thread as the executor for all of the application's code. That thread runs a small
+ * event loop, {@link ApplicationExecutors.Caller}, until the last future has completed. It takes no
+ * other part in the call, so an interrupt cannot reach the log or a connection.
+ *
+ * <p>An interrupt <em>cancels</em> the operation, which fails its {@link Call} as a timeout would.
+ * The call knows whether a commit is under way, and so whether its outcome is unknown. There are
+ * three places at which an interrupt is noticed:
+ *
+ * <ul>
+ *   <li>Before a call starts, so that a thread which is already interrupted changes nothing.
+ *   <li>In the event loop, while the thread waits.
+ *   <li>In the function, at each read or write, and once more when it returns.
+ * </ul>
+ */
+final class BlockedCaller {
+  private final Thread thread = Thread.currentThread();
+  private final Executor executor;
+
+  /** Completes with the failure that an interrupt causes. */
+  private final CompletableFuture<Throwable> cancellation;
+
+  private BlockedCaller(Executor executor, CompletableFuture<Throwable> cancellation) {
+    this.executor = executor;
+    this.cancellation = cancellation;
+  }
+
+  /**
+   * Starts an operation, and runs its tasks until it has ended.
+   *
+   * @throws Exception what a {@linkplain #guard guarded} function has thrown, or else the failure
+   *     of the operation. A {@link Fault} gets this thread's stack
+   */
+  static <T> T await(
+      ApplicationExecutors.Caller eventLoop,
+      Function<BlockedCaller, CompletableFuture<T>> operation)
+      throws Exception {
+    CompletableFuture<Throwable> cancellation = new CompletableFuture<>();
+    try {
+      return eventLoop
+          .await(
+              executor -> operation.apply(new BlockedCaller(executor, cancellation)),
+              /* onInterrupt= */ () -> cancellation.complete(interrupted()))
+          .join();
+    } catch (CompletionException e) {
+      Throwable cause = forCaller(Threads.causeOf(e));
+      Throwables.throwIfInstanceOf(cause, Error.class);
+      throw (Exception) cause;
+    }
+  }
+
+  private static Throwable forCaller(Throwable failure) {
+    return switch (failure) {
+      case ApplicationException own -> own.thrown;
+      // Change a copy, because several calls may fail with the same fault.
+      case Fault fault -> Faults.withRemedy(fault, fault.remedy()).fillInStackTrace();
+      default -> failure;
+    };
+  }
+
+  /** Runs tasks on this caller's thread. Any task that is left when the operation ends is lost. */
+  Executor executor() {
+    return executor;
+  }
+
+  /** Makes an interrupt fail a call, which is about to start. Only the caller may call this. */
+  void cancelOnInterrupt(Call<?> call) {
+    cancelIfInterrupted();
+    var _ = cancellation.thenAccept(call::fail);
+  }
+
+  /** Whether the operation is canceled, or will be as soon as its thread notices. */
+  boolean isInterrupted() {
+    return thread.isInterrupted() || cancellation.isDone();
+  }
+
+  /**
+   * Returns a function whose exceptions reach the caller as they are, and which cancels the
+   * operation if it was interrupted.
+   */
+  <T> Run.Function<T> guard(Run.Function<T> function) {
+    Run.Function<T> wrapped = ApplicationException.wrapping(function);
+    return run -> {
+      try {
+        return wrapped.apply(run);
+      } catch (ApplicationException own) {
+        if (own.thrown instanceof InterruptedException) {
+          // The call must end now. After any other exception, the function may run again.
+          cancellation.complete(own);
+          thread.interrupt();
+        }
+        throw own;
+      } finally {
+        cancelIfInterrupted();
+      }
+    };
+  }
+
+  private void cancelIfInterrupted() {
+    if (thread.isInterrupted()) {
+      cancellation.complete(interrupted());
+    }
+  }
+
+  private static Fault interrupted() {
+    return CoreError.INTERRUPTED.fault("");
+  }
+}
