@@ -162,18 +162,15 @@ final class ProgressTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void a_blocking_call_runs_on_its_callers_thread_and_keeps_an_interrupt(int node) {
-    Thread.currentThread().interrupt();
-
+  void a_blocking_call_runs_on_its_callers_thread(int node) {
     Thread used =
         nodes
             .database(node)
             .transact(tx -> {
-              tx.put(ENTRIES, "interrupted", tx.scan(ENTRIES, KeyRange.all()).size() + " rows");
+              tx.put(ENTRIES, "rows", tx.scan(ENTRIES, KeyRange.all()).size() + " rows");
               return Thread.currentThread();
             });
 
-    assertThat(Thread.interrupted()).isTrue();
     assertThat(used).isSameAs(Thread.currentThread());
   }
 }

@@ -2,11 +2,11 @@
 package io.pawl.core.simulation;
 
 import static io.pawl.core.Ledger.ENTRIES;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.CheckedConsumer;
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.Database;
 import io.pawl.core.Ledger;
@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -33,17 +32,17 @@ final class BlockingCallsTest {
   @Test
   void blocking_calls_that_start_together_both_read_before_either_writes() {
     List<Optional<String>> seen = new ArrayList<>();
-    Function<Database, CompletableFuture<?>> readThenWrite =
+    CheckedConsumer<Database, ?> readThenWrite =
         db -> {
           seen.add(db.readStale(view -> view.get(ENTRIES, "key")));
-          return write(db);
+          write(db);
         };
 
     Scenarios.drive(
         simulation,
         cluster -> {
-          cluster.startAsync(readThenWrite);
-          cluster.startAsync(readThenWrite);
+          cluster.start(readThenWrite);
+          cluster.start(readThenWrite);
         });
 
     assertThat(seen).containsExactly(Optional.empty(), Optional.empty());
@@ -82,7 +81,7 @@ final class BlockingCallsTest {
                         cluster.await(new CompletableFuture<>());
                       });
           cluster.await(listener);
-          assertThat(cluster.await(cluster.startAsync(BlockingCallsTest::write)))
+          assertThat(cluster.await(cluster.start(BlockingCallsTest::write)))
               .isEqualTo(Outcome.SUCCEEDED);
         });
 
@@ -113,9 +112,18 @@ final class BlockingCallsTest {
 
   @Test
   void joining_a_future_fails_with_advice() {
-    assertFails(
-        "Use cluster.await",
-        cluster -> cluster.startAsync(db -> completedFuture(db.async().members().join())));
+    assertFails("Use cluster.await", cluster -> cluster.start(db -> db.async().members().join()));
+  }
+
+  @Test
+  void asynchronous_code_in_place_of_blocking_code_fails_with_advice() {
+    assertFails("Use startAsync", cluster -> cluster.start(db -> Ledger.put(db, "key", "value")));
+    assertThatThrownBy(() ->
+            Scenarios.drive(simulation.setUp(db -> Ledger.put(db, "key", "value")), cluster -> {}))
+        .hasMessageContaining("Use setUpAsync");
+    assertThatThrownBy(
+            () -> simulation.run(Scenarios.of("key"), Ledger::get, (cluster, attempts) -> {}))
+        .hasMessageContaining("Use runAsync");
   }
 
   @Test
@@ -123,8 +131,8 @@ final class BlockingCallsTest {
     assertFails(
         "hold no lock",
         cluster -> {
-          cluster.startAsync(this::writeUnderLock);
-          cluster.startAsync(this::writeUnderLock);
+          cluster.start(this::writeUnderLock);
+          cluster.start(this::writeUnderLock);
         });
   }
 
@@ -134,7 +142,7 @@ final class BlockingCallsTest {
         "from its own thread",
         cluster -> {
           Database database = cluster.database();
-          Thread own = new Thread(new FutureTask<>(() -> write(database)));
+          Thread own = new Thread(new FutureTask<>(() -> write(database), true));
           own.start();
           Uninterruptibles.joinUninterruptibly(own);
         });
@@ -159,13 +167,12 @@ final class BlockingCallsTest {
         Ledger.put(database, "key", "value").whenComplete((done, thrown) -> retryForever(database));
   }
 
-  private synchronized CompletableFuture<?> writeUnderLock(Database database) {
-    return write(database);
+  private synchronized void writeUnderLock(Database database) {
+    write(database);
   }
 
-  private static CompletableFuture<?> write(Database database) {
+  private static void write(Database database) {
     database.run(tx -> tx.put(ENTRIES, "key", "value"));
-    return completedFuture(null);
   }
 
   private void assertFails(String advice, Consumer<SimulatedCluster> test) {

@@ -54,6 +54,25 @@ final class CallSlotTest {
     assertThat(limit.tryAcquire()).isPresent();
   }
 
+  @Test
+  void waiting_slots_get_their_turns_in_order_and_before_any_new_call() {
+    CallLimit.Slot abandoned = limit.enqueue();
+    CallLimit.Slot first = limit.enqueue();
+    CallLimit.Slot second = limit.enqueue();
+    abandoned.release();
+    assertThat(first.turn()).isNotDone();
+
+    slot.release();
+    assertThat(first.turn()).isDone();
+    assertThat(second.turn()).isNotDone();
+    assertThat(limit.tryAcquire()).isEmpty();
+
+    first.release();
+    second.release();
+    assertThat(limit.tryAcquire()).isPresent();
+    assertThat(limit.tryAcquire()).isEmpty();
+  }
+
   private void assertHeldUntilTaskHasRun() {
     assertThat(limit.tryAcquire()).isEmpty();
     queue.remove(0).run();
