@@ -182,6 +182,7 @@ final class SimulatedThreads {
         while (!hasEnded()) {
           tasksStarted.incrementAndGet();
           step();
+          Thread.interrupted(); // An application's interrupt must not reach an unrelated task.
         }
       } catch (Throwable thrown) {
         fail(thrown);

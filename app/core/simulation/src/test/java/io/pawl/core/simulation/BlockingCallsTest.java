@@ -65,6 +65,18 @@ final class BlockingCallsTest {
   }
 
   @Test
+  void an_interrupt_in_one_action_does_not_reach_a_later_one() {
+    Scenarios.drive(
+        simulation,
+        cluster -> {
+          cluster.await(cluster.start(db -> Thread.currentThread().interrupt()));
+
+          assertThat(cluster.await(cluster.start(BlockingCallsTest::write)))
+              .isEqualTo(Outcome.SUCCEEDED);
+        });
+  }
+
+  @Test
   void a_listener_that_blocks_holds_up_nothing_else_and_its_thread_ends_with_the_run() {
     CompletableFuture<Thread> listener = new CompletableFuture<>();
 
