@@ -87,7 +87,7 @@ public enum CoreError implements Sentinel {
   INTERRUPTED(
       Kind.NOT_ADMITTED,
       "The thread that made the call was interrupted.",
-      "The call had no effect. The thread's flag is still set, so clear it before you retry."),
+      "A transaction that fails this way had no effect. Clear the thread's flag before you retry."),
   READ_EXPIRED(
       Kind.CONFLICT,
       "The member no longer has the state that a read saw, because too much has changed.",

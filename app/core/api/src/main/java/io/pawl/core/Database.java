@@ -51,6 +51,10 @@ import java.util.function.Function;
  *
  * <p>Call from as many threads as you like, virtual or not. A node has at most 10,000 calls in
  * progress, and further callers wait for their turn until their timeout.
+ *
+ * <p>Pawl starts no virtual thread. But yours take some of its locks, and one that then gets no
+ * carrier can hold up the node. Keep long computations off virtual threads, or use {@link
+ * #async()}.
  */
 public final class Database {
   private final ClusterCalls cluster;
@@ -78,7 +82,6 @@ public final class Database {
    * with it wait. A turn lasts for at most one second plus twice the function's last run, and never
    * more than ten seconds.
    *
-   * @throws X if the function throws it
    * @throws IllegalStateException if called from the function of another call
    */
   public <T, X extends Exception> T transact(CheckedFunction<Transaction, T, X> function) throws X {
@@ -101,7 +104,6 @@ public final class Database {
    * <p>The function rarely runs more than once. It does if its member installs a snapshot, is
    * repaired, or is short of memory.
    *
-   * @throws X if the function throws it
    * @throws IllegalStateException if called from the function of another call
    */
   public <T, X extends Exception> T read(CheckedFunction<View, T, X> function) throws X {

@@ -8,14 +8,18 @@ import static io.pawl.domain.fault.CoreError.OUTCOME_UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.google.common.base.Throwables;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.core.internal.replica.call.CallMode;
+import io.pawl.core.internal.replica.call.CallObserver;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +59,42 @@ final class InterruptTest {
     assertFailsWith(INTERRUPTED, this::stored);
 
     assertThat(Duration.ofNanos(member.time.nanos() - start)).hasSeconds(1);
+  }
+
+  @Test
+  void an_interrupt_just_before_the_function_starts_cancels_the_call() {
+    member.calls.observe(
+        new CallObserver() {
+          @Override
+          public Runs onCall(CallMode mode, CompletableFuture<?> outcome) {
+            return new Runs() {
+              @Override
+              public void onRun() {
+                interrupt();
+              }
+            };
+          }
+        });
+
+    assertFailsWith(INTERRUPTED, () -> database.run(tx -> events.add("ran")));
+
+    assertThat(events).isEmpty();
+  }
+
+  @Test
+  void another_exception_of_an_interrupted_function_becomes_the_cause() {
+    RuntimeException own = new IllegalStateException();
+
+    Fault fault =
+        assertFailsWith(
+            INTERRUPTED,
+            () ->
+                database.run(tx -> {
+                  interrupt();
+                  throw own;
+                }));
+
+    assertThat(Throwables.getCausalChain(fault)).contains(own);
   }
 
   @Test

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.core.harness.Background;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
@@ -22,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -102,50 +100,43 @@ final class VirtualThreadsTest {
     }
   }
 
-  /** The virtual callers stop wherever their calls are, and hold whatever they have acquired. */
+  /** Each carrier runs a function that has read a row, and then computes without end. */
   @Test
   void calls_from_a_platform_thread_succeed_while_all_carriers_are_busy() {
     try (Nodes nodes = new Nodes(home, 2)) {
       nodes.startAll();
       Database database = nodes.database(1);
-      List<Thread> callers = startTogether(100, row -> incrementUntilFailure(database, row));
+      int carriers = Runtime.getRuntime().availableProcessors();
+      Set<Integer> busy = ConcurrentHashMap.newKeySet();
+      AtomicBoolean mayEnd = new AtomicBoolean();
+      List<Thread> spinners =
+          startTogether(
+              carriers,
+              row ->
+                  database
+                      .withTimeout(Deadline.TIMEOUT)
+                      .run(tx -> {
+                        tx.put(COUNTS, row, tx.get(COUNTS, row).orElse(0L) + 1);
+                        busy.add(row);
+                        while (!mayEnd.get()) {
+                          Thread.onSpinWait();
+                        }
+                      }));
 
-      for (int round = 0; round < 20; round++) {
-        long commits = nodes.get(1).metrics().commits();
-        Deadline.await(() -> nodes.get(1).metrics().commits() > commits + callers.size());
-        whileCarriersAreBusy(() -> {
-          increment(database, -1);
-          assertThat(countsIn(database)).containsKey(-1);
-          assertThat(database.members()).hasSize(2);
-        });
+      try {
+        Deadline.await(() -> busy.size() == carriers);
+        increment(database, 0);
+        Deadline.join(database.async().run(tx -> tx.put(COUNTS, -1, 1L)));
+        database.keys().rotate(DataKey.Purpose.RAFT);
+        assertThat(database.members()).hasSize(2);
+        assertThat(countsIn(database)).containsOnlyKeys(-1, 0);
+      } finally {
+        mayEnd.set(true);
       }
-      whileCarriersAreBusy(database.keys()::list);
 
-      callers.forEach(Thread::interrupt);
-      joinAll(callers);
+      joinAll(spinners);
+      assertThat(countsIn(database)).containsEntry(0, 2L);
     }
-  }
-
-  private void whileCarriersAreBusy(Runnable action) {
-    int carriers = Runtime.getRuntime().availableProcessors();
-    AtomicInteger busy = new AtomicInteger();
-    AtomicBoolean hasEnded = new AtomicBoolean();
-    List<Thread> spinners =
-        startTogether(
-            carriers,
-            _ -> {
-              busy.incrementAndGet();
-              while (!hasEnded.get()) {
-                Thread.onSpinWait();
-              }
-            });
-    try {
-      Deadline.await(() -> busy.get() == carriers);
-      Deadline.join(Background.run("platform", action));
-    } finally {
-      hasEnded.set(true);
-    }
-    joinAll(spinners);
   }
 
   private List<Thread> startTogether(int count, IntConsumer task) {

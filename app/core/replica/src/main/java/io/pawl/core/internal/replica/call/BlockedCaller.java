@@ -31,6 +31,8 @@ import java.util.function.Function;
  * </ul>
  */
 final class BlockedCaller {
+  private static final String DETAIL = "The calling thread was interrupted.";
+
   private final Thread thread = Thread.currentThread();
   private final Executor executor;
 
@@ -80,15 +82,17 @@ final class BlockedCaller {
     return executor;
   }
 
-  /** Makes an interrupt fail a call, which is about to start. Only the caller may call this. */
+  /** Makes an interrupt fail a call, which is about to start. */
   void cancelOnInterrupt(Call<?> call) {
-    cancelIfInterrupted();
+    checkInterrupt();
     var _ = cancellation.thenAccept(call::fail);
   }
 
-  /** Whether the operation is canceled, or will be as soon as its thread notices. */
-  boolean isInterrupted() {
-    return thread.isInterrupted() || cancellation.isDone();
+  /** Cancels the operation if this is the caller's thread, and its flag is set. */
+  void checkInterrupt() {
+    if (Thread.currentThread().equals(thread) && thread.isInterrupted()) {
+      cancellation.complete(interrupted());
+    }
   }
 
   /**
@@ -99,27 +103,23 @@ final class BlockedCaller {
     Run.Function<T> wrapped = ApplicationException.wrapping(function);
     return run -> {
       try {
-        return wrapped.apply(run);
+        T value = wrapped.apply(run);
+        checkInterrupt();
+        return value;
       } catch (ApplicationException own) {
         if (own.thrown instanceof InterruptedException) {
-          // The call must end now. After any other exception, the function may run again.
-          cancellation.complete(own);
           thread.interrupt();
+          cancellation.complete(own);
+        } else if (thread.isInterrupted()) {
+          // The exception may rest on stale rows, and there is no time left to find out.
+          cancellation.complete(CoreError.INTERRUPTED.fault(own.thrown, DETAIL));
         }
         throw own;
-      } finally {
-        cancelIfInterrupted();
       }
     };
   }
 
-  private void cancelIfInterrupted() {
-    if (thread.isInterrupted()) {
-      cancellation.complete(interrupted());
-    }
-  }
-
   private static Fault interrupted() {
-    return CoreError.INTERRUPTED.fault("");
+    return CoreError.INTERRUPTED.fault(DETAIL);
   }
 }

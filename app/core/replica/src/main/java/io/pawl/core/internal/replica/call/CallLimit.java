@@ -10,13 +10,17 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Limits the calls in progress on a node. A call counts until it has ended, and its function and
- * callbacks have returned, so this also limits the threads that they can block. Thread-safe.
+ * Limits the calls in progress on a node. A call counts until it has ended, and until its function
+ * and callbacks have left Pawl's threads, so this also limits the threads that they can block.
+ * Thread-safe.
  *
  * <p>An asynchronous call beyond the limit is refused, because nothing else would bound a queue of
  * them. A blocking call waits for its turn instead: each one takes a thread of the application.
  */
 final class CallLimit {
+  /** Bound while a thread runs a task that holds a slot. */
+  private static final ScopedValue<Slot> HELD = ScopedValue.newInstance();
+
   private final int limit;
 
   @GuardedBy("this")
@@ -32,18 +36,23 @@ final class CallLimit {
 
   /** Returns empty at the limit. Otherwise, the caller must release the slot when its call ends. */
   synchronized Optional<Slot> tryAcquire() {
-    if (taken >= limit) {
-      return Optional.empty();
-    }
-    taken++;
-    return Optional.of(new Slot(CompletableFuture.completedFuture(null)));
+    return taken < limit ? Optional.of(take()) : Optional.empty();
   }
 
-  /** Returns a slot that may have to wait. The caller must release it, even if it still waits. */
+  private synchronized Slot take() {
+    taken++;
+    return new Slot(CompletableFuture.completedFuture(null));
+  }
+
+  /**
+   * Returns a slot that may have to wait. The caller must release it, even if it still waits.
+   *
+   * <p>A callback that makes a blocking call may exceed the limit. It already holds a slot, so if
+   * all callbacks waited for a second one, none would ever become free.
+   */
   synchronized Slot enqueue() {
-    Optional<Slot> free = tryAcquire();
-    if (free.isPresent()) {
-      return free.get();
+    if (taken < limit || HELD.isBound()) {
+      return take();
     }
     Slot slot = new Slot(new CompletableFuture<>());
     waiting.add(slot);
@@ -101,7 +110,7 @@ final class CallLimit {
 
     private void runAndRelease(Runnable task) {
       try {
-        task.run();
+        ScopedValue.where(HELD, this).run(task);
       } finally {
         release();
       }

@@ -29,7 +29,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -96,7 +95,7 @@ final class TransactionCall<T> {
   private final CallMode mode;
   private final Run.Function<T> function;
   private final Executor functionThreads;
-  private final BooleanSupplier isInterrupted;
+  private final Runnable checkInterrupt;
   private final Claimant claimant;
   private final PendingWrites.Share pendingWrites;
   private final TransactionMemory.Share memory;
@@ -118,21 +117,21 @@ final class TransactionCall<T> {
 
   /**
    * @param call must follow {@link #policy}
-   * @param isInterrupted whether the function should stop, although the call has not ended yet
+   * @param checkInterrupt runs before each read and write of the function, and may end the call
    */
   TransactionCall(
       Call<T> call,
       CallMode mode,
       Run.Function<T> function,
       Executor functionThreads,
-      BooleanSupplier isInterrupted,
+      Runnable checkInterrupt,
       Shared shared,
       CallObserver.Runs observer) {
     this.call = call;
     this.mode = mode;
     this.function = function;
     this.functionThreads = functionThreads;
-    this.isInterrupted = isInterrupted;
+    this.checkInterrupt = checkInterrupt;
     this.claimant = new Claimant(shared.line());
     this.pendingWrites = shared.pendingWrites().newShare();
     this.memory = shared.memory().newShare();
@@ -258,9 +257,8 @@ final class TransactionCall<T> {
   }
 
   private Run.Finished<T> callFunction(Replica replica, Optional<CompletableFuture<Void>> trigger) {
-    BooleanSupplier hasEnded = () -> call.hasEnded() || isInterrupted.getAsBoolean();
     Run.Context context =
-        new Run.Context(mode.access, replica.transactions(), memory, hasEnded, trigger);
+        new Run.Context(mode.access, replica.transactions(), memory, this::hasEnded, trigger);
     observer.onRun();
     long start = call.scheduler().nanos();
     Run.Finished<T> run = Run.execute(function, context);
@@ -268,10 +266,17 @@ final class TransactionCall<T> {
     return run;
   }
 
+  private boolean hasEnded() {
+    checkInterrupt.run();
+    return call.hasEnded();
+  }
+
   /** Delivers the result of an unconfirmed run without writes, unless it has read a stale row. */
   private CompletableFuture<T> confirm(
       Replica replica, CompletableFuture<T> result, CompletableFuture<Void> readRowsChanged) {
     memory.startWait();
+    // A blocked caller that has left runs no further task, so the trigger would stay for good.
+    call.onEnd(() -> readRowsChanged.complete(null));
     Executor threads = result.isCompletedExceptionally() ? functionThreads : Runnable::run;
     return barrier(replica)
         .thenApply(passed -> readRowsChanged.isDone())

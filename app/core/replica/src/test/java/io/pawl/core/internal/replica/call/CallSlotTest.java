@@ -73,6 +73,17 @@ final class CallSlotTest {
     assertThat(limit.tryAcquire()).isEmpty();
   }
 
+  @Test
+  void a_task_that_holds_a_slot_does_not_wait_for_a_second_one() {
+    List<CallLimit.Slot> nested = new ArrayList<>();
+
+    slot.heldOn(Runnable::run).execute(() -> nested.add(limit.enqueue()));
+
+    assertThat(nested.getFirst().turn()).isDone();
+    nested.getFirst().release();
+    assertThat(limit.tryAcquire()).isEmpty();
+  }
+
   private void assertHeldUntilTaskHasRun() {
     assertThat(limit.tryAcquire()).isEmpty();
     queue.remove(0).run();
