@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Utf8;
 import com.google.common.primitives.Longs;
+import io.pawl.core.internal.protocol.json.MismatchException;
 import io.pawl.core.internal.protocol.json.RecordFormat;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -154,7 +155,7 @@ public sealed class Codec<T> permits PairCodec {
    */
   static Fault failure(String problem, Throwable thrown) {
     String reason;
-    if (thrown instanceof RecordFormat.MismatchException) {
+    if (thrown instanceof MismatchException) {
       reason = String.valueOf(thrown.getMessage());
     } else if (thrown instanceof Fault nested && nested.sentinel() == CoreError.CODEC_FAILED) {
       reason = nested.detail();

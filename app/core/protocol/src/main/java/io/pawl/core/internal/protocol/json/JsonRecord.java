@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the instances of one record class apart, and puts them together, using reflection. */
-final class JsonRecord {
+public final class JsonRecord {
   private static final ClassValue<JsonRecord> CACHE =
       new ClassValue<>() {
         @Override
@@ -41,7 +41,7 @@ final class JsonRecord {
    * @param field its name in JSON
    * @param storage the private field that holds its value
    */
-  record Component(String field, Type type, Method accessor, Field storage) {
+  public record Component(String field, Type type, Method accessor, Field storage) {
     private static Component of(RecordComponent component) {
       component.getAccessor().setAccessible(true);
       String name = CharMatcher.is('_').trimTrailingFrom(component.getName());
@@ -71,6 +71,16 @@ final class JsonRecord {
       }
     }
 
+    /** Returns what the private field holds, which an overridden accessor cannot disguise. */
+    public @Nullable Object heldBy(Object instance) {
+      try {
+        return storage.get(instance);
+      } catch (IllegalAccessException e) {
+        throw new MismatchException(
+            "%s is in a package that is not open. Add an 'opens' directive to its module.", this);
+      }
+    }
+
     /** Its name in Java, such as {@code Card.expiresAt}. */
     @Override
     public String toString() {
@@ -91,11 +101,11 @@ final class JsonRecord {
     constructor.setAccessible(true);
   }
 
-  static JsonRecord of(Class<?> type) {
+  public static JsonRecord of(Class<?> type) {
     return CACHE.get(type);
   }
 
-  List<Component> components() {
+  public List<Component> components() {
     return components;
   }
 
@@ -115,7 +125,7 @@ final class JsonRecord {
     return values;
   }
 
-  Object create(Object[] values) throws InvocationTargetException {
+  public Object create(Object[] values) throws InvocationTargetException {
     try {
       return constructor.newInstance(values);
     } catch (InstantiationException | IllegalAccessException e) {

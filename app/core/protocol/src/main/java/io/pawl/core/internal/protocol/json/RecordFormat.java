@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol.json;
 
-import com.google.common.base.Throwables;
-import com.google.errorprone.annotations.FormatMethod;
 import io.pawl.domain.fault.Fault;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -15,16 +13,6 @@ import org.jspecify.annotations.Nullable;
 public final class RecordFormat<T extends Record> {
   private final Class<T> type;
   private final RecordBinding binding;
-
-  /** Says why a record or its bytes were rejected. It has no cause, and never quotes a value. */
-  public static final class MismatchException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    @FormatMethod
-    MismatchException(String format, Object... arguments) {
-      super(format.formatted(arguments));
-    }
-  }
 
   /**
    * @throws IllegalArgumentException if any component has an unsupported type
@@ -79,15 +67,9 @@ public final class RecordFormat<T extends Record> {
           component, component.type().getTypeName());
     }
 
-    /** Withholds the message, in which the application may have quoted a value. */
     @Override
     public RuntimeException rejectedByConstructor(JsonRecord target, Throwable thrown) {
-      Throwables.throwIfInstanceOf(thrown, VirtualMachineError.class);
-      RuntimeException mismatch =
-          new MismatchException(
-              "the constructor of %s threw %s.", target, thrown.getClass().getName());
-      mismatch.setStackTrace(thrown.getStackTrace());
-      return mismatch;
+      return MismatchException.rejectedByConstructor(target, thrown);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.pawl.core.internal.protocol.json;
 
 import com.google.common.collect.HashMultiset;
 import io.pawl.core.internal.protocol.json.JsonRecord.Component;
-import io.pawl.core.internal.protocol.json.RecordFormat.MismatchException;
 import io.pawl.domain.wire.Bytes;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,15 +55,9 @@ final class RoundTrip {
   }
 
   private static @Nullable Object stateOf(Component component, Record instance) {
-    try {
-      Object held = component.storage().get(instance);
-      // A null has no content to lose, so the accessor may store a default in its place.
-      return stateOf(held == null ? component.valueIn(instance) : held);
-    } catch (IllegalAccessException e) {
-      throw new MismatchException(
-          "%s is in a package that is not open. Add an 'opens' directive to its module.",
-          component);
-    }
+    Object held = component.heldBy(instance);
+    // A null has no content to lose, so the accessor may store a default in its place.
+    return stateOf(held == null ? component.valueIn(instance) : held);
   }
 
   /**
