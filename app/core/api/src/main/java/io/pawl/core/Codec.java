@@ -77,24 +77,32 @@ public sealed class Codec<T> permits PairCodec {
   }
 
   /**
-   * Stores a record as JSON. This codec is only for values: for a key of several parts, use {@link
-   * #pair}.
+   * Stores a record, or a sealed interface of records, as JSON. This codec is only for values: for
+   * a key of several parts, use {@link #pair}.
    *
    * <p>A component may be a primitive or its wrapper, a {@code String}, a {@code byte[]}, a {@code
-   * UUID}, a {@code BigDecimal}, a time such as an {@code Instant}, an enum, another record, or a
-   * {@code List}, {@code Set} or {@code Map} of those. It may be {@code Optional}, but never null.
-   * {@code docs/reference/record-format.md} lists all types. The codec stores what the record's
-   * accessors return, and calls its constructor on every read. It rejects a value that would be
-   * read back as another one, for example because it is masked, or hashed again.
+   * UUID}, a {@code BigDecimal}, a time such as an {@code Instant}, an enum, another record or
+   * sealed interface, or a {@code List}, {@code Set} or {@code Map} of those. It may be {@code
+   * Optional}, but never null. {@code docs/reference/record-format.md} lists all types. The codec
+   * stores what the record's accessors return, and calls its constructor on every read. It rejects
+   * a value that would be read back as another one, for example because it is masked, or hashed
+   * again.
    *
    * <p>A later release can add an {@code Optional} component, which is empty in existing rows. <b>A
    * row with a field that the record lacks fails with {@code CODEC_FAILED},</b> so that an earlier
    * release cannot read the row and write it back without that field. Do not start to set a new
    * component until every node has it.
    *
-   * @throws IllegalArgumentException if any component has an unsupported type
+   * <p>The records of a sealed interface are its cases. <b>A row stores the simple name of its
+   * case,</b> so a later release can reorder or move the cases, but cannot simply rename one. A row
+   * with an unknown case fails with {@code CODEC_FAILED}. Do not start to store a new case until
+   * every node has it.
+   *
+   * @throws IllegalArgumentException if the type is neither a record nor a sealed interface of
+   *     records, if two cases have the same simple name, or if any component has an unsupported
+   *     type
    */
-  public static <T extends Record> Codec<T> record(Class<T> type) {
+  public static <T> Codec<T> record(Class<T> type) {
     RecordFormat<T> format = new RecordFormat<>(type);
     return new Codec<>(format::encode, format::decode, /* suitsKeys= */ false);
   }

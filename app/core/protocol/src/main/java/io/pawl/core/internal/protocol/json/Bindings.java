@@ -30,11 +30,26 @@ final class Bindings {
   /**
    * Returns a thread-safe binding.
    *
-   * @throws IllegalArgumentException if any component has an unsupported type
+   * @throws IllegalArgumentException if the type, or that of any component, is unsupported
    */
-  static RecordBinding of(Class<?> type, Dialect dialect) {
-    checkArgument(type.isRecord(), "%s is not a record.", type.getName());
-    return new Bindings(dialect).ofRecord(type);
+  static DocumentBinding of(Class<?> type, Dialect dialect) {
+    return new Bindings(dialect)
+        .ofObject(type)
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "%s is neither a record nor a sealed interface of records. Wrap it in a record, or use another codec."
+                    .formatted(type.getTypeName())));
+  }
+
+  /** Returns empty unless the type is a record, or a sealed interface that the dialect allows. */
+  private Optional<DocumentBinding> ofObject(Class<?> type) {
+    if (type.isRecord()) {
+      return Optional.of(ofRecord(type));
+    }
+    if (SealedBinding.isSealedInterface(type) && dialect.allowsSealedInterfaces()) {
+      return Optional.of(new SealedBinding(type, this::ofRecord));
+    }
+    return Optional.empty();
   }
 
   private RecordBinding ofRecord(Class<?> type) {
@@ -68,8 +83,9 @@ final class Bindings {
     if (!(type instanceof Class<?> plain)) {
       throw unsupported(type, owner);
     }
-    return plain.isRecord()
-        ? ofRecord(plain)
+    Optional<DocumentBinding> object = ofObject(plain);
+    return object.isPresent()
+        ? object.get()
         : ScalarBinding.of(plain).orElseThrow(() -> unsupported(type, owner));
   }
 
@@ -85,7 +101,7 @@ final class Bindings {
 
   private static IllegalArgumentException unsupported(Type type, Component owner) {
     return new IllegalArgumentException(
-        "%s uses the unsupported type %s. Use a primitive, String, byte[], UUID, BigDecimal, a time such as Instant, an enum, a record without type parameters, or a List, Set or Map of those. Only a component itself can be Optional."
+        "%s uses the unsupported type %s. Use a primitive, String, byte[], UUID, BigDecimal, a time such as Instant, an enum, a record or a sealed interface of records without type parameters, or a List, Set or Map of those. Only a component itself can be Optional."
             .formatted(owner, type.getTypeName()));
   }
 

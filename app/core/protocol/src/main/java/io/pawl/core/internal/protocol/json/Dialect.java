@@ -10,6 +10,9 @@ interface Dialect {
   /** Whether a component of type {@code Object} may hold any JSON. */
   boolean allowsUntypedValues();
 
+  /** Whether a sealed interface of records can take the place of a record. */
+  boolean allowsSealedInterfaces();
+
   RuntimeException notAnObject(JsonRecord expected);
 
   RuntimeException missing(JsonRecord.Component component);

@@ -13,6 +13,12 @@ enum MessageDialect implements Dialect {
     return true;
   }
 
+  /** {@link Json#write} sees only a message's values, so it would not name their cases. */
+  @Override
+  public boolean allowsSealedInterfaces() {
+    return false;
+  }
+
   @Override
   public RuntimeException notAnObject(JsonRecord expected) {
     return JsonReader.malformed("Expected an object.");

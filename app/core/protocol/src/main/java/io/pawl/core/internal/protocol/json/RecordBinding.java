@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Binds a record to an object, with a field for each component that is not an empty optional. */
-final class RecordBinding implements Binding {
+final class RecordBinding implements DocumentBinding {
   private final JsonRecord type;
   private final Dialect dialect;
   private final Map<String, Field> fields = new LinkedHashMap<>();
@@ -36,7 +36,7 @@ final class RecordBinding implements Binding {
   }
 
   @Override
-  public Object toJson(@Nullable Object instance) {
+  public Map<String, Object> toJson(@Nullable Object instance) {
     Record source = Binding.expect(Record.class, instance);
     Map<String, Object> object = new LinkedHashMap<>();
     fields.forEach((name, field) -> write(field, source).ifPresent(json -> object.put(name, json)));
@@ -56,8 +56,8 @@ final class RecordBinding implements Binding {
     }
   }
 
-  /** Like {@link #fromJson}, for a whole document, which has no enclosing record. */
-  Object fromDocument(@Nullable Object json) {
+  @Override
+  public Object fromDocument(@Nullable Object json) {
     if (!(json instanceof Map)) {
       throw dialect.notAnObject(type);
     }

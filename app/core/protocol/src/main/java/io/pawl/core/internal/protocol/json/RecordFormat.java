@@ -10,12 +10,13 @@ import org.jspecify.annotations.Nullable;
  * ignored. An old release that ignored an unknown field could overlook a revocation, and would drop
  * the field at its next write. Thread-safe.
  */
-public final class RecordFormat<T extends Record> {
+public final class RecordFormat<T> {
   private final Class<T> type;
-  private final RecordBinding binding;
+  private final DocumentBinding binding;
 
   /**
-   * @throws IllegalArgumentException if any component has an unsupported type
+   * @throws IllegalArgumentException unless the type is a record or a sealed interface of records,
+   *     and all components have supported types
    */
   public RecordFormat(Class<T> type) {
     this.type = type;
@@ -25,7 +26,7 @@ public final class RecordFormat<T extends Record> {
   /** Refuses a value that would be read back as another one. */
   public byte[] encode(T value) {
     Object json = binding.toJson(value);
-    RoundTrip.requireFaithful(value, type.cast(binding.fromDocument(json)));
+    RoundTrip.requireFaithful((Record) value, (Record) binding.fromDocument(json));
     return Json.write(json).getBytes(StandardCharsets.UTF_8);
   }
 
@@ -46,6 +47,11 @@ public final class RecordFormat<T extends Record> {
     @Override
     public boolean allowsUntypedValues() {
       return false;
+    }
+
+    @Override
+    public boolean allowsSealedInterfaces() {
+      return true;
     }
 
     @Override

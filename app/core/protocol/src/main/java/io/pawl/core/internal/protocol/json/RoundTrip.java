@@ -91,7 +91,9 @@ final class RoundTrip {
   }
 
   private static Object stateOfRecord(Record instance) {
-    Map<Component, @Nullable Object> state = new LinkedHashMap<>();
+    Map<Object, @Nullable Object> state = new LinkedHashMap<>();
+    // Two cases of a sealed interface that have no components differ only in their class.
+    state.put("class", instance.getClass());
     for (Component component : JsonRecord.of(instance.getClass()).components()) {
       state.put(component, stateOf(component, instance));
     }
