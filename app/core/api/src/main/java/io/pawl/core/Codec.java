@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 
@@ -28,7 +29,7 @@ import java.util.concurrent.Callable;
  * encode to the same bytes in every release. The built-in codecs guarantee this, and each documents
  * the order in which its keys sort.
  */
-public sealed class Codec<T> permits PairCodec {
+public sealed class Codec<T> permits PairCodec, RecordKeyCodec, ComponentCodec {
   /** Strings, ordered by code point. */
   public static final Codec<String> UTF_8 =
       of(Codec::encodeUtf8, bytes -> Bytes.wrap(bytes).decodeUtf8().orElseThrow());
@@ -78,7 +79,7 @@ public sealed class Codec<T> permits PairCodec {
 
   /**
    * Stores a record, or a sealed interface of records, as JSON. This codec is only for values: for
-   * a key of several parts, use {@link #pair}.
+   * keys, use {@link #recordKey}.
    *
    * <p>A component may be a primitive or its wrapper, a {@code String}, a {@code byte[]}, a {@code
    * UUID}, a {@code BigDecimal}, a time such as an {@code Instant}, an enum, another record or
@@ -108,8 +109,35 @@ public sealed class Codec<T> permits PairCodec {
   }
 
   /**
+   * Returns a codec for keys that are records. They are ordered by their first component, then by
+   * their second, and so on.
+   *
+   * <pre>{@code
+   * record Seat(String hall, int row, int number) {}
+   *
+   * Table<Seat, String> guests = Table.of("guest", Codec.recordKey(Seat.class), Codec.UTF_8);
+   * }</pre>
+   *
+   * <p>A component may be an {@code int}, a {@code long}, a {@code String}, a {@code byte[]}, a
+   * {@code UUID}, an {@code Instant}, a {@code LocalDate} or another such record, and is never
+   * null. It sorts as the built-in codec for its type does, and dates sort chronologically. A key
+   * has the same bytes as the {@link #pair} of its first component and the rest, so a table of such
+   * pairs can switch to this codec.
+   *
+   * <p>A key stores no names. A later release can rename the record and its components, but <b>must
+   * not add, remove or reorder components,</b> because stored keys could then be read as other
+   * keys.
+   *
+   * @throws IllegalArgumentException if the record has no components, or one of an unsupported type
+   * @see KeyRange#withLeading
+   */
+  public static <K extends Record> Codec<K> recordKey(Class<K> type) {
+    return RecordKeyCodec.of(type, List.of());
+  }
+
+  /**
    * Returns a codec for composite keys, which are ordered by their first part and then by their
-   * second. For three parts, make the second part another pair.
+   * second. For more parts, or to name them, use {@link #recordKey}.
    *
    * @see KeyRange#withFirst(Object)
    */

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.stream.Collectors.joining;
+
 import com.google.common.collect.Comparators;
+import com.google.common.collect.Lists;
 import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.Bytes;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * KeyRange.between(10L, 20L)                 // from 10 to 19
  * KeyRange.withFirst(merchant)               // pairs whose first part is this merchant
  * KeyRange.withFirstIn(KeyRange.between(a, b)) // pairs whose first part is in a range
+ * KeyRange.withLeading(hall, row)            // records that start with these components
  * KeyRange.<String>all().after(lastTitle)    // resumes a listing
  * KeyRange.<Long>all().through(id).descending() // from this id down
  * }</pre>
@@ -56,17 +62,6 @@ public final class KeyRange<K> {
 
     Bounds before(Bytes key) {
       return new Bounds(from, Comparators.min(to, key));
-    }
-  }
-
-  /** A mistake in the choice of a range, which must not be reported as a failure of the codec. */
-  static final class PairCodecRequiredException extends IllegalArgumentException {
-    private static final long serialVersionUID = 1L;
-
-    private PairCodecRequiredException() {
-      super(
-          "KeyRange.withFirst and withFirstIn need a codec that comes directly from Codec.pair, not from Codec.of"
-              + " or map. Scan this table with KeyRange.between or KeyRange.prefix instead.");
     }
   }
 
@@ -138,7 +133,79 @@ public final class KeyRange<K> {
     if (keys instanceof PairCodec<A, B> pairs) {
       return pairs;
     }
-    throw new PairCodecRequiredException();
+    throw new InvalidRangeException(
+        "KeyRange.withFirst and withFirstIn need a codec that comes directly from Codec.pair, not from Codec.of"
+            + " or map. Scan this table with KeyRange.between or KeyRange.prefix instead.");
+  }
+
+  /**
+   * The {@linkplain Codec#recordKey record keys} that start with these components. The last
+   * argument may be a range instead of a value. It then bounds its component, and the keys are in
+   * that range's order.
+   *
+   * <pre>{@code
+   * record Seat(String hall, int row, int number) {}
+   *
+   * KeyRange.withLeading("Globe")                         // the seats of one hall
+   * KeyRange.withLeading("Globe", 7)                      // those in its row 7
+   * KeyRange.withLeading("Globe", KeyRange.between(1, 4)) // those in its rows 1 to 3
+   * KeyRange.withLeading(KeyRange.prefix("G"))            // those of the halls that start with G
+   * }</pre>
+   *
+   * <p>The compiler cannot check the arguments, so the scan does. It throws {@link
+   * IllegalArgumentException} if there are too many, if one does not have the type of its
+   * component, such as {@code 7} for a {@code long}, or if the codec does not come directly from
+   * {@link Codec#recordKey}.
+   *
+   * @throws IllegalArgumentException if an argument is null, or a range that is not the last
+   */
+  public static <K extends Record> KeyRange<K> withLeading(Object first, Object... more) {
+    List<Object> arguments = Lists.asList(first, more).stream().map(KeyRange::copyOf).toList();
+    checkArgument(
+        !arguments.contains(null), "A component of a key is never null. Pass a value or a range.");
+    List<Object> values = arguments.subList(0, arguments.size() - 1);
+    checkArgument(
+        values.stream().noneMatch(KeyRange.class::isInstance),
+        "Only the last argument of withLeading can be a range, because the keys must be consecutive. Filter the rows by the later components instead.");
+    KeyRange<Object> last = asRange(arguments.getLast());
+    return new KeyRange<>(
+        last.direction,
+        () ->
+            arguments.stream().map(KeyRange::describe).collect(joining(", ", "withLeading(", ")")),
+        (base, keys) -> boundsOfRecords(base, requireRecords(keys), values, last));
+  }
+
+  @SuppressWarnings("unchecked") // The component's codec checks the type of each bound.
+  private static KeyRange<Object> asRange(Object argument) {
+    return argument instanceof KeyRange<?> range
+        ? (KeyRange<Object>) range
+        : all().from(argument).through(argument);
+  }
+
+  private static RecordKeyCodec<?> requireRecords(Codec<?> keys) {
+    if (keys instanceof RecordKeyCodec<?> records) {
+      return records;
+    }
+    throw new InvalidRangeException(
+        "KeyRange.withLeading needs a codec that comes directly from Codec.recordKey, and cannot be its own argument. Use KeyRange.withFirst for pairs, and otherwise KeyRange.between.");
+  }
+
+  /** Bounds the keys that start with the values, and whose next component is in a range. */
+  private static Bounds boundsOfRecords(
+      Bytes base, RecordKeyCodec<?> keys, List<Object> values, KeyRange<Object> next)
+      throws Exception {
+    int given = values.size() + 1;
+    if (given > keys.components.size()) {
+      throw new InvalidRangeException(
+          "KeyRange.withLeading has %s arguments, but the key has only the components %s. Pass at most one for each.",
+          given, keys.components);
+    }
+    Bytes prefix = base.concat(Bytes.wrap(keys.prefixOf(values)));
+    Bounds parts = next.resolve(prefix, keys.components.get(values.size()));
+    // The last component is not escaped. Any other is stored like the first part of a pair.
+    return given == keys.components.size()
+        ? parts
+        : new Bounds(boundOfPairs(prefix, parts.from()), boundOfPairs(prefix, parts.to()));
   }
 
   /** A bound that does not start with the base lies beyond all keys, whatever their codec. */
@@ -205,6 +272,11 @@ public final class KeyRange<K> {
         direction,
         () -> "restOfScan()",
         (base, keys) -> {
+          if (keys instanceof ComponentCodec) {
+            throw new InvalidRangeException(
+                "The next range of a page cannot bound %s. Scan that range itself, without KeyRange.withLeading.",
+                keys);
+          }
           Bytes from = base.concat(rest.from().suffix(table.length()));
           Bounds open = Bounds.startingWith(base).notBefore(from);
           return rest.to().startsWith(table)

@@ -4,6 +4,7 @@ package io.pawl.core;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.primitives.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -18,6 +19,7 @@ import java.util.Arrays;
  */
 final class PairCodec<A, B> extends Codec<Pair<A, B>> {
   private static final byte ESCAPED_ZERO = (byte) 0xff;
+  private static final byte[] TERMINATOR = {0, 0};
 
   final Codec<A> first;
   final Codec<B> second;
@@ -33,16 +35,16 @@ final class PairCodec<A, B> extends Codec<Pair<A, B>> {
 
   /** Returns the bytes with which exactly the pairs with this first part start. */
   byte[] prefixOf(A part) throws Exception {
-    return join(first.toBytes(part), new byte[0]);
+    return terminate(first.toBytes(part));
   }
 
   private static byte[] join(byte[] first, byte[] second) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    out.writeBytes(escape(first));
-    out.write(0);
-    out.write(0);
-    out.writeBytes(second);
-    return out.toByteArray();
+    return Bytes.concat(terminate(first), second);
+  }
+
+  /** Encodes a part that another one follows. */
+  static byte[] terminate(byte[] first) {
+    return Bytes.concat(escape(first), TERMINATOR);
   }
 
   /**
@@ -68,7 +70,8 @@ final class PairCodec<A, B> extends Codec<Pair<A, B>> {
         firstPart, second.fromBytes(Arrays.copyOfRange(bytes, in.position(), bytes.length)));
   }
 
-  private static byte[] readFirst(ByteBuffer in) {
+  /** Reverses {@link #terminate}, and leaves the buffer at the next part. */
+  static byte[] readFirst(ByteBuffer in) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     while (true) {
       byte next = in.get();

@@ -50,7 +50,7 @@ public final class Table<K, V> {
     checkArgument(
         keys.suitsKeys(),
         "Table %s cannot use Codec.record for its keys, because JSON sorts 10 before 2, and changes with the record."
-            + " Combine the parts with Codec.pair, or convert a record of one component with map, as in Codec.UUID.map(Id::value, Id::new).",
+            + " Use Codec.recordKey, which sorts by the components.",
         name);
     return new Table<>(name, keys, values);
   }
@@ -119,7 +119,7 @@ public final class Table<K, V> {
   private <T> T convert(String action, Callable<T> conversion) {
     try {
       return conversion.call();
-    } catch (KeyRange.PairCodecRequiredException e) {
+    } catch (InvalidRangeException e) {
       throw e;
     } catch (Exception | AssertionError e) {
       throw Codec.failure("Table %s cannot %s".formatted(name, action), e);

@@ -309,7 +309,7 @@ final class RecordCodecTest {
   }
 
   @Test
-  void no_part_of_a_key_can_be_a_record() {
+  void no_part_of_a_key_can_be_json() {
     Codec<Before> json = Codec.record(Before.class);
 
     assertThat(
@@ -320,7 +320,7 @@ final class RecordCodecTest {
                 json.map(Before::new, Before::number)))
         .allSatisfy(keys ->
             assertThatThrownBy(() -> Table.of("card", keys, json))
-                .hasMessageContainingAll("Table card", "Codec.pair"));
+                .hasMessageContainingAll("Table card", "Codec.recordKey"));
   }
 
   private static <T extends Record> Table<String, T> table(Class<T> type) {
