@@ -89,6 +89,23 @@ final class SealedCodecProperties {
     }
   }
 
+  @Example
+  void a_value_that_is_nested_too_deeply_is_rejected_before_it_overflows_the_stack() {
+    assertThat(EXPRESSION.encode(negations(32))).isEqualTo(nested(32));
+    for (int levels : List.of(33, 30_000)) {
+      assertThatThrownBy(() -> EXPRESSION.encode(negations(levels)))
+          .hasMessageContainingAll("CODEC_FAILED", "is nested more than 32 levels deep");
+    }
+  }
+
+  private static Expression negations(int levels) {
+    Expression expression = new Unknown();
+    for (int level = 1; level < levels; level++) {
+      expression = new Negation(expression);
+    }
+    return expression;
+  }
+
   private static byte[] nested(int levels) {
     String negations = "{\"@type\":\"Negation\",\"operand\":".repeat(levels - 1);
     return (negations + "{\"@type\":\"Unknown\"}" + "}".repeat(levels - 1)).getBytes(UTF_8);

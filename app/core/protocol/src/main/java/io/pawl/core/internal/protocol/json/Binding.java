@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * Dialect}.
  */
 interface Binding {
-  Object toJson(@Nullable Object value);
+  /**
+   * @param depth how many records enclose the value
+   */
+  Object toJson(@Nullable Object value, int depth);
 
   Object fromJson(@Nullable Object json);
 

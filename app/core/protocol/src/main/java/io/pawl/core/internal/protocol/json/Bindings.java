@@ -115,7 +115,7 @@ final class Bindings {
 
   private record UntypedBinding() implements Binding {
     @Override
-    public Object toJson(@Nullable Object value) {
+    public Object toJson(@Nullable Object value, int depth) {
       return Binding.expect(Object.class, value);
     }
 
@@ -127,9 +127,9 @@ final class Bindings {
 
   private record ListBinding(Binding elements) implements Binding {
     @Override
-    public Object toJson(@Nullable Object value) {
+    public Object toJson(@Nullable Object value, int depth) {
       Collection<?> collection = Binding.expect(Collection.class, value);
-      return collection.stream().map(elements::toJson).toList();
+      return collection.stream().map(element -> elements.toJson(element, depth)).toList();
     }
 
     @Override
@@ -141,8 +141,8 @@ final class Bindings {
 
   private record SetBinding(ListBinding list) implements Binding {
     @Override
-    public Object toJson(@Nullable Object value) {
-      return list.toJson(value);
+    public Object toJson(@Nullable Object value, int depth) {
+      return list.toJson(value, depth);
     }
 
     @Override
@@ -157,10 +157,10 @@ final class Bindings {
   /** The builders keep the order of the entries, and reject duplicate keys. */
   private record MapBinding(ScalarBinding keys, Binding values) implements Binding {
     @Override
-    public Object toJson(@Nullable Object value) {
+    public Object toJson(@Nullable Object value, int depth) {
       Map<?, ?> map = Binding.expect(Map.class, value);
       ImmutableMap.Builder<String, Object> object = ImmutableMap.builder();
-      map.forEach((key, content) -> object.put(keys.print(key), values.toJson(content)));
+      map.forEach((key, content) -> object.put(keys.print(key), values.toJson(content, depth)));
       return object.buildOrThrow();
     }
 

@@ -25,7 +25,7 @@ import tools.jackson.core.json.JsonFactory;
  * never leave this class, not even as a cause.
  */
 final class JsonReader {
-  private static final int MAX_DEPTH = 32;
+  static final int MAX_DEPTH = 32;
   private static final int MAX_DIGITS = 64;
   private static final int MAX_LENGTH = 4 << 20;
 

@@ -36,21 +36,28 @@ final class RecordBinding implements DocumentBinding {
   }
 
   @Override
-  public Map<String, Object> toJson(@Nullable Object instance) {
+  public Map<String, Object> toJson(@Nullable Object instance, int depth) {
+    // The reader enforces the exact limit, but a recursive value would overflow the stack first.
+    if (depth >= JsonReader.MAX_DEPTH) {
+      throw new MismatchException(
+          "%s is nested more than %s levels deep. Flatten the value, for example into a List.",
+          type, JsonReader.MAX_DEPTH);
+    }
     Record source = Binding.expect(Record.class, instance);
     Map<String, Object> object = new LinkedHashMap<>();
-    fields.forEach((name, field) -> write(field, source).ifPresent(json -> object.put(name, json)));
+    fields.forEach(
+        (name, field) -> write(field, source, depth).ifPresent(json -> object.put(name, json)));
     return object;
   }
 
-  private Optional<Object> write(Field field, Record source) {
+  private Optional<Object> write(Field field, Record source, int depth) {
     Object value = field.component().valueIn(source);
     if (value == null) {
       throw dialect.missing(field.component());
     }
     Optional<?> content = field.isOptional() ? (Optional<?>) value : Optional.of(value);
     try {
-      return content.map(field.binding()::toJson);
+      return content.map(present -> field.binding().toJson(present, depth + 1));
     } catch (IllegalArgumentException e) {
       throw dialect.invalid(field.component());
     }

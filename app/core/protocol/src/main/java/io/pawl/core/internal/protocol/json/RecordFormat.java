@@ -25,7 +25,7 @@ public final class RecordFormat<T> {
 
   /** Refuses a value that would be read back as another one. */
   public byte[] encode(T value) {
-    Object json = binding.toJson(value);
+    Object json = binding.toJson(value, /* depth= */ 0);
     RoundTrip.requireFaithful((Record) value, (Record) binding.fromDocument(json));
     return Json.write(json).getBytes(StandardCharsets.UTF_8);
   }

@@ -167,7 +167,7 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
   }
 
   @Override
-  public Object toJson(@Nullable Object value) {
+  public Object toJson(@Nullable Object value, int depth) {
     String text = print(value);
     return switch (token) {
       case STRING -> text;

@@ -71,11 +71,11 @@ final class SealedBinding implements DocumentBinding {
   }
 
   @Override
-  public Object toJson(@Nullable Object value) {
+  public Object toJson(@Nullable Object value, int depth) {
     String name = Binding.expect(type, value).getClass().getSimpleName();
     Map<String, Object> object = new LinkedHashMap<>();
     object.put(TYPE_FIELD, name);
-    object.putAll(caseNamed(name).toJson(value));
+    object.putAll(caseNamed(name).toJson(value, depth));
     return object;
   }
 
