@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.base.Throwables;
+import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
 import java.util.List;
 import java.util.Map;
@@ -230,6 +231,15 @@ final class SealedCodecTest {
             assertThatIllegalArgumentException()
                 .isThrownBy(() -> Codec.record(type))
                 .withMessageContaining(reason));
+  }
+
+  @Test
+  void the_messages_of_pawls_own_protocol_cannot_have_a_sealed_interface() {
+    record Request(Payment payment) {}
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Json.read("{}", Request.class))
+        .withMessageContaining("Request.payment uses the unsupported type");
   }
 
   private static void assertRejected(ThrowingCallable mistake, String reason) {
