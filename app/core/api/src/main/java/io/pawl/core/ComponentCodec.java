@@ -38,6 +38,8 @@ final class ComponentCodec extends Codec<Object> {
   }
 
   /**
+   * Returns the codec for a component's declared type.
+   *
    * @param enclosing the records that contain the component, directly or not
    * @throws IllegalArgumentException if a key cannot have a component of this type
    */

@@ -38,6 +38,8 @@ final class RecordKeyCodec<K> extends Codec<K> {
   }
 
   /**
+   * Returns the codec for a whole key, or for a record that is a component of one.
+   *
    * @param enclosing the records that contain this one, which are none for a whole key
    * @throws IllegalArgumentException if the type cannot be a key
    */

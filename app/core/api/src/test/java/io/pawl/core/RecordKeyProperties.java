@@ -42,13 +42,13 @@ final class RecordKeyProperties {
   private static final Comparator<Key> ORDER =
       comparing((Key key) -> key.name().codePoints().toArray(), Arrays::compare)
           .thenComparing(Key::digest, Arrays::compareUnsigned)
-          .thenComparing(key -> key.version().major())
+          .thenComparingInt(key -> key.version().major())
           .thenComparing(key -> key.version().minor())
           .thenComparing(key -> key.id().getMostSignificantBits(), Long::compareUnsigned)
           .thenComparing(key -> key.id().getLeastSignificantBits(), Long::compareUnsigned)
           .thenComparing(Key::at)
           .thenComparing(Key::day)
-          .thenComparing(Key::count);
+          .thenComparingLong(Key::count);
 
   @Property(tries = 300)
   void a_key_round_trips(@ForAll("keys") Key key) {

@@ -37,7 +37,7 @@ final class RecordKeyScanProperties {
           "seat", Codec.pair(Codec.UTF_8, Codec.pair(Codec.INTEGER, Codec.UTF_8)), Codec.UTF_8);
 
   private static final Comparator<Seat> ORDER =
-      comparing(Seat::hall).thenComparing(Seat::row).thenComparing(Seat::label);
+      comparing(Seat::hall).thenComparingInt(Seat::row).thenComparing(Seat::label);
 
   @Property(tries = 500)
   void the_pages_of_a_range_have_exactly_its_keys_in_order_even_if_they_were_put_as_pairs(

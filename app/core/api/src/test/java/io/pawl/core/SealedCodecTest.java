@@ -200,8 +200,8 @@ final class SealedCodecTest {
   }
 
   sealed interface WithNamesakes {
-    sealed interface Inner extends WithNamesakes {
-      record Same() implements Inner {}
+    sealed interface Group extends WithNamesakes {
+      record Same() implements Group {}
     }
 
     record Same() implements WithNamesakes {}

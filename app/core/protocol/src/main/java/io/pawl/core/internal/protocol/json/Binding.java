@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 interface Binding {
   /**
+   * Converts a value to maps, lists and scalars.
+   *
    * @param depth how many records enclose the value
    */
   Object toJson(@Nullable Object value, int depth);
