@@ -47,11 +47,11 @@ final class RecordKeyScanProperties {
       @ForAll @IntRange(min = 1, max = 4) int limit) {
     ScriptedReplica member = ScriptedReplica.bootstrapped();
     Database database = new Database(member.calls);
-    member.await(database.run(tx -> seats.forEach(seat -> tx.put(PAIRS, asPair(seat), ""))));
+    database.run(tx -> seats.forEach(seat -> tx.put(PAIRS, asPair(seat), "")));
     KeyRange<Seat> range = isDescending ? query.range().descending() : query.range();
     List<Seat> expected = seats.stream().filter(query.includes()).sorted(ORDER).toList();
 
-    List<Seat> scanned = member.await(database.read(view -> scanInPages(view, range, limit)));
+    List<Seat> scanned = database.read(view -> scanInPages(view, range, limit));
 
     assertThat(scanned).isEqualTo(isDescending ? expected.reversed() : expected);
   }
@@ -62,7 +62,7 @@ final class RecordKeyScanProperties {
     Database database = new Database(member.calls);
     Table<Hashed, String> logins = Table.of("login", Codec.recordKey(Hashed.class), Codec.UTF_8);
 
-    assertThatThrownBy(() -> member.await(database.run(tx -> tx.put(logins, new Hashed(""), ""))))
+    assertThatThrownBy(() -> database.run(tx -> tx.put(logins, new Hashed(""), "")))
         .hasMessageContainingAll("CODEC_FAILED", "Hashed would be read back as another key");
   }
 
