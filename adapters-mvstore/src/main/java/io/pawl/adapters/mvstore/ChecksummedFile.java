@@ -89,7 +89,7 @@ final class ChecksummedFile {
   /** Verifies the whole file. */
   void verify() throws IOException {
     for (int block = 0; offsetOf(block) < length; block++) {
-      var _ = readVerified(block);
+      readVerified(block);
     }
   }
 

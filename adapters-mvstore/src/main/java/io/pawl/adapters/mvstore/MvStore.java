@@ -204,7 +204,7 @@ final class MvStore implements WriterRegistryStore {
           Ints.constrainToRange(
               Ints.saturatedCast(file.size() - offset), 0, VERIFIED_BYTES_PER_READ);
       try {
-        var _ = file.readFully(/* chunk= */ null, offset, length);
+        file.readFully(/* chunk= */ null, offset, length);
       } catch (MVStoreException e) {
         // A commit may have shortened the file.
         if (!(e.getCause() instanceof EOFException)) {

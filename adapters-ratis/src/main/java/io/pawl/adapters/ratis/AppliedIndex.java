@@ -29,7 +29,7 @@ final class AppliedIndex {
   void completeAt(long index, CompletableFuture<Boolean> barrier) {
     Waiter waiter = new Waiter(index, barrier);
     if (addIfAhead(waiter)) {
-      var _ = barrier.thenRun(() -> remove(waiter));
+      barrier.thenRun(() -> remove(waiter));
     } else {
       barrier.complete(true);
     }

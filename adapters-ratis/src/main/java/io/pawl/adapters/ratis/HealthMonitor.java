@@ -83,7 +83,7 @@ final class HealthMonitor implements AutoCloseable {
             stateMachine.notifyLogFailed(e, /* failedEntry= */ null);
           }
         };
-    var _ = threads.repeat(thread, interval, interval, guarded);
+    threads.repeat(thread, interval, interval, guarded);
   }
 
   /** Returns why this member can neither serve nor lead, if its disk is slow or it has stalled. */
@@ -175,7 +175,7 @@ final class HealthMonitor implements AutoCloseable {
       LOG.warn(
           "Transferring leadership, because these members cannot connect to this one: {}. Check the firewall and the advertised address.",
           partitioned);
-      var _ = local.transferLeadership(partitioned);
+      local.transferLeadership(partitioned);
     }
   }
 

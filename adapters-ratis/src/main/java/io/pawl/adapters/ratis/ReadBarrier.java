@@ -84,17 +84,16 @@ final class ReadBarrier {
       CompletableFuture<Boolean> sent = round;
       CompletableFuture<Long> index = Requests.start(readIndex);
       if (!index.isDone()) {
-        var _ =
-            index.whenComplete((value, failure) -> {
-              // Serve this round first. Its callers often read again at once, and can then
-              // share the next round with those who are waiting for it.
-              try {
-                complete(sent, index);
-              } finally {
-                clearInFlight();
-                sendNext();
-              }
-            });
+        index.whenComplete((value, failure) -> {
+          // Serve this round first. Its callers often read again at once, and can then
+          // share the next round with those who are waiting for it.
+          try {
+            complete(sent, index);
+          } finally {
+            clearInFlight();
+            sendNext();
+          }
+        });
         return;
       }
       clearInFlight();

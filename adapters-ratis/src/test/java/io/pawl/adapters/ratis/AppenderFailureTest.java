@@ -41,9 +41,9 @@ final class AppenderFailureTest {
   void ratis_adds_a_node_that_has_received_nothing() throws IOException {
     try (TestLeader leader = start(new StockRpc()::install);
         FakeFollower silent = silentNode()) {
-      var _ = failNextRequest(leader, 2);
+      failNextRequest(leader, 2);
 
-      var _ = leader.add(silent);
+      leader.add(silent);
 
       await(() -> leader.division().getRaftConf().getCurrentPeers().size() == 4);
     }
@@ -53,7 +53,7 @@ final class AppenderFailureTest {
   void a_node_is_added_only_once_it_has_caught_up() throws IOException {
     try (TestLeader leader = start((properties, parameters) -> {});
         FakeFollower silent = silentNode()) {
-      var _ = failNextRequest(leader, 2);
+      failNextRequest(leader, 2);
 
       assertThat(tryToAdd(leader, silent)).isFalse();
 

@@ -75,7 +75,7 @@ final class DeadThreadTest {
   @Test
   void an_append_does_not_wait_for_a_writer_that_has_died() {
     threadNamed("-SegmentedRaftLogWorker").interrupt();
-    var _ = awaitHalt();
+    awaitHalt();
     RaftLog log = division.getRaftLog();
     TermIndex last = log.getLastEntryTermIndex();
     List<LogEntryProto> entries =

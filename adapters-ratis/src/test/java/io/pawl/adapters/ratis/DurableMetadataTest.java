@@ -129,7 +129,7 @@ final class DurableMetadataTest {
       var stopped =
           CompletableFuture.runAsync(() -> cluster.stop(stalled), Thread.ofPlatform()::start);
       await(() -> isAwaitingUpdater(division));
-      var _ = Files.readAllBytes(pipe);
+      Files.readAllBytes(pipe);
 
       Deadline.join(stopped);
     }
@@ -230,10 +230,10 @@ final class DurableMetadataTest {
       StoredLog log =
           new StoredLog(follower.division().getRaftStorage().getStorageDir().getRoot().toPath());
 
-      var _ = leader.install(chunkWithConfiguration(/* isLast= */ false));
+      leader.install(chunkWithConfiguration(/* isLast= */ false));
       assertThat(log.readConfiguration()).isEmpty();
 
-      var _ = leader.install(chunkWithConfiguration(/* isLast= */ true));
+      leader.install(chunkWithConfiguration(/* isLast= */ true));
       assertThat(log.readConfiguration()).isPresent();
       assertThat(follower.division().getRaftConf().getCurrentPeers()).hasSize(3);
     }
@@ -246,7 +246,7 @@ final class DurableMetadataTest {
       leaders.send(entries(NEW_TERM, 0, 0));
       leaders.acknowledgement();
 
-      var _ = leaders.install(chunkWithConfiguration(/* isLast= */ true));
+      leaders.install(chunkWithConfiguration(/* isLast= */ true));
 
       assertThat(follower.division().getRaftConf().getCurrentPeers()).isEmpty();
     }

@@ -46,7 +46,7 @@ final class ElectionsTest {
             }
           };
       await(() -> {
-        var _ = first.join(new Applicant(cluster.member("n2"), ClusterVersion.INITIAL, false));
+        first.join(new Applicant(cluster.member("n2"), ClusterVersion.INITIAL, false));
         return first.members().size() == 2;
       });
       await(() -> hasFinalConfiguration(first) && first.status().role() != MemberRole.LEADER);

@@ -88,7 +88,7 @@ final class HostilePeerTest {
             directory, 1, ELECTION_TIMEOUT, transport.andThen(unwrapEveryFailureAtOnce))) {
       leader.start();
       leader.follower(0).failWith(attack::failureOf);
-      var _ = leader.append();
+      leader.append();
       Deadline.await(attack::isOver);
     }
   }

@@ -216,13 +216,12 @@ final class LeadershipTest {
       RaftServer server = leader.division().getRaftServer();
       FakeFollower follower = leader.follower(0);
       follower.delayReplies();
-      var _ =
-          leader
-              .append()
-              .whenComplete((_, _) -> {
-                steppingDown.complete(Thread.currentThread());
-                await(() -> server.getLifeCycleState() == LifeCycle.State.CLOSED);
-              });
+      leader
+          .append()
+          .whenComplete((_, _) -> {
+            steppingDown.complete(Thread.currentThread());
+            await(() -> server.getLifeCycleState() == LifeCycle.State.CLOSED);
+          });
       await(() -> follower.delayed() > 0);
 
       follower.followAnother(1);

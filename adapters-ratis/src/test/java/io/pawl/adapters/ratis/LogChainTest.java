@@ -83,7 +83,7 @@ final class LogChainTest {
     cluster.start("n1");
     cluster.append(1);
     Command upgrade = new Upgrade(ClusterVersion.SUPPORTED, List.of(cluster.member("n1").id()));
-    var _ = cluster.log("n1").propose(new Proposal(new RequestId(0, 0, 2), upgrade)).join();
+    cluster.log("n1").propose(new Proposal(new RequestId(0, 0, 2), upgrade)).join();
     assertThat(lastLink("n1")).isEqualTo(Link.NONE);
 
     cluster.append(3);

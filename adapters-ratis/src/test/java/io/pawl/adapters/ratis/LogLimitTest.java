@@ -66,7 +66,7 @@ final class LogLimitTest {
     SnapshotDirectory snapshots = new SnapshotDirectory(StoredLog.of(settings.files()).directory());
     Files.createDirectories(snapshots.path());
     MemoryApplier applier = new MemoryApplier();
-    var _ = applier.apply(new Applier.Entry(new LogPosition(1, 5), List.of()));
+    applier.apply(new Applier.Entry(new LogPosition(1, 5), List.of()));
     try (Snapshotter snapshotter =
         new Snapshotter(settings, applier, applier, snapshots, recently -> 0)) {
       long written = snapshotter.write().index();

@@ -44,7 +44,7 @@ final class LostReplyTest {
     try (TestCluster cluster = TestCluster.started(directory, 1);
         Breakpoint breakpoint = new Breakpoint("n1", BEFORE_REPLY)) {
       RatisLog log = cluster.log("n1");
-      var _ = log.propose(TestCluster.proposal(1));
+      log.propose(TestCluster.proposal(1));
 
       reelectAt(breakpoint, log.division());
       cluster.append(2);
@@ -60,7 +60,7 @@ final class LostReplyTest {
     var stepDown =
         new TransferLeadershipRequest(
             ClientId.randomId(), leader.getId(), TestCluster.GROUP, 0, /* newLeader= */ null, 1000);
-    var _ = leader.getRaftServer().transferLeadershipAsync(stepDown);
+    leader.getRaftServer().transferLeadershipAsync(stepDown);
     await(() -> leader.getInfo().getCurrentTerm() > term);
     breakpoint.release();
     await(leader.getInfo()::isLeaderReady);

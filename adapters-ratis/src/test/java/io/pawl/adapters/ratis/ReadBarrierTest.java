@@ -135,9 +135,9 @@ final class ReadBarrierTest {
     CompletableFuture<Boolean> read = new CompletableFuture<>();
     follower.appliedIndex().completeAt(7, read);
     MemoryApplier ahead = new MemoryApplier();
-    var _ = ahead.apply(new Applier.Entry(new LogPosition(1, 7), List.of(TestCluster.proposal(1))));
+    ahead.apply(new Applier.Entry(new LogPosition(1, 7), List.of(TestCluster.proposal(1))));
     Files.createDirectories(directory.resolve("n1"));
-    var _ = machine(directory, ahead).snapshotter().write();
+    machine(directory, ahead).snapshotter().write();
     assertThat(read).isNotDone();
 
     follower.getStateMachineStorage().open();

@@ -53,7 +53,7 @@ final class SealedCommandsTest {
       FakeCipher cipher = cluster.cipher("n1");
       long term = log.status().term();
       cluster.applier("n1").block();
-      var _ = log.propose(proposal(1));
+      log.propose(proposal(1));
       List<CompletableFuture<Result>> queued =
           List.of(log.propose(proposal(2)), log.propose(cipher.seal(proposal(3))));
 

@@ -74,7 +74,7 @@ final class SlowDiskTest {
       List<Member> followers = cluster.awaitFollowers().stream().map(cluster::member).toList();
       try (SlowSyncs syncs = new SlowSyncs(Deadline.TIMEOUT)) {
         followers.stream().skip(1).forEach(syncs::add);
-        var _ = leader.propose(proposal(2));
+        leader.propose(proposal(2));
 
         await(() -> {
           long acknowledged =
@@ -104,7 +104,7 @@ final class SlowDiskTest {
       String stalled = cluster.awaitLeader();
       RatisLog log = cluster.log(stalled);
       cluster.applier(stalled).block();
-      var _ = log.propose(proposal(1));
+      log.propose(proposal(1));
 
       await(() -> log.problem().isPresent());
       cluster.append(2);
@@ -137,14 +137,14 @@ final class SlowDiskTest {
         cluster.append(2);
         assertThat(log.status().role()).isNotEqualTo(MemberRole.LEADER);
       } finally {
-        var _ = Files.readAllBytes(pipe);
+        Files.readAllBytes(pipe);
       }
     }
   }
 
   /** Proposes without waiting for the result, and returns whether the member has a problem. */
   private static boolean hasProblemUnderLoad(RatisLog log) {
-    var _ = log.propose(proposal(1));
+    log.propose(proposal(1));
     return log.problem().isPresent();
   }
 }

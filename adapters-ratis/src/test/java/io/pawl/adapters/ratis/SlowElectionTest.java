@@ -101,7 +101,7 @@ final class SlowElectionTest {
         }
       }
       Deadline.await(() -> {
-        var _ = cluster.log(remaining).remove(member.id());
+        cluster.log(remaining).remove(member.id());
         return cluster.log(remaining).leader().isPresent()
             && cluster.log(remaining).members().size() == 1;
       });

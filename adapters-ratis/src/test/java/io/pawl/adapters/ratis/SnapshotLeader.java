@@ -66,17 +66,16 @@ final class SnapshotLeader implements AutoCloseable {
   void takeSnapshot() {
     RaftServer.Division division = leader.division();
     long last = machine().snapshotter().take().join().index();
-    var _ =
-        division
-            .getRaftServer()
-            .snapshotManagementAsync(
-                SnapshotManagementRequest.newCreate(
-                    ClientId.randomId(),
-                    division.getId(),
-                    division.getMemberId().getGroupId(),
-                    /* callId= */ 0,
-                    Deadline.TIMEOUT_MILLIS,
-                    /* creationGap= */ 1));
+    division
+        .getRaftServer()
+        .snapshotManagementAsync(
+            SnapshotManagementRequest.newCreate(
+                ClientId.randomId(),
+                division.getId(),
+                division.getMemberId().getGroupId(),
+                /* callId= */ 0,
+                Deadline.TIMEOUT_MILLIS,
+                /* creationGap= */ 1));
     await(() -> machine().getLatestSnapshot() != null && snapshot().getIndex() == last);
   }
 

@@ -73,7 +73,7 @@ final class SnapshotOverLogTest {
       sendSnapshot(TermIndex.valueOf(NEW_TERM, 6));
 
       // These round trips give the member time to install the snapshot too early.
-      var _ = heartbeats.acknowledgesImmediately(heartbeat(NEW_TERM));
+      heartbeats.acknowledgesImmediately(heartbeat(NEW_TERM));
       assertThat(log.getSnapshotIndex()).isNegative();
     }
 

@@ -47,7 +47,7 @@ final class SnapshotSendingTest {
       Path file = leader.snapshot().getFiles().get(0).getPath();
       Files.write(file, new byte[(int) Files.size(file)]);
 
-      var _ = leader.startJoin();
+      leader.startJoin();
       await(() -> joiner.transfers() > 2);
 
       assertThat(joiner.chunks()).isNotEmpty().noneMatch(SnapshotChunkProto::getDone);
@@ -161,7 +161,7 @@ final class SnapshotSendingTest {
       leader.append();
       leader.applier().holdSnapshotsUntil(release);
 
-      var _ = leader.machine().snapshotter().take();
+      leader.machine().snapshotter().take();
 
       leader.appendUntil(() -> leader.snapshot().getIndex() > sent);
       release.complete(true);
@@ -195,7 +195,7 @@ final class SnapshotSendingTest {
     SnapshotLeader leader = leader();
     FakeSnapshotService joiner = leader.joiner().snapshots();
     joiner.ignore(chunk -> true);
-    var _ = leader.startJoin();
+    leader.startJoin();
     await(() -> !joiner.chunks().isEmpty());
     return leader;
   }

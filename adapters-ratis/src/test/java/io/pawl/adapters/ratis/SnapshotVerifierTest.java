@@ -183,7 +183,7 @@ final class SnapshotVerifierTest {
     cluster.start("n2");
     Applicant joiner = new Applicant(cluster.member("n2"), ClusterVersion.SUPPORTED, false);
     await(() -> {
-      var _ = cluster.log("n1").join(joiner);
+      cluster.log("n1").join(joiner);
       return !cluster.halts().isEmpty() || cluster.applier("n2").snapshotsRead() > 0;
     });
     assertThat(cluster.halts()).map(Fault::sentinel).containsExactly(LogError.SNAPSHOT_MALFORMED);

@@ -30,7 +30,7 @@ final class SnapshotterTest {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       cluster.append(1);
       cluster.applier("n1").holdSnapshotsUntil(release);
-      var _ = cluster.log("n1").takeSnapshot();
+      cluster.log("n1").takeSnapshot();
       Deadline.await(() -> Files.exists(cluster.directory("n1").resolve(".pawl-snapshot.new")));
       cluster.append(2);
       LogPosition lastWrite = cluster.applier("n1").applied();
@@ -102,7 +102,7 @@ final class SnapshotterTest {
   @Test
   void a_requested_snapshot_fails_if_the_log_cannot_be_purged() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 2)) {
-      var _ = restartWithoutQuorum(cluster);
+      restartWithoutQuorum(cluster);
 
       assertFailsWith(LogError.LOG_NOT_PURGED, cluster.log("n1").takeSnapshot());
     }
@@ -133,10 +133,10 @@ final class SnapshotterTest {
   private static LogPosition restartWithoutQuorum(TestCluster cluster) throws IOException {
     cluster.append(1);
     cluster.awaitSameState();
-    var _ = Deadline.join(cluster.log("n1").takeSnapshot());
+    Deadline.join(cluster.log("n1").takeSnapshot());
     cluster.append(2);
     cluster.awaitSameState();
-    var _ = UnpurgedSegmentPatch.close(cluster.log("n1").division().getRaftLog());
+    UnpurgedSegmentPatch.close(cluster.log("n1").division().getRaftLog());
     cluster.append(3);
     cluster.awaitSameState();
     cluster.stop("n1");

@@ -44,7 +44,7 @@ final class StalledLeaderTest {
       await(() -> log.patches().followers().matchIndex(id) == log.status().last().index());
       cluster.stop(successor);
       try (FailingTransfers transfers = new FailingTransfers(log.division())) {
-        var _ = transfers.requestUnpatched(id);
+        transfers.requestUnpatched(id);
       }
       cluster.start(successor);
 
@@ -63,7 +63,7 @@ final class StalledLeaderTest {
       RatisLog follower = cluster.log(cluster.awaitFollowers().get(0));
 
       synchronized (log.division()) {
-        var _ = follower.propose(proposal(1));
+        follower.propose(proposal(1));
         await(() -> log.problem().isPresent());
         assertThat(log.problem().orElseThrow()).contains("did not reply");
         await(() -> follower.propose(proposal(2)).join() instanceof Result.Done);
@@ -125,7 +125,7 @@ final class StalledLeaderTest {
   }
 
   private static boolean isUnhealthyUnderLoad(RatisLog log) {
-    var _ = log.propose(proposal(1));
+    log.propose(proposal(1));
     return log.problem().isPresent();
   }
 

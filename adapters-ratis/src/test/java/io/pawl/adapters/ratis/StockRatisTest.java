@@ -233,7 +233,7 @@ final class StockRatisTest {
       GrpcLogAppender appender =
           new GrpcLogAppender(stopped.getServer(), stopped.getLeaderState(), stopped.getFollower());
 
-      var _ = leader.append();
+      leader.append();
       await(appender::hasAppendEntries);
 
       assertThat(appender.hasPendingDataRequests()).isFalse();
@@ -378,7 +378,7 @@ final class StockRatisTest {
       long snapshot = cluster.log("n1").takeSnapshot().join().index();
       RaftLog log = cluster.log("n1").division().getRaftLog();
 
-      var _ = log.purge(snapshot).join();
+      log.purge(snapshot).join();
 
       assertThat(log.getStartIndex()).isZero();
     }

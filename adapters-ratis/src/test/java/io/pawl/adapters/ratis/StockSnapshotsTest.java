@@ -57,7 +57,7 @@ final class StockSnapshotsTest {
       FakeSnapshotService joiner = leader.joiner().snapshots();
       joiner.ignore(chunk -> true);
 
-      var _ = leader.startJoin();
+      leader.startJoin();
       await(() -> !joiner.chunks().isEmpty());
       leader.awaitHeartbeats(10);
 
@@ -71,7 +71,7 @@ final class StockSnapshotsTest {
     try (SnapshotLeader leader = new SnapshotLeader(directory, rpc::install)) {
       FakeSnapshotService joiner = leader.joiner().snapshots();
       joiner.ignore(chunk -> true);
-      var _ = leader.startJoin();
+      leader.startJoin();
       await(() -> joiner.chunks().size() == SnapshotLeader.WINDOW);
 
       joiner.reset();
@@ -94,7 +94,7 @@ final class StockSnapshotsTest {
             })) {
       FakeSnapshotService joiner = leader.joiner().snapshots();
       joiner.ignore(SnapshotChunkProto::getDone);
-      var _ = leader.startJoin();
+      leader.startJoin();
       await(joiner::hasLastChunk);
 
       leader.awaitHeartbeats(60);
@@ -122,7 +122,7 @@ final class StockSnapshotsTest {
       FakeSnapshotService joiner = leader.joiner().snapshots();
       joiner.replyWith(InstallSnapshotResult.SNAPSHOT_EXPIRED);
 
-      var _ = leader.startJoin();
+      leader.startJoin();
 
       await(() -> joiner.chunks().size() > SnapshotLeader.WINDOW && joiner.hasLastChunk());
     }
@@ -135,7 +135,7 @@ final class StockSnapshotsTest {
       Path file = leader.snapshot().getFiles().get(0).getPath();
       Files.write(file, new byte[(int) Files.size(file)]);
 
-      var _ = leader.startJoin();
+      leader.startJoin();
 
       await(leader.joiner().snapshots()::hasLastChunk);
     }
@@ -256,7 +256,7 @@ final class StockSnapshotsTest {
       Files.delete(segment);
       Files.createDirectory(segment);
 
-      var _ = Deadline.join(follower.log().truncate(2));
+      Deadline.join(follower.log().truncate(2));
 
       assertThat(follower.log().getFlushIndex()).isEqualTo(4);
     }

@@ -25,7 +25,7 @@ final class UpdaterSignalTest {
       MemoryApplier applier = cluster.applier("n1");
       applier.block();
       try {
-        var _ = cluster.log("n1").propose(TestCluster.proposal(2));
+        cluster.log("n1").propose(TestCluster.proposal(2));
         await(applier::isWaiting);
 
         signal.signal();

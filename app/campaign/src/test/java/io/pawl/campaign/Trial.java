@@ -109,7 +109,7 @@ final class Trial {
       workload.verify(cluster.clients());
     }
     nonces.check(cluster.members());
-    var _ = new Backup(cluster, cluster.leader()).download(); // Also verifies it.
+    new Backup(cluster, cluster.leader()).download(); // Also verifies it.
     verifyIdentities();
     cluster.members().forEach(member -> DataFiles.awaitNoLeftovers(member.data()));
   }

@@ -50,11 +50,10 @@ record KeyChanges(HttpTransport transport) {
       String target =
           "retire?key=" + keys.get(i) + (i < keys.size() - 1 ? "&defer_erasure=true" : "");
       // Just after a rotation, a member may not have switched to the new raft key yet.
-      var _ =
-          retry(
-              transport.connection().timeout(),
-              Set.of(ClusterError.KEY_IN_LOG, StoreError.DISK_SPACE_LOW),
-              () -> post(Api.WriteResponse.class, target));
+      retry(
+          transport.connection().timeout(),
+          Set.of(ClusterError.KEY_IN_LOG, StoreError.DISK_SPACE_LOW),
+          () -> post(Api.WriteResponse.class, target));
     }
   }
 
@@ -85,7 +84,7 @@ record KeyChanges(HttpTransport transport) {
 
   private <T extends Record> T post(Class<T> type, String target) {
     // A short request first, which fails over to a member that can serve.
-    var _ = transport.revision();
+    transport.revision();
 
     return transport.readWithoutFailover(type, Call.of("POST", "/v1/keys/" + target));
   }

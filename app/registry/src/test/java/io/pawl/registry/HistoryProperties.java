@@ -175,7 +175,7 @@ final class HistoryProperties {
     }
 
     private RegistrationOutcome registerTwice(Registration request) {
-      var _ = register(request);
+      register(request);
       return register(request);
     }
 
@@ -252,7 +252,7 @@ final class HistoryProperties {
         return; // An empty store has no snapshot.
       }
       Path snapshot = Path.of(directory + ".snapshot");
-      var _ = new RegistrySnapshots(CLUSTER, store, KEY).writeSnapshot(snapshot);
+      new RegistrySnapshots(CLUSTER, store, KEY).writeSnapshot(snapshot);
       replaceStore(engine instanceof RocksEngine ? new MvEngine() : new RocksEngine());
       new RegistrySnapshots(CLUSTER, store, KEY).readSnapshot(snapshot);
     }

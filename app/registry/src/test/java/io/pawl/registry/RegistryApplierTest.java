@@ -86,9 +86,9 @@ final class RegistryApplierTest {
                 new Registration(ClusterKey.ID, node, new LocalEpoch(1), new Incarnation(0, 1)))
             .map(Register::new)
             .toArray(Command[]::new);
-    var _ = applier.apply(entry(1, everySlot));
+    applier.apply(entry(1, everySlot));
 
-    var _ = new RegistrySnapshots(CLUSTER, store, KEY).writeSnapshot(snapshot);
+    new RegistrySnapshots(CLUSTER, store, KEY).writeSnapshot(snapshot);
     new RegistrySnapshots(CLUSTER, otherStore, KEY).readSnapshot(snapshot);
 
     List<Bytes> keys = keysOf(otherStore);
@@ -100,8 +100,8 @@ final class RegistryApplierTest {
 
   @Test
   void a_snapshot_with_any_changed_byte_is_refused() throws IOException {
-    var _ = applier.apply(entry(1, new Register(registration("alpha", 1, 1))));
-    var _ = new RegistrySnapshots(CLUSTER, store, KEY).writeSnapshot(snapshot);
+    applier.apply(entry(1, new Register(registration("alpha", 1, 1))));
+    new RegistrySnapshots(CLUSTER, store, KEY).writeSnapshot(snapshot);
     byte[] authentic = Files.readAllBytes(snapshot);
 
     for (int i = 0; i < authentic.length; i++) {

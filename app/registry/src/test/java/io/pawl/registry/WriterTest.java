@@ -46,7 +46,7 @@ final class WriterTest {
   void a_garbled_file_is_replaced_with_the_granted_epoch() throws IOException {
     Files.writeString(epochFile, "garbled");
 
-    var _ = startAfterEpoch(7);
+    startAfterEpoch(7);
 
     assertThat(epochFile).hasContent("8");
   }

@@ -69,7 +69,7 @@ public final class ApplicationRows {
     return Rows.parse(
         row,
         in -> {
-          var _ = in.u64("revision");
+          in.u64("revision");
           return in.bytes(in.remaining(), "value");
         });
   }

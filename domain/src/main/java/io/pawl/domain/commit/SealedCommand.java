@@ -40,7 +40,7 @@ import io.pawl.domain.wire.Bytes;
  */
 public record SealedCommand(Bytes envelope) implements Command {
   public SealedCommand {
-    var _ = Envelope.key(envelope).orElseThrow();
+    Envelope.key(envelope).orElseThrow();
   }
 
   /** Encrypts a command, so that it opens only as the command of this request. */

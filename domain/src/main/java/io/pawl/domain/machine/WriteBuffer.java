@@ -72,7 +72,7 @@ final class WriteBuffer implements OrderedBytes {
         to,
         (key, row) ->
             merge.visitWritesBefore(key) && (writes.containsKey(key) || merge.visit(key, row)));
-    var _ = merge.visitWritesBefore(to);
+    merge.visitWritesBefore(to);
   }
 
   /** Interleaves written rows with those of a scan. Its methods return whether to continue. */

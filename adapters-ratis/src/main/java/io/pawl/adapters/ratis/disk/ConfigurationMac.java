@@ -32,7 +32,7 @@ public final class ConfigurationMac {
 
   /** Throws the cipher's fault if the MAC is missing or wrong. */
   static void verify(LogEntryProto entry, RaftGroupId group, LogCipher cipher) {
-    var _ = cipher.verify(of(entry), context(entry, group));
+    cipher.verify(of(entry), context(entry, group));
   }
 
   /** Returns an entry's MAC, which is empty if it has none. */

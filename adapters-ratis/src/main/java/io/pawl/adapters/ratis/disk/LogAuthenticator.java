@@ -63,7 +63,7 @@ public final class LogAuthenticator {
         LOG.warn("Discarding {}, whose key this member does not have.", log.configurationFile());
         Files.delete(log.configurationFile());
       } else if (entry.isPresent()) {
-        var _ = entry.get().verify(log.group(), cipher);
+        entry.get().verify(log.group(), cipher);
         history.addConfiguration(entry.get());
       } else {
         Files.deleteIfExists(log.configurationFile());

@@ -57,7 +57,7 @@ public record StoredLog(Path directory) {
   public static boolean readSegment(Path file, LogVisitor visitor) throws IOException {
     Optional<Segment> segment = Segment.of(file);
     if (segment.isPresent()) {
-      var _ = read(segment.get(), 0, visitor);
+      read(segment.get(), 0, visitor);
     }
     return segment.isPresent();
   }

@@ -268,8 +268,7 @@ final class MembershipChanges {
   }
 
   private static void await(CompletableFuture<?> change, Duration timeout) {
-    var _ =
-        Timers.completeOnTimeout(change, null, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+    Timers.completeOnTimeout(change, null, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
   }
 
   /**
@@ -449,7 +448,7 @@ final class MembershipChanges {
 
   /** Gives up the leadership without choosing a successor. */
   void stepDown() {
-    var _ = startTransfer(null);
+    startTransfer(null);
   }
 
   private CompletableFuture<?> startTransfer(@Nullable RaftPeerId next) {

@@ -47,7 +47,7 @@ public record LogCompactor(
       long last = closeSegment.get();
       // A snapshot can only end at a proposal, but the segment may end with a configuration.
       // Appending a proposal lets the snapshot cover the whole segment, and keeps the log nonempty.
-      var _ = log.propose(NOOP).join();
+      log.propose(NOOP).join();
       if (!log.readBarrier().join() || takeSnapshot().join().index() <= last) {
         throw LogError.NO_LEADER.fault("No entry could be committed after entry %s.", last);
       }
@@ -86,16 +86,15 @@ public record LogCompactor(
    * purged.
    */
   private void requestPurge() {
-    var _ =
-        division
-            .getRaftServer()
-            .snapshotManagementAsync(
-                SnapshotManagementRequest.newCreate(
-                    CLIENT_ID,
-                    division.getId(),
-                    division.getMemberId().getGroupId(),
-                    CallId.getAndIncrement(),
-                    Snapshotter.PURGE_TIMEOUT.toMillis(),
-                    PURGE_AFTER_ENTRIES));
+    division
+        .getRaftServer()
+        .snapshotManagementAsync(
+            SnapshotManagementRequest.newCreate(
+                CLIENT_ID,
+                division.getId(),
+                division.getMemberId().getGroupId(),
+                CallId.getAndIncrement(),
+                Snapshotter.PURGE_TIMEOUT.toMillis(),
+                PURGE_AFTER_ENTRIES));
   }
 }

@@ -67,7 +67,7 @@ public final class SnapshotVerifier {
   public void scrub(IntConsumer pace) throws IOException {
     SnapshotInfo latest = directory.getLatestSnapshot();
     if (latest != null) {
-      var _ = verify(latest, pace);
+      verify(latest, pace);
     }
   }
 

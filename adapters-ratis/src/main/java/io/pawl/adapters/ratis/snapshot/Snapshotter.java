@@ -300,7 +300,7 @@ public final class Snapshotter implements AutoCloseable {
 
   private synchronized void startUnlessRecentlyFailed() {
     if (System.nanoTime() - notBefore >= 0) {
-      var _ = startIfIdle();
+      startIfIdle();
     }
   }
 

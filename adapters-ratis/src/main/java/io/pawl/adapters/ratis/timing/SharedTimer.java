@@ -23,16 +23,15 @@ public final class SharedTimer {
 
   private record Pending(ThreadOwner threads, Executor timeouts) {
     void schedule(Runnable task, Duration delay, Executor executor) {
-      var _ =
-          threads
-              .after(delay)
-              .whenComplete((elapsed, drained) -> {
-                if (drained == null) {
-                  executor.execute(task);
-                } else {
-                  task.run();
-                }
-              });
+      threads
+          .after(delay)
+          .whenComplete((elapsed, drained) -> {
+            if (drained == null) {
+              executor.execute(task);
+            } else {
+              task.run();
+            }
+          });
     }
   }
 

@@ -72,7 +72,7 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
         Channel channel = context.channel();
         InetAddress source = sourceOf(channel);
         handshakes.add(source, channel).ifPresent(Channel::close);
-        var _ = channel.closeFuture().addListener(closed -> handshakes.remove(source, channel));
+        channel.closeFuture().addListener(closed -> handshakes.remove(source, channel));
       }
 
       // gRPC has installed its TLS handler by the time the first bytes arrive.
@@ -83,7 +83,7 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
         pipeline.addAfter(
             pipeline.context(sslHandler).name(), null, new ExpiryCheck(sslHandler.engine()));
         InetAddress peer = sourceOf(context.channel());
-        var _ = sslHandler.handshakeFuture().addListener(done -> logRefusal(peer, done.cause()));
+        sslHandler.handshakeFuture().addListener(done -> logRefusal(peer, done.cause()));
         pipeline.remove(this);
         context.fireChannelRead(message);
       }
@@ -131,7 +131,7 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
             context.channel().remoteAddress(),
             expiry);
       }
-      var _ = context.close();
+      context.close();
     }
 
     private Instant earliestExpiry() {

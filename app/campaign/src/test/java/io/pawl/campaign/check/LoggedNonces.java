@@ -45,7 +45,7 @@ public final class LoggedNonces implements LogVisitor {
 
   private void readIfSegment(Path file) {
     try {
-      var _ = StoredLog.readSegment(file, this);
+      StoredLog.readSegment(file, this);
     } catch (NoSuchFileException e) {
       // The member has just purged the segment, or closed and thereby renamed it.
     } catch (IOException e) {

@@ -39,7 +39,7 @@ public record Backup(Testbed cluster, Machine source) implements Transition {
   public void perform(Trigger trigger) {
     trigger.fireWithin(Duration.ofSeconds(1));
     do {
-      var _ = download();
+      download();
     } while (!trigger.hasStruck());
   }
 

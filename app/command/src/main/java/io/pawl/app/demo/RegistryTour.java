@@ -56,7 +56,7 @@ final class RegistryTour implements Closeable {
             };
     Path epochFile = home.path().resolve("unprotected.epoch");
     SecretKey key = new SecretKeySpec(new SystemEntropy().nextBytes(32).array(), "AES");
-    var _ = Writer.start(WRITER, epochFile, key, trustTheFile.registryFor("Start"));
+    Writer.start(WRITER, epochFile, key, trustTheFile.registryFor("Start"));
     checkState(
         new Attack(epochFile, key, trustTheFile, transcript).afterRestore(), "The attack failed.");
   }
@@ -67,7 +67,7 @@ final class RegistryTour implements Closeable {
         "The registry is replicated on %s members, and grants each epoch of a slot only once."
             .formatted(members.size()));
     Path epochFile = home.path().resolve("protected.epoch");
-    var _ = Writer.start(WRITER, epochFile, cluster.key().aes(), this::registerAndRetry);
+    Writer.start(WRITER, epochFile, cluster.key().aes(), this::registerAndRetry);
 
     Attack attack = new Attack(epochFile, cluster.key().aes(), this::registryFor, transcript);
     checkState(!attack.afterRestore(), "A restore leaked the password.");
@@ -87,13 +87,13 @@ final class RegistryTour implements Closeable {
           RegistryMember.start(cluster, member, Engines.named(ENGINES.get(members.size()))));
     }
     // Wait for the first election, so that no registration needs a retry that is not shown.
-    var _ = members.getFirst().find(rowOfWriter());
+    members.getFirst().find(rowOfWriter());
     return cluster;
   }
 
   /** Ignores the first response, as if it had been lost. */
   private RegistrationOutcome registerAndRetry(Registration request) {
-    var _ = register("Start", request);
+    register("Start", request);
     return register("  Retry, as after a lost response", request);
   }
 

@@ -92,7 +92,7 @@ final class GoldenBackupsTest {
   void the_command_restores_the_same_rows(Golden golden) throws IOException {
     installKekOf(golden);
 
-    var _ = succeed(restoreCommand(), golden.backup());
+    succeed(restoreCommand(), golden.backup());
 
     assertRestored(golden);
   }
@@ -102,7 +102,7 @@ final class GoldenBackupsTest {
   void the_java_api_restores_the_same_rows(Golden golden) throws IOException {
     installKekOf(golden);
 
-    var _ = builder().restore(golden.backup());
+    builder().restore(golden.backup());
 
     assertRestored(golden);
   }

@@ -13,7 +13,7 @@ final class Conversions {
   /** Like {@code thenApply}, but canceling the returned future also stops the call's retries. */
   static <T, R> CompletableFuture<R> map(CompletableFuture<T> call, Function<T, R> conversion) {
     CompletableFuture<R> converted = call.thenApply(conversion);
-    var _ = converted.whenComplete((value, thrown) -> call.cancel(false));
+    converted.whenComplete((value, thrown) -> call.cancel(false));
     return converted;
   }
 

@@ -90,7 +90,7 @@ public final class Database {
 
   /** Like {@link #transact}, for a function without a result. */
   public <X extends Exception> void run(CheckedConsumer<Transaction, X> action) throws X {
-    var _ = transact(Conversions.returningNull(action));
+    transact(Conversions.returningNull(action));
   }
 
   /**
@@ -193,7 +193,7 @@ public final class Database {
    */
   public void removeMember(String id) {
     requireNonNull(id);
-    var _ = await(database -> database.removeMember(id));
+    await(database -> database.removeMember(id));
   }
 
   /**
@@ -203,7 +203,7 @@ public final class Database {
    * done it. This does not erase the removed rows: see {@link Keys#rekey()}.
    */
   public void compact() {
-    var _ = await(AsyncDatabase::compact);
+    await(AsyncDatabase::compact);
   }
 
   /**

@@ -60,7 +60,7 @@ public final class Keys {
    * @throws IllegalArgumentException unless the period is at least an hour, or zero for never
    */
   public void scheduleRotation(Duration period) {
-    var _ = await(keys -> keys.scheduleRotation(period));
+    await(keys -> keys.scheduleRotation(period));
   }
 
   /** Returns what {@link #scheduleRotation} has set, which is zero in a new cluster. */
@@ -81,12 +81,12 @@ public final class Keys {
    * listed, because the members' files may still contain the key.
    */
   public void retire(long id) {
-    var _ = await(keys -> keys.retire(id));
+    await(keys -> keys.retire(id));
   }
 
   /** Like {@link #rekey(Consumer)}, without reports of its progress. */
   public void rekey() {
-    var _ = await(AsyncKeys::rekey);
+    await(AsyncKeys::rekey);
   }
 
   /**
@@ -107,7 +107,7 @@ public final class Keys {
    *     from it ends the call
    */
   public void rekey(Consumer<RekeyProgress> listener) {
-    var _ = await(keys -> keys.rekey(listener));
+    await(keys -> keys.rekey(listener));
   }
 
   /**
@@ -120,7 +120,7 @@ public final class Keys {
 
   /** Like {@link #replaceKek(Consumer)}, without reports of its progress. */
   public void replaceKek() {
-    var _ = await(AsyncKeys::replaceKek);
+    await(AsyncKeys::replaceKek);
   }
 
   /**
@@ -140,7 +140,7 @@ public final class Keys {
    * @param listener receives the progress of the rekey
    */
   public void replaceKek(Consumer<RekeyProgress> listener) {
-    var _ = await(keys -> keys.replaceKek(listener));
+    await(keys -> keys.replaceKek(listener));
   }
 
   private <T> T await(Function<AsyncKeys, CompletableFuture<T>> operation) {

@@ -21,11 +21,10 @@ final class OwnThread {
 
   /** Like {@link #call}. */
   static void run(Runnable task) {
-    var _ =
-        call(() -> {
-          task.run();
-          return true;
-        });
+    call(() -> {
+      task.run();
+      return true;
+    });
   }
 
   /** Waits for the task, and throws what it throws. The caller's interrupt flag is preserved. */

@@ -52,11 +52,10 @@ sealed class TypedView implements View permits TypedTransaction {
   }
 
   final void perform(Runnable method) {
-    var _ =
-        perform(() -> {
-          method.run();
-          return method;
-        });
+    perform(() -> {
+      method.run();
+      return method;
+    });
   }
 
   @Override

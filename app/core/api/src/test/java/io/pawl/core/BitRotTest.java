@@ -70,7 +70,7 @@ final class BitRotTest {
   @Test
   void a_single_node_does_not_take_a_flipped_bit_for_a_torn_write() throws IOException {
     try (TestCluster cluster = start(1)) {
-      var _ = write(cluster, 0, "before");
+      write(cluster, 0, "before");
       Place place = write(cluster, 0, "after");
       cluster.crashAll();
       place.flip();
@@ -96,7 +96,7 @@ final class BitRotTest {
       place.flip();
       cluster.start(0);
       cluster.start(1);
-      var _ = awaitSuspended(cluster.node(0));
+      awaitSuspended(cluster.node(0));
 
       assertThatThrownBy(() -> cluster.node(0).recover(/* force= */ true))
           .hasMessageContaining("Recover on n2");
@@ -119,7 +119,7 @@ final class BitRotTest {
 
       cluster.start(2);
       cluster.start(1);
-      var _ = awaitSuspended(cluster.node(1));
+      awaitSuspended(cluster.node(1));
       cluster.start(0);
 
       assertHasWrites(cluster, "k");
@@ -156,7 +156,7 @@ final class BitRotTest {
   @Test
   void a_member_with_a_flipped_bit_in_its_identity_file_rejoins() throws IOException {
     try (TestCluster cluster = start(3)) {
-      var _ = write(cluster, 2, "k");
+      write(cluster, 2, "k");
       cluster.stop(2);
       TestDirectories.corrupt(cluster.node(2).data().resolve("pawl.internal/node"), 3);
 
@@ -170,7 +170,7 @@ final class BitRotTest {
   @Test
   void a_member_whose_cluster_id_has_changed_case_is_still_confirmed() throws IOException {
     try (TestCluster cluster = start(1)) {
-      var _ = write(cluster, 0, "k");
+      write(cluster, 0, "k");
       cluster.node(0).awaitSettled();
       String id = cluster.node(0).embedded().status().orElseThrow().cluster().toString();
       cluster.stop(0);
@@ -188,7 +188,7 @@ final class BitRotTest {
   void a_single_node_that_has_lost_its_identity_file_is_recovered_not_initialized()
       throws IOException {
     try (TestCluster cluster = start(1)) {
-      var _ = write(cluster, 0, "k");
+      write(cluster, 0, "k");
       cluster.stop(0);
       Files.delete(cluster.node(0).data().resolve("pawl.internal/node"));
 

@@ -144,8 +144,7 @@ final class CodecProperties {
         List.of(Numbers.class, Texts.class, Times.class, Tree.class)) {
       String golden = RecordFormatTest.golden(Ascii.toLowerCase(type.getSimpleName()) + ".json");
 
-      var _ =
-          decode(Codec.record(type), damage.apply(golden.getBytes(UTF_8)), type.getSimpleName());
+      decode(Codec.record(type), damage.apply(golden.getBytes(UTF_8)), type.getSimpleName());
     }
   }
 

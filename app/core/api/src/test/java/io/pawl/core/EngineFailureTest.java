@@ -156,7 +156,7 @@ final class EngineFailureTest {
   private void createNode(String engineName) throws IOException {
     random.setSeed(SEED + engineName.hashCode());
     engine = new FailingEngine(Engines.named(engineName));
-    var _ = builder().create();
+    builder().create();
     start();
     Path logs = requireNonNull(Nodes.logIn(home.resolve("data")).getParent());
     store = logs.resolveSibling("store-" + engineName);

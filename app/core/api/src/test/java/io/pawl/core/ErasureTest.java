@@ -88,7 +88,7 @@ final class ErasureTest {
   void a_retired_key_is_in_no_file(String engine) throws Exception {
     Path data = home.resolve("data");
     NodeBuilder builder = Node.builder().data(data).kek(KekSource.file(oldKek)).store(engine);
-    var _ = builder.create();
+    builder.create();
     long retired;
     try (Node node = builder.start()) {
       node.database().run(ErasureTest::putOtherRows);
@@ -115,7 +115,7 @@ final class ErasureTest {
       throws Exception {
     Path data = home.resolve("data");
     NodeBuilder builder = Node.builder().data(data).kek(KekSource.file(oldKek)).store("mvstore");
-    var _ = builder.create();
+    builder.create();
     long old;
     try (Node node = builder.start()) {
       Keys keys = node.database().keys();
@@ -147,7 +147,7 @@ final class ErasureTest {
   void a_rotation_alone_rewrites_the_store_in_the_background() throws Exception {
     Path data = home.resolve("data");
     NodeBuilder builder = Node.builder().data(data).kek(KekSource.file(oldKek)).store("mvstore");
-    var _ = builder.create();
+    builder.create();
     builder.start().close();
     Thief before = new Thief(oldKek).steal(data);
 

@@ -206,7 +206,7 @@ final class FailingEngine implements Engine {
       }
       writer.lose(Integer.MAX_VALUE);
       files.close();
-      var _ = directory.resolve("pawl.closed").toFile().delete();
+      directory.resolve("pawl.closed").toFile().delete();
       throw failure();
     }
   }

@@ -24,7 +24,7 @@ final class GoldenCoreFilesRecorderTest {
     new KekLocation.InFile(golden.kek()).generate();
     Path data = directory.resolve("data");
 
-    var _ = golden.nodeIn(data).create();
+    golden.nodeIn(data).create();
     try (Node node = golden.nodeIn(data).start()) {
       GoldenCoreFiles.writeRows(node.database());
       for (DataKey.Purpose purpose : DataKey.Purpose.values()) {

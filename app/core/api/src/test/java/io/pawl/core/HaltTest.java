@@ -86,7 +86,7 @@ final class HaltTest {
             throw new OutOfMemoryError("unable to create native thread");
           };
 
-      var _ = FaultyEngine.overflowMemtable(node.database());
+      FaultyEngine.overflowMemtable(node.database());
 
       assertThat(join(listener)).isIn(running);
       assertThat(node.health().haltCause().map(Fault::sentinel)).contains(CoreError.OUT_OF_MEMORY);

@@ -184,7 +184,7 @@ final class HostApplication {
   private void countThreadsAroundABurst() {
     NodeBuilder builder = Node.builder().data(home.resolve("standalone")).store("mvstore").kek(kek);
     try (Node node = builder.database(builder.create()).start()) {
-      var _ = node.database().watch(view -> true, any -> {});
+      node.database().watch(view -> true, any -> {});
       for (int i = 0; i < SEQUENTIAL_CALLS; i++) {
         join(Ledger.put(node.database(), "key", "value"));
       }

@@ -268,7 +268,7 @@ final class KekReplacementProperties {
 
       NodeBuilder restored =
           Node.builder().data(directory.resolve("data")).store("mvstore").kek(current);
-      var _ = restored.restore(directory.resolve("file"));
+      restored.restore(directory.resolve("file"));
       try (Node copy = restored.start()) {
         assertHasEveryWrite(copy.database());
       }

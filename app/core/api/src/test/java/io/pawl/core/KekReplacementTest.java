@@ -38,7 +38,7 @@ final class KekReplacementTest {
     Path later = Files.createDirectory(home.resolve("later"));
     NodeBuilder builder = Node.builder().data(home.resolve("data")).store(engine);
 
-    var _ = builder.kek(old).create();
+    builder.kek(old).create();
     try (Node node = builder.start()) {
       join(Ledger.put(node.database(), "earlier", EARLIER_ROW));
       node.backUp(earlier.resolve("backup"));

@@ -66,7 +66,7 @@ final class LateMountTest {
       assertThatThrownBy(builder::start).hasMessageStartingWith("NOT_INITIALIZED");
       assertThat(data).isEmptyDirectory();
 
-      var _ = builder.create();
+      builder.create();
       nodes.start(0, builder.onHalt(halted::complete));
       mountVolumeOn(data);
       assertThat(join(halted).sentinel()).isEqualTo(StoreError.DIRECTORY_REPLACED);

@@ -39,7 +39,7 @@ final class LostCurrentFileTest {
 
   @BeforeEach
   void loseTheFile() throws IOException {
-    var _ = builder().create();
+    builder().create();
     try (Node node = builder().start()) {
       join(Ledger.put(node.database(), "in the snapshot", "value"));
       node.database().compact();

@@ -53,7 +53,7 @@ final class NodeProcess {
     builder.environment().putAll(environment);
     NodeProcess child = new NodeProcess(builder.start());
     try {
-      var _ = child.exchange(config);
+      child.exchange(config);
       return child;
     } catch (RuntimeException e) {
       child.kill();

@@ -93,7 +93,7 @@ final class OperatorMistakesTest {
 
   @Test
   void a_new_database_opens_only_with_the_kek_that_it_was_created_with() {
-    var _ = standalone("data").create();
+    standalone("data").create();
 
     assertThatThrownBy(standalone("data").kek(kek(2))::start)
         .hasMessageStartingWith("KEK_MISMATCH");
@@ -111,7 +111,7 @@ final class OperatorMistakesTest {
   @Test
   void a_forced_recovery_that_cannot_read_the_only_copy_does_not_return_an_empty_database()
       throws IOException {
-    var _ = createWithEntry("data");
+    createWithEntry("data");
     NodeBuilder restored = standalone("restored");
     String id = restored.restore(home.resolve("backup"));
     TestDirectories.delete(Nodes.logIn(home.resolve("restored")));
@@ -202,7 +202,7 @@ final class OperatorMistakesTest {
       nodes.start(0, nodes.builder(0).peers(nodes.http(0)));
       nodes.awaitProblem(0, "No other peers");
       nodes.stop(0);
-      var _ = nodes.builderWithoutId(0).create(); // A script that creates if empty.
+      nodes.builderWithoutId(0).create(); // A script that creates if empty.
       assertThatThrownBy(() -> nodes.start(0))
           .hasMessageContainingAll("DATABASE_MISMATCH", "move the directory away");
 
@@ -222,7 +222,7 @@ final class OperatorMistakesTest {
     long key = runUntilBackups("production", 2);
     List<Path> earlier = finishedBackups();
     cloneVolume(home.resolve("production"), home.resolve("staging"));
-    var _ = runUntilBackups("production", earlier.size() + 2);
+    runUntilBackups("production", earlier.size() + 2);
     List<Path> later = finishedBackups().stream().filter(it -> !earlier.contains(it)).toList();
 
     try (Node clone = standalone("staging").database(id).backups(backups(), INTERVAL, 1).start()) {

@@ -214,17 +214,15 @@ final class ProgrammerMistakesTest {
     try {
       CompletableFuture<Void> callbacksAdded = new CompletableFuture<>();
       for (int i = 0; i < BLOCKED_CALLS; i++) {
-        var _ =
-            database.withTimeout(TIMEOUT).async().run(tx -> join(callbacksAdded)).thenRun(block);
-        var _ =
-            database
-                .withTimeout(Duration.ofDays(1))
-                .async()
-                .run(tx -> {
-                  var _ = tx.scan(CARDS, KeyRange.all());
-                  block.run();
-                })
-                .whenComplete((done, aborted) -> block.run());
+        database.withTimeout(TIMEOUT).async().run(tx -> join(callbacksAdded)).thenRun(block);
+        database
+            .withTimeout(Duration.ofDays(1))
+            .async()
+            .run(tx -> {
+              tx.scan(CARDS, KeyRange.all());
+              block.run();
+            })
+            .whenComplete((done, aborted) -> block.run());
       }
       callbacksAdded.complete(null);
       Deadline.await(() -> blocked.get() == 2 * BLOCKED_CALLS);
@@ -258,7 +256,7 @@ final class ProgrammerMistakesTest {
             .withTimeout(TIMEOUT)
             .async()
             .read(view -> {
-              var _ = view.get(CARDS, 1);
+              view.get(CARDS, 1);
               hasRead.complete(null);
               join(mayReturn);
               return view.count(CARDS, KeyRange.all());
@@ -284,16 +282,15 @@ final class ProgrammerMistakesTest {
     database.run(tx -> tx.put(CARDS, 0, NUMBER));
     AtomicInteger reading = new AtomicInteger();
     for (int i = 0; i < BLOCKED_CALLS; i++) {
-      var _ =
-          database
-              .withTimeout(Duration.ofDays(1))
-              .async()
-              .run(tx -> {
-                reading.incrementAndGet();
-                while (tx.get(CARDS, 0).isPresent()) {
-                  Thread.onSpinWait();
-                }
-              });
+      database
+          .withTimeout(Duration.ofDays(1))
+          .async()
+          .run(tx -> {
+            reading.incrementAndGet();
+            while (tx.get(CARDS, 0).isPresent()) {
+              Thread.onSpinWait();
+            }
+          });
     }
     Deadline.await(() -> reading.get() >= BLOCKED_CALLS);
 

@@ -22,7 +22,7 @@ final class RekeyTest {
     Path kek = home.resolve("kek");
     Path data = home.resolve("data");
     NodeBuilder builder = Node.builder().data(data).kek(KekSource.generate(kek)).store(engine);
-    var _ = builder.create();
+    builder.create();
     try (Node node = builder.start()) {
       join(Ledger.put(node.database(), "kept", "still here"));
       join(Ledger.put(node.database(), CARD, OWNER));

@@ -116,7 +116,7 @@ final class SealedCodecProperties {
   void a_damaged_row_fails_only_with_an_error_that_quotes_nothing_from_it(
       @ForAll("markedRows") String row, @ForAll("damages") UnaryOperator<byte[]> damage) {
     try {
-      var _ = EXPRESSION.decode(damage.apply(row.getBytes(UTF_8)));
+      EXPRESSION.decode(damage.apply(row.getBytes(UTF_8)));
     } catch (Fault fault) {
       assertThat(fault)
           .hasMessageContaining("CODEC_FAILED")

@@ -135,7 +135,7 @@ final class SlowProxy implements AutoCloseable {
 
   /** Ignores a failure, which only means that a socket has been closed. */
   private void inBackground(Callable<?> task) {
-    var _ = threads.submit(task);
+    threads.submit(task);
   }
 
   @Override

@@ -96,7 +96,7 @@ final class StandaloneNodeTest {
         .hasMessageContainingAll(
             "no other member to repair it from", "`NodeBuilder.forceRecovery`");
 
-    var _ = standalone("data").forceRecovery();
+    standalone("data").forceRecovery();
     try (Node node = standalone("data").start()) {
       assertHasEntry(node);
     }

@@ -137,11 +137,10 @@ final class TestNode {
   }
 
   void run(Action action) {
-    var _ =
-        query(it -> {
-          action.run(it);
-          return true;
-        });
+    query(it -> {
+      action.run(it);
+      return true;
+    });
   }
 
   void put(String key, String value) {

@@ -40,7 +40,7 @@ final class ThiefTest {
     Path disk = home.resolve("disk");
     NodeBuilder builder =
         Node.builder().data(disk.resolve("data")).kek(KekSource.generate(kek)).store(engine);
-    var _ = builder.create();
+    builder.create();
     List<Long> keys;
     try (Node node = builder.start()) {
       Database database = node.database();
@@ -71,7 +71,7 @@ final class ThiefTest {
     Path kek = home.resolve("kek");
     Path data = home.resolve("data");
     NodeBuilder builder = Node.builder().data(data).kek(KekSource.generate(kek)).store(engine);
-    var _ = builder.create();
+    builder.create();
     try (Node node = builder.start()) {
       // With a live page beside it, MVStore does not overwrite the deleted one at once.
       join(Ledger.put(node.database(), "0", FILLER));

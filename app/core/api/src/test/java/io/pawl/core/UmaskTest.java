@@ -60,7 +60,7 @@ final class UmaskTest {
               .kek(KekSource.generate(home.resolve("kek")))
               .store("mvstore")
               .backups(home.resolve("backups"), Duration.ofHours(1), /* keep= */ 1);
-      var _ = builder.create();
+      builder.create();
       try (Node node = builder.start()) {
         node.backUp(home.resolve("manual.backup"));
         Deadline.await(() -> node.metrics().lastBackup().isPresent());

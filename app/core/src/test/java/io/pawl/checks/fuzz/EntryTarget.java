@@ -92,7 +92,7 @@ final class EntryTarget implements FuzzTarget {
 
   @Override
   public void test(Bytes input) {
-    var _ = run(input);
+    run(input);
   }
 
   /** Checks an input, and returns its outcome if the member applied it. */

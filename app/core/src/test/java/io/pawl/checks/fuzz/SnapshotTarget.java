@@ -58,7 +58,7 @@ final class SnapshotTarget implements FuzzTarget {
   public List<Bytes> seeds() throws IOException {
     LocalStore store = TestStates.newInstalledStore(TestStates.TINY);
     store.commit(Maps.transformValues(original, Optional::of));
-    var _ = new StoreApplier(TestStates.CLUSTER, store, KEK::unwrap).writeSnapshot(file);
+    new StoreApplier(TestStates.CLUSTER, store, KEK::unwrap).writeSnapshot(file);
     return List.of(
         Bytes.wrap(Files.readAllBytes(file)),
         release5Header(2).bytes(CIPHERTEXT).toBytes(),

@@ -25,11 +25,10 @@ public abstract class InterceptedStore implements WriterRegistryStore {
 
   /** Like {@link #intercept(Supplier)}, for an operation without a result. */
   protected final void intercept(Runnable operation) {
-    var _ =
-        intercept(() -> {
-          operation.run();
-          return true;
-        });
+    intercept(() -> {
+      operation.run();
+      return true;
+    });
   }
 
   @Override

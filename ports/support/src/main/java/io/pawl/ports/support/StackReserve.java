@@ -25,7 +25,7 @@ public enum StackReserve {
 
   /** Throws {@link StackOverflowError} unless this thread has this much stack left. */
   public void require() {
-    var _ = descend(frames, new long[6]);
+    descend(frames, new long[6]);
   }
 
   /**

@@ -77,7 +77,7 @@ public final class Timers {
 
   /** Runs a task that does not block after a delay. */
   public static void schedule(Runnable task, long delay, TimeUnit unit) {
-    var _ = TIMER.schedule(task, delay, unit);
+    TIMER.schedule(task, delay, unit);
   }
 
   /** Completes a future with a value unless it completes in time, and returns that future. */
@@ -99,7 +99,7 @@ public final class Timers {
       CompletableFuture<?> future, Runnable action, long timeout, TimeUnit unit) {
     if (!future.isDone()) {
       Future<?> timer = TIMER.schedule(action, timeout, unit);
-      var _ = future.whenComplete((value, thrown) -> timer.cancel(false));
+      future.whenComplete((value, thrown) -> timer.cancel(false));
     }
   }
 }

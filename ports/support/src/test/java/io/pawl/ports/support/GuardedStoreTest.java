@@ -81,7 +81,7 @@ final class GuardedStoreTest {
     store.scan(
         Bytes.EMPTY,
         (key, row) -> {
-          var _ = inNewThread(store::close);
+          inNewThread(store::close);
           for (CompletableFuture<Void> caller : callers) {
             assertThat(caller)
                 .failsWithin(Duration.ofSeconds(20))
@@ -95,7 +95,7 @@ final class GuardedStoreTest {
   private void callUntilClosed() {
     started.arrive();
     while (true) {
-      var _ = store.get(Bytes.EMPTY);
+      store.get(Bytes.EMPTY);
     }
   }
 

@@ -46,7 +46,7 @@ final class ThreadOwnerTest {
     Executor pool = threads.pool(ThreadRole.BACKGROUND, 1);
 
     try (RecordedLog log = new RecordedLog(ThreadOwner.class)) {
-      var _ = threads.repeat(pool, MOMENT, MOMENT, failsOnce);
+      threads.repeat(pool, MOMENT, MOMENT, failsOnce);
 
       Uninterruptibles.awaitUninterruptibly(runs);
       assertThat(log.messages()).containsExactly("A background task failed, and will run again.");
@@ -185,7 +185,7 @@ final class ThreadOwnerTest {
     CompletableFuture<Void> call = new CompletableFuture<>();
     CompletableFuture<Void> fallback = call.exceptionally(timeout -> threads.after(MOMENT).join());
 
-    var _ = call.orTimeout(1, TimeUnit.MILLISECONDS);
+    call.orTimeout(1, TimeUnit.MILLISECONDS);
 
     assertThat(fallback).succeedsWithin(Duration.ofSeconds(20));
   }

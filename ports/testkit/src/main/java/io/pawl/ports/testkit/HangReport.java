@@ -94,7 +94,7 @@ public final class HangReport implements PreInterruptCallback {
                 .redirectOutput(output.toFile())
                 .start();
         CompletableFuture.delayedExecutor(QUERY_TIMEOUT_SECONDS, SECONDS).execute(dump::destroy);
-        var _ = dump.waitFor();
+        dump.waitFor();
         return new String(Files.readAllBytes(output), UTF_8);
       } finally {
         Files.delete(output);

@@ -124,12 +124,12 @@ abstract class StoreFilesContract extends EngineFixture {
       }
       synced = process.isAlive() ? process.kill() : process.awaitSuccess();
     }
-    var _ = verifyRecovery(directory, Workload.LARGE, "a kill during compaction", synced);
+    verifyRecovery(directory, Workload.LARGE, "a kill during compaction", synced);
   }
 
   @Rule("A small commit can delete gigabytes of pages, and would exhaust every member's heap.")
   void a_small_commit_needs_little_memory() throws IOException {
-    var _ = runInProcess(StoreScenario.LOW_MEMORY);
+    runInProcess(StoreScenario.LOW_MEMORY);
   }
 
   @Rule("The member would skip an entry, or purge the log of one that is not on disk.")
@@ -140,7 +140,7 @@ abstract class StoreFilesContract extends EngineFixture {
     }
     long synced = runInProcess(StoreScenario.FAILING_WRITES);
 
-    var _ = verifyRecovery(directory, Workload.LARGE, "a failed write", synced);
+    verifyRecovery(directory, Workload.LARGE, "a failed write", synced);
     if (synced == StoreScenario.COMMITS_TO_FILL_DISK) {
       abort("No write failed, although files were limited to 1 MB.");
     }

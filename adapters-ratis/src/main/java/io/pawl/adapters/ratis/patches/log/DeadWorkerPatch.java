@@ -47,7 +47,7 @@ final class DeadWorkerPatch {
     var queue = (DataBlockingQueue<?>) RatisField.WORKER_QUEUE.get(worker);
     try {
       while (isRunning(worker)) {
-        var _ = queue.poll(TimeDuration.ONE_SECOND);
+        queue.poll(TimeDuration.ONE_SECOND);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -142,7 +142,7 @@ public final class PatchedLog extends ForwardingLog {
   private <T, X extends Exception> T appending(CheckedSupplier<T, X> append) throws X {
     if (!vote.isTermDurable()) {
       try {
-        var _ = writing(vote::write);
+        writing(vote::write);
       } catch (IOException e) {
         throw new UncheckedIOException("The current term is not durable.", e);
       }

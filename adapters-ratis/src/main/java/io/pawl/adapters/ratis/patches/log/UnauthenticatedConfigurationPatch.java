@@ -27,7 +27,7 @@ final class UnauthenticatedConfigurationPatch {
     Authenticator authenticator = Authenticator.of(division).orElseThrow();
     LogEntryProto entry = LogProtoUtils.toLogEntryProto(configuration, term, log.getNextIndex());
     try {
-      var _ = log.appendEntry(authenticator.withMac(authenticator.chain().link(entry)));
+      log.appendEntry(authenticator.withMac(authenticator.chain().link(entry)));
     } catch (IOException e) {
       division.getStateMachine().event().notifyLogFailed(e, null);
       throw new UncheckedIOException(e);

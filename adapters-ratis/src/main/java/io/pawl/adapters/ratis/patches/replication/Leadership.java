@@ -164,7 +164,7 @@ final class Leadership {
     }
     targets.forEach(LogAppender::triggerHeartbeat);
     Timers.schedule(() -> onSlowRound(round), FAN_OUT_DELAY_MILLIS, TimeUnit.MILLISECONDS);
-    var _ = round.result.thenAccept(confirmed -> finishRound(round, confirmed));
+    round.result.thenAccept(confirmed -> finishRound(round, confirmed));
 
     if (round.firstCallIds.isEmpty()) {
       round.result.complete(false);

@@ -17,7 +17,7 @@ public final class WrongClassLoaderPatch {
     ClassLoader original = thread.getContextClassLoader();
     thread.setContextClassLoader(WrongClassLoaderPatch.class.getClassLoader());
     try {
-      var _ = ReflectionUtils.getClassByNameOrNull(ReflectionUtils.class.getName());
+      ReflectionUtils.getClassByNameOrNull(ReflectionUtils.class.getName());
     } finally {
       thread.setContextClassLoader(original);
     }

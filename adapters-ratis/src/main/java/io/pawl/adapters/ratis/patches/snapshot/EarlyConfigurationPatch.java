@@ -74,7 +74,7 @@ public final class EarlyConfigurationPatch {
    */
   private static void commitIfLogIsLonger(RaftLog log, TermIndex last) throws IOException {
     if (log.contains(last) && log.getNextIndex() > last.getIndex() + 1) {
-      var _ = log.updateCommitIndex(last.getIndex(), last.getTerm(), /* isLeader= */ false);
+      log.updateCommitIndex(last.getIndex(), last.getTerm(), /* isLeader= */ false);
       if (log.getLastCommittedIndex() < last.getIndex()) {
         throw new IOException("The log has entry %s, but has not synced it yet.".formatted(last));
       }
@@ -98,10 +98,9 @@ public final class EarlyConfigurationPatch {
 
   /** Throws if the disk takes too long. The leader then retries. */
   private static void await(CompletableFuture<?> change, String description) throws IOException {
-    var _ =
-        IOUtils.getFromFuture(
-            change,
-            () -> description,
-            TimeDuration.valueOf(Timeouts.TRANSFER.toMillis(), TimeUnit.MILLISECONDS));
+    IOUtils.getFromFuture(
+        change,
+        () -> description,
+        TimeDuration.valueOf(Timeouts.TRANSFER.toMillis(), TimeUnit.MILLISECONDS));
   }
 }

@@ -22,7 +22,7 @@ public final class RedeliveryPatch {
         division,
         updater -> {
           long applied = division.getStateMachine().getLastAppliedTermIndex().getIndex();
-          var _ = indexIn(updater).updateToMax(applied, message -> {});
+          indexIn(updater).updateToMax(applied, message -> {});
         });
   }
 

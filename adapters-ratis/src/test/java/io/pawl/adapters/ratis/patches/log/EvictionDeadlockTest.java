@@ -56,13 +56,12 @@ final class EvictionDeadlockTest {
         StateMachineLogEntryProto.newBuilder().setLogData(ByteString.copyFrom(new byte[1 << 20]));
     for (int i = 0; i < ENTRIES; i++) {
       TermIndex last = log.getLastEntryTermIndex();
-      var _ =
-          log.appendEntry(
-              LogEntryProto.newBuilder()
-                  .setTerm(last.getTerm())
-                  .setIndex(last.getIndex() + 1)
-                  .setStateMachineLogEntry(content)
-                  .build());
+      log.appendEntry(
+          LogEntryProto.newBuilder()
+              .setTerm(last.getTerm())
+              .setIndex(last.getIndex() + 1)
+              .setStateMachineLogEntry(content)
+              .build());
     }
   }
 }

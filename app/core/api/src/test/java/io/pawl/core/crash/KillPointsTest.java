@@ -71,7 +71,7 @@ final class KillPointsTest {
   void setUp(@TempDir Path temporary) throws IOException {
     home = temporary.toRealPath(); // The kill switch compares paths as text.
     kek = home.resolve("kek");
-    var _ = KekSource.generate(kek);
+    KekSource.generate(kek);
     killSwitch = new KillSwitch(home);
   }
 

@@ -14,7 +14,7 @@ final class WarmUp {
   public static void main(String[] args) throws IOException {
     Path home = Files.createDirectories(Path.of(args[0]));
     Path kek = home.resolve("kek");
-    var _ = KekSource.generate(kek);
+    KekSource.generate(kek);
     Site site = Site.withFreePorts(home, kek, "mvstore");
     String id = site.standalone().create();
     Step.rekey(site.standalone());

@@ -43,7 +43,7 @@ final class ApplicationObserver implements CallObserver {
     }
     world.track(outcome);
     Activity call = world.timeline().startCall(node, mode, world.caller());
-    var _ = outcome.whenComplete((value, thrown) -> onEnd(call, value, thrown));
+    outcome.whenComplete((value, thrown) -> onEnd(call, value, thrown));
     return new Reruns(call, world.nextCallReruns());
   }
 

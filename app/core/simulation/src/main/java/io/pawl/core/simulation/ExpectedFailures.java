@@ -30,7 +30,7 @@ final class ExpectedFailures {
     Throwable cause = Threads.causeOf(thrown);
     if (cause instanceof Fault fault && !Set.of(CORRUPT, BUG).contains(fault.sentinel().kind())) {
       if (fault.sentinel() == CoreError.OUTCOME_UNKNOWN && fault.getCause() != null) {
-        var _ = expected(fault.getCause()); // A retry may have run into a bug.
+        expected(fault.getCause()); // A retry may have run into a bug.
       }
       return fault.sentinel();
     }

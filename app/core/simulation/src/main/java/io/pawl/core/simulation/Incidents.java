@@ -72,7 +72,7 @@ final class Incidents {
     CompletableFuture<Optional<SimulatedNode>> writer =
         world.time().after(MAX_WAIT_FOR_COMMIT).thenApply(elapsed -> Optional.empty());
     for (SimulatedNode node : nodes.all()) {
-      var _ = node.commits().next().thenRun(() -> writer.complete(Optional.of(node)));
+      node.commits().next().thenRun(() -> writer.complete(Optional.of(node)));
     }
     return writer;
   }
@@ -201,14 +201,13 @@ final class Incidents {
   }
 
   private void encryptOnce(SimulatedNode node) {
-    var _ =
-        node.database()
-            .async()
-            .keys()
-            .active(Purpose.RAFT)
-            .thenCompose(key -> node.replica().keys().sealers().active(Threads.DIRECT))
-            .thenApply(sealer -> Bytes.wrap(sealer.seal(new byte[0], new byte[0])))
-            .thenAccept(envelope -> nonces.used(node, envelope));
+    node.database()
+        .async()
+        .keys()
+        .active(Purpose.RAFT)
+        .thenCompose(key -> node.replica().keys().sealers().active(Threads.DIRECT))
+        .thenApply(sealer -> Bytes.wrap(sealer.seal(new byte[0], new byte[0])))
+        .thenAccept(envelope -> nonces.used(node, envelope));
   }
 
   private CompletableFuture<?> replace(SimulatedNode node, CompletableFuture<?> end) {

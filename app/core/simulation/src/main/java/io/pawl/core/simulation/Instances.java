@@ -80,8 +80,8 @@ public final class Instances<S> {
     checkState(
         instances.putIfAbsent(node.database(), instance) == null,
         "The simulation already hosts these instances. Call hosting only once for them.");
-    var _ = node.world().endOfSetUp().thenRun(instance::launch);
-    var _ = node.exit().thenRun(() -> node.world().threads().fork(instance::stop));
+    node.world().endOfSetUp().thenRun(instance::launch);
+    node.exit().thenRun(() -> node.world().threads().fork(instance::stop));
     node.world().closeAtEnd(() -> instances.remove(node.database()));
     node.world().stopAtEnd(instance::stop);
   }

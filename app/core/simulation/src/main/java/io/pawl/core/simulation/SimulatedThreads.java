@@ -214,7 +214,7 @@ final class SimulatedThreads {
   /** Adds up polls instead of reading a clock, so that a pause of the whole JVM does not count. */
   private Optional<Throwable> awaitEnd() {
     CountDownLatch ended = new CountDownLatch(1);
-    var _ = end.thenRun(ended::countDown);
+    end.thenRun(ended::countDown);
     long task = 0;
     Duration waited = Duration.ZERO;
     while (!Uninterruptibles.awaitUninterruptibly(ended, POLL_INTERVAL)) {

@@ -137,7 +137,7 @@ final class World {
   void track(CompletableFuture<?> outcome) {
     Optional<Activity> activity = caller();
     callersOfOpenCalls.add(activity);
-    var _ = outcome.whenComplete((value, thrown) -> callersOfOpenCalls.remove(activity));
+    outcome.whenComplete((value, thrown) -> callersOfOpenCalls.remove(activity));
   }
 
   boolean callerHasCallInProgress() {

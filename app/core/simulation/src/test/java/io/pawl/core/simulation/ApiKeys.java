@@ -45,7 +45,7 @@ final class ApiKeys {
   ApiKeys(Database database, Bug bug) {
     this.database = database;
     this.bug = bug;
-    var _ = database.watch(ApiKeys::usage, this::updateCache);
+    database.watch(ApiKeys::usage, this::updateCache);
   }
 
   private void updateCache(List<Integer> usage) {

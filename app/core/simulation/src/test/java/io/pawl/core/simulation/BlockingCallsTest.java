@@ -83,15 +83,14 @@ final class BlockingCallsTest {
     Scenarios.drive(
         simulation,
         cluster -> {
-          var _ =
-              cluster
-                  .database()
-                  .watch(
-                      view -> true,
-                      result -> {
-                        listener.complete(Thread.currentThread());
-                        cluster.await(new CompletableFuture<>());
-                      });
+          cluster
+              .database()
+              .watch(
+                  view -> true,
+                  result -> {
+                    listener.complete(Thread.currentThread());
+                    cluster.await(new CompletableFuture<>());
+                  });
           cluster.await(listener);
           assertThat(cluster.await(cluster.start(BlockingCallsTest::write)))
               .isEqualTo(Outcome.SUCCEEDED);
@@ -175,8 +174,7 @@ final class BlockingCallsTest {
   }
 
   private static void retryForever(Database database) {
-    var _ =
-        Ledger.put(database, "key", "value").whenComplete((done, thrown) -> retryForever(database));
+    Ledger.put(database, "key", "value").whenComplete((done, thrown) -> retryForever(database));
   }
 
   private synchronized void writeUnderLock(Database database) {

@@ -42,7 +42,7 @@ final class InstancesTest {
     } catch (Fault fault) {
       throw new IllegalStateException("Cannot fill the cache.", fault);
     }
-    var _ = database.watch(view -> view.get(ENTRIES, "key"), value -> cache.value = value);
+    database.watch(view -> view.get(ENTRIES, "key"), value -> cache.value = value);
     started.add(cache);
     return cache;
   }

@@ -151,7 +151,7 @@ final class PlantedBugsProperties {
     assertFinds(
         "A watch has ended with",
         cluster -> {
-          var _ = cluster.database().watch(view -> true, result -> fail("A bug."));
+          cluster.database().watch(view -> true, result -> fail("A bug."));
         });
   }
 

@@ -40,7 +40,7 @@ final class TestDatabaseTest {
       pawl.restart();
 
       CompletableFuture<Optional<String>> delivered = new CompletableFuture<>();
-      var _ = pawl.database().watch(view -> view.get(NOTES, "title"), delivered::complete);
+      pawl.database().watch(view -> view.get(NOTES, "title"), delivered::complete);
       assertThat(Deadline.join(delivered)).contains("text");
       Deadline.await(() -> old.failure().isPresent());
     }

@@ -70,16 +70,15 @@ final class TimelineTest {
         Simulation.of(3).onceSettled(cluster -> timeline.addAll(cluster.timeline())),
         cluster -> {
           for (String name : List.of("first", "second")) {
-            var _ =
-                cluster.startAsync(
-                    name,
-                    db ->
-                        db.async()
-                            .keys()
-                            .rotate(Purpose.RAFT)
-                            .thenCompose(rotated -> db.async().read(view -> name))
-                            .thenCompose(read -> cluster.after(Duration.ofMillis(1)))
-                            .thenCompose(waited -> db.async().transact(tx -> name)));
+            cluster.startAsync(
+                name,
+                db ->
+                    db.async()
+                        .keys()
+                        .rotate(Purpose.RAFT)
+                        .thenCompose(rotated -> db.async().read(view -> name))
+                        .thenCompose(read -> cluster.after(Duration.ofMillis(1)))
+                        .thenCompose(waited -> db.async().transact(tx -> name)));
           }
         });
 

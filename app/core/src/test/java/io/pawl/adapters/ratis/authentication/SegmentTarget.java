@@ -94,7 +94,7 @@ public final class SegmentTarget implements FuzzTarget {
     RaftCipher leader = newCipher();
     leader.offer((KeyChange.Bootstrap) bootstrap.get(0).command());
     // A leader adopts the keys that it was offered when it appends its first configuration.
-    var _ = leader.macConfiguration(new byte[0]);
+    leader.macConfiguration(new byte[0]);
     Bytes first = entry(1, leader.mac(bootstrap));
     Bytes moved = entry(2, (data, context) -> leader.mac(bootstrap).apply(data, new byte[0]));
     return List.of(first, StoredLog.SEGMENT_HEADER.concat(frame(first)).concat(frame(moved)));

@@ -79,7 +79,7 @@ final class Binding extends DB {
 
   void flush() {
     if (!batch.isEmpty()) {
-      var _ = perform(() -> store.put(batch));
+      perform(() -> store.put(batch));
       inserts += batch.size();
       batch.clear();
     }

@@ -70,7 +70,7 @@ final class EtcdStore implements Store {
         records.entrySet().stream()
             .map(record -> encryptedPut(bytes(record.getKey()), record.getValue()))
             .toArray(Op[]::new);
-    var _ = kv.txn().Then(puts).commit().join();
+    kv.txn().Then(puts).commit().join();
   }
 
   /**

@@ -62,7 +62,7 @@ final class H2Store implements Store {
       List<byte[]> found = new ArrayList<>();
       Cursor<String, byte[]> cursor = records.cursor(from);
       while (found.size() < limit && cursor.hasNext()) {
-        var _ = cursor.next();
+        cursor.next();
         found.add(cursor.getValue());
       }
       return found;

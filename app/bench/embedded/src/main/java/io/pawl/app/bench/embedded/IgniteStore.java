@@ -60,7 +60,7 @@ final class IgniteStore implements Store {
     }
     if (settings.text("discovery").equals(peers.get(0))) {
       ignite.cluster().state(ClusterState.ACTIVE);
-      var _ = ignite.getOrCreateCache(cacheConfiguration(settings));
+      ignite.getOrCreateCache(cacheConfiguration(settings));
     }
     while (ignite.cluster().state() != ClusterState.ACTIVE || ignite.cache(TABLE) == null) {
       Thread.sleep(POLL_MILLIS);
@@ -171,7 +171,7 @@ final class IgniteStore implements Store {
   /** An entry processor takes fewer round trips than an explicit transaction. */
   @Override
   public void update(String key, byte[] fields) {
-    var _ = cache.invoke(key, new Merge(), (Object) fields);
+    cache.invoke(key, new Merge(), (Object) fields);
   }
 
   private static final class Merge implements CacheEntryProcessor<String, byte[], Boolean> {
@@ -187,7 +187,7 @@ final class IgniteStore implements Store {
   @Override
   public void rekey() {
     ignite.encryption().changeCacheGroupKey(List.of(TABLE)).get();
-    var _ = ignite.compute().broadcast(new AwaitReencryption());
+    ignite.compute().broadcast(new AwaitReencryption());
   }
 
   /** Re-encryption ends only with a checkpoint, and no public API starts one. */

@@ -46,7 +46,7 @@ final class Overload {
     RateLimiter pace = RateLimiter.create(callsPerSecond);
     while (!hasPassed(end)) {
       pace.acquire();
-      var _ = start(SHORT_TIMEOUT);
+      start(SHORT_TIMEOUT);
     }
     return finish();
   }
@@ -62,7 +62,7 @@ final class Overload {
 
   private void callRepeatedly() {
     if (!result.isDone()) {
-      var _ = start(DEFAULT_TIMEOUT).thenRun(this::callRepeatedly);
+      start(DEFAULT_TIMEOUT).thenRun(this::callRepeatedly);
     }
   }
 

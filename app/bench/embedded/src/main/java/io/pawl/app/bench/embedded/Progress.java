@@ -228,10 +228,9 @@ final class Progress {
   }
 
   private List<?> listen() {
-    var _ =
-        database.watch(
-            view -> view.get(COUNTS, "stamp"),
-            stamp -> stamp.ifPresent(it -> heard.putIfAbsent(it, micros())));
+    database.watch(
+        view -> view.get(COUNTS, "stamp"),
+        stamp -> stamp.ifPresent(it -> heard.putIfAbsent(it, micros())));
     return List.of();
   }
 

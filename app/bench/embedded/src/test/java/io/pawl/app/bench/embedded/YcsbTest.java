@@ -81,7 +81,7 @@ final class YcsbTest {
     }
     Settings settings = new Settings(properties);
     if (system.equals("pawl")) {
-      var _ = PawlStore.create(settings);
+      PawlStore.create(settings);
     }
     return Application.open(system, settings);
   }

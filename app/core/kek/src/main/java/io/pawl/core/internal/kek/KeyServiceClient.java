@@ -79,7 +79,7 @@ final class KeyServiceClient implements AutoCloseable {
   /** Starts to renew the token in the background, until this client is closed. */
   void startRenewing() {
     Executor renewer = threads.pool(ThreadRole.KEK_RENEWAL, 1);
-    var _ = threads.repeat(renewer, Duration.ZERO, Duration.ofSeconds(1), this::renewIfDue);
+    threads.repeat(renewer, Duration.ZERO, Duration.ofSeconds(1), this::renewIfDue);
   }
 
   /** Returns the response, whatever its status. Redirects are not followed. */

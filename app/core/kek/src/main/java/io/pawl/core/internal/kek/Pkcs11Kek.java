@@ -32,7 +32,7 @@ final class Pkcs11Kek implements Kek {
   static Pkcs11Kek open(Pkcs11Token token) {
     Pkcs11Kek kek = new Pkcs11Kek(token);
     try (SecretBytes probe = SecretBytes.filledBy(zeros -> {})) {
-      var _ = kek.wrap(KeyBinding.PROBE, probe);
+      kek.wrap(KeyBinding.PROBE, probe);
     }
     return kek;
   }
@@ -52,7 +52,7 @@ final class Pkcs11Kek implements Kek {
     Optional<SecretBytes> dek = execute(key -> KeyWrap.unwrap(gcm(), key, binding, wrapped));
     if (dek.isEmpty()) {
       // A token failure looks like a bad tag, so probe the token. This throws if it has failed.
-      var _ = computeId();
+      computeId();
     }
     return dek;
   }

@@ -47,11 +47,10 @@ public final class CloseableHttpClient implements AutoCloseable {
     CompletableFuture<HttpResponse<T>> response = new CompletableFuture<>();
     pending.add(response);
     FutureTask<HttpResponse<T>> exchange = new FutureTask<>(() -> client.send(request, body));
-    var _ =
-        response.whenComplete((value, failure) -> {
-          pending.remove(response);
-          exchange.cancel(/* mayInterruptIfRunning= */ true);
-        });
+    response.whenComplete((value, failure) -> {
+      pending.remove(response);
+      exchange.cancel(/* mayInterruptIfRunning= */ true);
+    });
     if (isClosed) {
       response.completeExceptionally(closedException());
     } else {

@@ -101,7 +101,7 @@ public final class MemberDisk {
     }
     LOG.info("Taking a snapshot, to keep room for writes.");
     try {
-      var _ = running.takeSnapshot().join();
+      running.takeSnapshot().join();
     } catch (Fault | CompletionException e) {
       LOG.warn(
           "Cannot take a snapshot to make room. The node will retry. {}",

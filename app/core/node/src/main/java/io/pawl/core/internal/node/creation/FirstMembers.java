@@ -163,7 +163,7 @@ public record FirstMembers(
         LOG.warn("Recovering only up to entry {}. {}", replay.applied().index(), fault.detail());
         isComplete = false;
       }
-      var _ = replay.writeSnapshot(directory.source());
+      replay.writeSnapshot(directory.source());
       if (!isComplete) {
         directory.disown(member);
         LOG.warn(
@@ -182,9 +182,7 @@ public record FirstMembers(
    */
   private boolean exportStore(MemberIdentity member) {
     try (LocalStore store = openStore(member)) {
-      var _ =
-          new StoreApplier(member.clusterId(), store, kek::unwrap)
-              .writeSnapshot(directory.source());
+      new StoreApplier(member.clusterId(), store, kek::unwrap).writeSnapshot(directory.source());
       return true;
     } catch (Fault fault) {
       if (UNUSABLE_STORE.contains(fault.sentinel()) || Damage.isDamage(fault)) {

@@ -161,12 +161,11 @@ public final class StoreErasure implements StoreEraser {
   }
 
   private void rewriteInBackground(LogMaintenance log, BooleanSupplier isDue) {
-    var _ =
-        background.run(() ->
-            scheduler
-                .blocking(() -> rewriteIf(isDue, log))
-                .thenAccept(hasRewritten -> {})
-                .exceptionallyCompose(this::postpone));
+    background.run(() ->
+        scheduler
+            .blocking(() -> rewriteIf(isDue, log))
+            .thenAccept(hasRewritten -> {})
+            .exceptionallyCompose(this::postpone));
   }
 
   private boolean rewriteIf(BooleanSupplier isDue, LogMaintenance log) {

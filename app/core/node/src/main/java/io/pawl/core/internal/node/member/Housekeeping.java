@@ -56,16 +56,15 @@ final class Housekeeping {
    */
   private void clearKekCache() {
     if (!kek.isEmpty()) {
-      var _ =
-          replica
-              .consensus()
-              .log()
-              .readBarrier()
-              .thenAccept(isCurrent -> {
-                if (isCurrent && replica.keys().unwrapped().problem().isEmpty()) {
-                  kek.clear();
-                }
-              });
+      replica
+          .consensus()
+          .log()
+          .readBarrier()
+          .thenAccept(isCurrent -> {
+            if (isCurrent && replica.keys().unwrapped().problem().isEmpty()) {
+              kek.clear();
+            }
+          });
     }
   }
 }

@@ -59,7 +59,7 @@ public record MemberBackups(NodeSettings settings, Kek kek, Replica replica, Mem
     } catch (IOException e) {
       throw DiskFaults.unavailable(file, e);
     } finally {
-      var _ = partial.toFile().delete();
+      partial.toFile().delete();
     }
   }
 }

@@ -43,7 +43,7 @@ public record RunningMember(
 
   /** Blocks until another member has taken over as the leader, or none can. */
   public void transferLeadership() {
-    var _ = cluster().transferLeadership().join();
+    cluster().transferLeadership().join();
   }
 
   /** Returns a fault if this member's state has diverged from that of the others. */

@@ -77,7 +77,7 @@ final class BackupSpool {
       throw DiskFaults.unavailable(file, e);
     } finally {
       if (current.isEmpty()) {
-        var _ = path.get().toFile().delete();
+        path.get().toFile().delete();
       }
     }
   }
@@ -138,7 +138,7 @@ final class BackupSpool {
     try {
       if (current.isPresent() && nowNanos - lastUsedNanos >= MAX_IDLE_NANOS) {
         current = Optional.empty();
-        var _ = path.get().toFile().delete();
+        path.get().toFile().delete();
       }
     } finally {
       lock.unlock();

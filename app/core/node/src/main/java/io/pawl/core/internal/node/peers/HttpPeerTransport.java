@@ -89,7 +89,7 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
             .whenComplete((response, failure) -> logRefusal(built.uri().getAuthority(), failure))
             .thenApply(response -> bodyOrThrow(type, response));
     // A caller that gives up must not leave a thread and a socket behind.
-    var _ = result.whenComplete((body, failure) -> exchange.cancel(false));
+    result.whenComplete((body, failure) -> exchange.cancel(false));
     return result;
   }
 

@@ -141,15 +141,14 @@ public final class PeerClient implements Peers {
     Runnable probe =
         () -> {
           if (!response.isDone()) {
-            var _ =
-                status(member.httpAddress(), SLOW_NODE_TIMEOUT)
-                    .whenComplete((status, failure) -> {
-                      if (failure == null) {
-                        probeUntilDone(member, response);
-                      } else {
-                        response.completeExceptionally(failure);
-                      }
-                    });
+            status(member.httpAddress(), SLOW_NODE_TIMEOUT)
+                .whenComplete((status, failure) -> {
+                  if (failure == null) {
+                    probeUntilDone(member, response);
+                  } else {
+                    response.completeExceptionally(failure);
+                  }
+                });
           }
         };
     Timers.schedule(probe, PROBE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);

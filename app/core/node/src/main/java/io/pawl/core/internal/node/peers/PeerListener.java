@@ -177,7 +177,7 @@ final class PeerListener implements AutoCloseable {
         new NioEventLoopGroup(1, new DefaultThreadFactory(ThreadRole.PEER_LISTENER.prefix()));
     Thread thread = loop.submit(Thread::currentThread).syncUninterruptibly().getNow();
     resources.add(() -> {
-      var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+      loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
       Uninterruptibles.joinUninterruptibly(thread);
     });
     return loop;
@@ -234,8 +234,8 @@ final class PeerListener implements AutoCloseable {
 
     @Override
     protected void handleOversizedMessage(ChannelHandlerContext channel, HttpMessage request) {
-      var _ = authenticate(channel, request, address);
-      var _ = channel.writeAndFlush(problem(handler.unknownRoute()));
+      authenticate(channel, request, address);
+      channel.writeAndFlush(problem(handler.unknownRoute()));
     }
   }
 
@@ -272,7 +272,7 @@ final class PeerListener implements AutoCloseable {
           .ifPresent(reason ->
               LOG.warn("A TLS handshake from {} on {} failed: {}.", source, address, reason));
       LOG.debug("Closing the connection from {}.", channel.channel().remoteAddress(), cause);
-      var _ = channel.close();
+      channel.close();
     }
   }
 

@@ -117,7 +117,7 @@ public record ClusterRecovery(
             ? "{} was copied or moved, or has lost its identity. Continuing under new keys and a new database ID."
             : "{} has lost its vote, or its recovery was interrupted. Continuing under new keys.",
         settings.data());
-    var _ = recover(isCopy ? RecoveryMode.FORK : RecoveryMode.LOSSLESS, List.of());
+    recover(isCopy ? RecoveryMode.FORK : RecoveryMode.LOSSLESS, List.of());
   }
 
   private void requireAlone(Suspension member) {

@@ -82,7 +82,7 @@ public final class Scrubber implements AutoCloseable {
       if (isClosed) {
         throw new CancellationException();
       }
-      var _ = limiter.acquire((int) Math.min(left, STEP_BYTES));
+      limiter.acquire((int) Math.min(left, STEP_BYTES));
     }
   }
 

@@ -398,7 +398,7 @@ public final class Supervisor implements Standby, AutoCloseable {
       }
       RunningMember started = memberAssembly.start(member, Supervisor.this::lifecycle);
       runningMember = Optional.of(started);
-      var _ = started.failure().thenApply(fault -> submit(() -> onFailure(started, fault)));
+      started.failure().thenApply(fault -> submit(() -> onFailure(started, fault)));
     }
 
     @Override

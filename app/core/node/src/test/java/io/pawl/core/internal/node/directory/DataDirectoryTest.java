@@ -212,7 +212,7 @@ final class DataDirectoryTest {
       Files.writeString(directory.backup(), "uploaded");
       failedRestore = directory.allocateMember(CLUSTER, true);
       ENGINE.open(directory.filesOf(failedRestore).storeDirectory()).close();
-      var _ = directory.allocateMember(CLUSTER, true); // Fails before it has a directory.
+      directory.allocateMember(CLUSTER, true); // Fails before it has a directory.
     }
 
     try (DataDirectory directory = open()) {
@@ -253,7 +253,7 @@ final class DataDirectoryTest {
   void a_directory_of_pawl_5_is_refused_untouched_even_without_a_valid_version_file(
       @Nullable String versionFile) throws IOException {
     try (DataDirectory directory = open()) {
-      var _ = createMember(directory);
+      createMember(directory);
       Files.writeString(directory.backup(), "deleted by any startup that gets far enough");
     }
     Layout layout = new Layout(() -> data);
@@ -318,7 +318,7 @@ final class DataDirectoryTest {
   }
 
   private static void replaceMember(DataDirectory directory) throws IOException {
-    var _ = createMember(directory);
+    createMember(directory);
     directory.deleteDisposableMembers();
   }
 

@@ -77,7 +77,7 @@ final class SimulatedOperator {
   }
 
   void createIfEmpty(SimulatedNode node) {
-    var _ = node.createIfEmpty();
+    node.createIfEmpty();
     node.restart();
   }
 

@@ -56,7 +56,7 @@ public final class JsonRecord {
       try {
         Field storage = component.getDeclaringRecord().getDeclaredField(component.getName());
         // A record in a package that is exported but not open can still be read from a row.
-        var _ = storage.trySetAccessible();
+        storage.trySetAccessible();
         return storage;
       } catch (NoSuchFieldException e) {
         throw new IllegalStateException("No field for record component " + component, e);

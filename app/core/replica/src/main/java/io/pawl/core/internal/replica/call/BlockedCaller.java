@@ -85,7 +85,7 @@ final class BlockedCaller {
   /** Makes an interrupt fail a call, which is about to start. */
   void cancelOnInterrupt(Call<?> call) {
     checkInterrupt();
-    var _ = cancellation.thenAccept(call::fail);
+    cancellation.thenAccept(call::fail);
   }
 
   /** Cancels the operation if this is the caller's thread, and its flag is set. */

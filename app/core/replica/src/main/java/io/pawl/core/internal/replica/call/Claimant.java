@@ -106,7 +106,7 @@ final class Claimant {
     claimId = Optional.empty();
     CompletableFuture<OpenClaim> granted = place.getAndSet(null);
     if (granted != null && !granted.cancel(false)) {
-      var _ = granted.thenAccept(OpenClaim::release);
+      granted.thenAccept(OpenClaim::release);
     }
   }
 }

@@ -116,9 +116,8 @@ final class OpenClaim {
    * release waits for the claim's response, because it could otherwise overtake the claim.
    */
   void release() {
-    var _ =
-        response.handle(
-            (result, thrown) -> proposeInBackground(Commit.releasing(id()), replica, scheduler));
+    response.handle(
+        (result, thrown) -> proposeInBackground(Commit.releasing(id()), replica, scheduler));
   }
 
   /** What a transaction without a claim fails with, so that it backs off and starts over. */

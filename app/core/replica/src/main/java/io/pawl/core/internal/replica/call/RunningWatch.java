@@ -76,7 +76,7 @@ public final class RunningWatch<T> {
   }
 
   void start() {
-    var _ = end.thenRun(this::cleanUp);
+    end.thenRun(this::cleanUp);
     await(completedFuture(true), threads, started -> read());
   }
 
@@ -137,14 +137,13 @@ public final class RunningWatch<T> {
     if (end.isDone()) {
       cleanUp();
     }
-    var _ =
-        future.whenComplete((value, failure) -> {
-          if (failure == null) {
-            executor.execute(() -> runStep(next, value));
-          } else {
-            threads.execute(() -> runStep(this::afterFailure, Threads.causeOf(failure)));
-          }
-        });
+    future.whenComplete((value, failure) -> {
+      if (failure == null) {
+        executor.execute(() -> runStep(next, value));
+      } else {
+        threads.execute(() -> runStep(this::afterFailure, Threads.causeOf(failure)));
+      }
+    });
   }
 
   private <R> void runStep(Step<R> step, R value) {

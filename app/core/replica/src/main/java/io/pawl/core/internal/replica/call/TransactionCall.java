@@ -155,18 +155,17 @@ final class TransactionCall<T> {
   // The retry loop.
 
   private void attemptUntilDone(boolean isRetry) {
-    var _ =
-        call.onServingReplica(replica -> attempt(replica, isRetry))
-            .whenComplete((value, failure) -> {
-              if (failure == null) {
-                call.succeed(value);
-                return;
-              }
-              if (pending == null) {
-                memory.release(); // A run may have failed halfway.
-              }
-              call.retryOrFail(failure, () -> attemptUntilDone(/* isRetry= */ true));
-            });
+    call.onServingReplica(replica -> attempt(replica, isRetry))
+        .whenComplete((value, failure) -> {
+          if (failure == null) {
+            call.succeed(value);
+            return;
+          }
+          if (pending == null) {
+            memory.release(); // A run may have failed halfway.
+          }
+          call.retryOrFail(failure, () -> attemptUntilDone(/* isRetry= */ true));
+        });
   }
 
   private CompletableFuture<T> attempt(Replica replica, boolean isRetry) {

@@ -114,7 +114,7 @@ final class WaitingLine {
       return;
     }
     lane.join(waiter);
-    var _ = waiter.turn.whenComplete((_, _) -> inOrder.execute(() -> lane.leave(waiter)));
+    waiter.turn.whenComplete((_, _) -> inOrder.execute(() -> lane.leave(waiter)));
   }
 
   /** Returns the lane for a waiter with these keys, and narrows it. */
@@ -189,7 +189,7 @@ final class WaitingLine {
     private void makeClaim(Waiter waiter) {
       OpenClaim claim = waiter.request.newClaim().get();
       claims.put(waiter, claim);
-      var _ = claim.turn().whenComplete((_, _) -> inOrder.execute(() -> beginTurn(waiter)));
+      claim.turn().whenComplete((_, _) -> inOrder.execute(() -> beginTurn(waiter)));
     }
 
     private void beginTurn(Waiter madeFor) {

@@ -120,11 +120,10 @@ public final class Watches {
   private synchronized void scheduleProbe() {
     isProbing = !open.isEmpty();
     if (isProbing) {
-      var _ =
-          scheduler
-              .after(PROBE_INTERVAL)
-              .thenCompose(elapsed -> reads.probe(PROBE_TIMEOUT))
-              .whenComplete((done, failure) -> afterProbe(failure));
+      scheduler
+          .after(PROBE_INTERVAL)
+          .thenCompose(elapsed -> reads.probe(PROBE_TIMEOUT))
+          .whenComplete((done, failure) -> afterProbe(failure));
     }
   }
 
@@ -161,7 +160,7 @@ public final class Watches {
   synchronized void rememberFailure(Throwable failure, CompletableFuture<Void> closed) {
     String cause = nameOf(failure);
     failures.add(cause);
-    var _ = closed.thenRun(() -> forgetFailure(cause));
+    closed.thenRun(() -> forgetFailure(cause));
   }
 
   private synchronized void forgetFailure(String cause) {

@@ -54,7 +54,7 @@ public final class PeriodicSurvey implements Runnable {
   public void run() {
     long interval = nextInterval();
     if (interval % intervalsPerSurvey(log.get()) == 0) {
-      var _ = survey.get().thenAccept(reports -> deliver(interval, reports));
+      survey.get().thenAccept(reports -> deliver(interval, reports));
     }
   }
 

@@ -55,12 +55,11 @@ public final class KeyMaintenance {
    * #adoptLatestKeys adopts the latest ones}.
    */
   public void run() {
-    var _ =
-        running.run(() ->
-            Threads.DIRECT
-                .blocking(this::nextStep)
-                .thenCompose(step -> step.thenAccept(done -> {}))
-                .whenComplete((done, failure) -> logUnlessRoutine(failure)));
+    running.run(() ->
+        Threads.DIRECT
+            .blocking(this::nextStep)
+            .thenCompose(step -> step.thenAccept(done -> {}))
+            .whenComplete((done, failure) -> logUnlessRoutine(failure)));
   }
 
   private CompletableFuture<?> nextStep() {

@@ -69,7 +69,7 @@ final class RowStream {
       Decryption decryption,
       BiConsumer<Bytes, Bytes> visitor,
       LongConsumer progress) {
-    var _ = readUntil(file, headerLength, decryption, key -> false, visitor, progress);
+    readUntil(file, headerLength, decryption, key -> false, visitor, progress);
   }
 
   /** Returns the row with a key. The chunks that follow it are neither read nor authenticated. */
@@ -86,7 +86,7 @@ final class RowStream {
       BiConsumer<Bytes, Bytes> visitor,
       LongConsumer progress) {
     try (CountingInputStream ciphertext = new CountingInputStream(SectorReader.open(file))) {
-      var _ = ciphertext.readNBytes(headerLength);
+      ciphertext.readNBytes(headerLength);
       Optional<Bytes> found =
           readRows(
               file,

@@ -469,11 +469,10 @@ final class PageStore {
   }
 
   private void runWithFlushLock(Runnable step) {
-    var _ =
-        withFlushLock(() -> {
-          step.run();
-          return true;
-        });
+    withFlushLock(() -> {
+      step.run();
+      return true;
+    });
   }
 
   // The checkpoint.

@@ -55,7 +55,7 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
       return source.read(ref);
     } catch (Fault fault) {
       // Another thread may have closed this view, and a missing page is then no sign of corruption.
-      var _ = version();
+      version();
       throw store.report(fault);
     }
   }

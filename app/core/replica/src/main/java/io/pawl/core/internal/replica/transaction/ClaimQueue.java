@@ -102,7 +102,7 @@ public final class ClaimQueue {
     } else {
       Duration turn = Comparators.min(Duration.ofMillis(place.claim.turnMillis()), MAX_TURN);
       place.expiry = Optional.of(scheduler.after(turn));
-      var _ = place.expiry.get().thenRun(() -> expire(place));
+      place.expiry.get().thenRun(() -> expire(place));
       place.turn.complete(null);
     }
   }

@@ -37,7 +37,7 @@ final class Triggers {
     List<Watched> ranges =
         keys.ranges().stream().map(it -> new Watched(commonPrefixOf(it), it, trigger)).toList();
     index(ranges);
-    var _ = trigger.whenComplete((fired, canceled) -> remove(ranges));
+    trigger.whenComplete((fired, canceled) -> remove(ranges));
   }
 
   private static Bytes commonPrefixOf(Range<Bytes> range) {

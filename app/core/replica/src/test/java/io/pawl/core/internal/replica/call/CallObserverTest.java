@@ -69,23 +69,22 @@ final class CallObserverTest implements CallObserver, CallObserver.Runs {
 
   @Test
   void each_exception_of_a_watchs_listener_is_reported() {
-    var _ =
-        rows.calls.watch(
-            run -> get(run, "a"),
-            new RunningWatch.Listener<String>() {
-              @Override
-              public void onResult(String result) {
-                throw new IllegalStateException("From onResult.");
-              }
+    rows.calls.watch(
+        run -> get(run, "a"),
+        new RunningWatch.Listener<String>() {
+          @Override
+          public void onResult(String result) {
+            throw new IllegalStateException("From onResult.");
+          }
 
-              @Override
-              public void onStale(Fault reason) {}
+          @Override
+          public void onStale(Fault reason) {}
 
-              @Override
-              public void onFailure(Throwable cause) {
-                throw new IllegalStateException("From onFailure.");
-              }
-            });
+          @Override
+          public void onFailure(Throwable cause) {
+            throw new IllegalStateException("From onFailure.");
+          }
+        });
 
     member.advance(Duration.ofSeconds(1));
 
@@ -93,7 +92,7 @@ final class CallObserverTest implements CallObserver, CallObserver.Runs {
   }
 
   private void transact(Run.Function<Object> function) {
-    var _ = member.await(rows.calls.transact(function));
+    member.await(rows.calls.transact(function));
   }
 
   @Override

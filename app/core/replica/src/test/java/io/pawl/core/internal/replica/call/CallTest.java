@@ -30,7 +30,7 @@ final class CallTest {
   void a_timeout_before_the_barrier_has_passed_blames_the_leader() {
     member.log.hasQuorum = false;
 
-    var _ = call.barrier(member.replica);
+    call.barrier(member.replica);
 
     assertThat(timeout()).hasMessageContaining("still waiting for the leader");
   }
@@ -44,7 +44,7 @@ final class CallTest {
 
   @Test
   void a_timeout_after_a_proposal_leaves_the_outcome_unknown() {
-    var _ = call.propose(member.replica, this::newProposal);
+    call.propose(member.replica, this::newProposal);
 
     assertThat(timeout()).hasMessageContainingAll("OUTCOME_UNKNOWN", "has not responded");
   }

@@ -138,7 +138,7 @@ final class CallsRaceTest {
   }
 
   private static void watch(Calls calls, Recorder listener) {
-    var _ = calls.watch(run -> count(run, ROW), listener);
+    calls.watch(run -> count(run, ROW), listener);
   }
 
   private int stored() {

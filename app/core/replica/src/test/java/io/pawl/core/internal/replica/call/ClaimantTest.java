@@ -187,7 +187,7 @@ final class ClaimantTest {
     return rows.calls
         .withTimeout(Duration.ofMinutes(5))
         .transact(run -> {
-          var _ = get(run, "a");
+          get(run, "a");
           work.accept(run);
           if (runs.incrementAndGet() <= losses) {
             rows.set("a", "changed");

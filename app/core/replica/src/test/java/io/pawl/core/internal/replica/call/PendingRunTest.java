@@ -85,7 +85,7 @@ final class PendingRunTest {
 
   @Test
   void a_run_that_was_refused_before_a_recovery_runs_again_in_the_new_cluster() {
-    var _ = recoverAfter(new Result.Refused(LogError.NO_LEADER, ""));
+    recoverAfter(new Result.Refused(LogError.NO_LEADER, ""));
 
     assertThat(increment()).isEqualTo(11);
   }

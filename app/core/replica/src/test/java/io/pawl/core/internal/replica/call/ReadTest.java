@@ -74,7 +74,7 @@ final class ReadTest {
         call(
             CallMode.READ,
             run -> {
-              var _ = get(run, "k0");
+              get(run, "k0");
               for (Purpose purpose : Purpose.values()) {
                 member.commit(new KeyChange.Retire(member.rotate(purpose)));
               }
@@ -91,7 +91,7 @@ final class ReadTest {
   void beyond_the_limit_a_read_fails_and_a_transaction_runs_again() throws Exception {
     Run.Function<String> outlastsLimit =
         run -> {
-          var _ = get(run, "a");
+          get(run, "a");
           for (int i = 0; runs.get() == 1 && i <= Readers.MAX_BYTES >> 20; i++) {
             rows.set("large", MEBIBYTE);
           }
@@ -129,7 +129,7 @@ final class ReadTest {
         call(
             mode,
             run -> {
-              var _ = get(run, "a");
+              get(run, "a");
               if (runs.get() == 1) {
                 rows.repair();
               } else if (runs.get() == 2) {
@@ -148,16 +148,14 @@ final class ReadTest {
     int count = 2000;
     IntStream.range(0, count).forEach(key -> rows.set("k" + key, ""));
 
-    var _ =
-        call(
-            CallMode.TRANSACT,
-            run -> {
-              for (int i = 0; i < count; i++) {
-                assertThat(run.remove(run.scan(ScriptedRows.ALL, direction, 1).firstKey()))
-                    .isTrue();
-              }
-              return true;
-            });
+    call(
+        CallMode.TRANSACT,
+        run -> {
+          for (int i = 0; i < count; i++) {
+            assertThat(run.remove(run.scan(ScriptedRows.ALL, direction, 1).firstKey())).isTrue();
+          }
+          return true;
+        });
 
     long left = call(CallMode.READ, run -> run.count(ScriptedRows.ALL));
     assertThat(left).isZero();
@@ -177,17 +175,16 @@ final class ReadTest {
     rows.set("b", "");
     rows.set("d", "");
 
-    var _ =
-        call(
-            CallMode.TRANSACT,
-            run -> {
-              List<String> page = scan(run, direction, 1);
-              if (runs.get() == 1) {
-                member.log.commitElsewhere(rows.put(changed, "changed"));
-              }
-              run.put(storedKey("~result"), Bytes.EMPTY, () -> {});
-              return page;
-            });
+    call(
+        CallMode.TRANSACT,
+        run -> {
+          List<String> page = scan(run, direction, 1);
+          if (runs.get() == 1) {
+            member.log.commitElsewhere(rows.put(changed, "changed"));
+          }
+          run.put(storedKey("~result"), Bytes.EMPTY, () -> {});
+          return page;
+        });
 
     assertThat(runs).hasValue(expectedRuns);
   }

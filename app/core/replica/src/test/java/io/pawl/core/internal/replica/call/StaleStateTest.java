@@ -102,7 +102,7 @@ final class StaleStateTest {
     String result =
         transactAfterRead(run -> {
           for (int i = 0; get(run, "a").equals("old"); i++) {
-            var _ = get(run, "x".repeat(100_000) + i);
+            get(run, "x".repeat(100_000) + i);
           }
         });
 

@@ -151,7 +151,7 @@ final class WaitingLineTest {
   }
 
   private void queueAfterReadingSettings(String key) {
-    var _ = rows.calls.transact(run -> ScriptedRows.count(run, "settings") + increment(run, key));
+    rows.calls.transact(run -> ScriptedRows.count(run, "settings") + increment(run, key));
     member.advance(Duration.ofMillis(1));
   }
 

@@ -38,7 +38,7 @@ final class WatchTest {
   @Test
   void it_starts_with_every_acknowledged_write_and_reruns_only_for_what_it_has_read() {
     member.log.commitElsewhere(rows.put("pointer", "a"));
-    var _ = watch(run -> get(run, get(run, "pointer")));
+    watch(run -> get(run, get(run, "pointer")));
 
     set("b", "unread");
     set("a", "1");
@@ -53,7 +53,7 @@ final class WatchTest {
 
   @Test
   void it_notices_a_new_row_in_a_range() {
-    var _ = watch(run -> scan(run, DESCENDING, 1).toString());
+    watch(run -> scan(run, DESCENDING, 1).toString());
 
     set("b", "first");
     set("a", "below the page");
@@ -72,21 +72,20 @@ final class WatchTest {
           }
         };
 
-    var _ =
-        watch(run -> {
-          String value = get(run, "a");
-          if (value.equals("none")) {
-            rows.set("a", "during the function");
-          }
-          return value;
-        });
+    watch(run -> {
+      String value = get(run, "a");
+      if (value.equals("none")) {
+        rows.set("a", "during the function");
+      }
+      return value;
+    });
 
     assertThat(events).containsExactly("none", "during the function", "during the listener");
   }
 
   @Test
   void it_survives_a_snapshot_and_a_repair(@TempDir Path directory) {
-    var _ = watch(run -> get(run, "a"));
+    watch(run -> get(run, "a"));
 
     member.log.commitElsewhere(rows.put("a", "in a snapshot"));
     rows.installSnapshot(directory);
@@ -100,7 +99,7 @@ final class WatchTest {
 
   @Test
   void an_outage_is_reported_once_and_ends_with_a_result() {
-    var _ = watch(run -> get(run, "a"));
+    watch(run -> get(run, "a"));
 
     for (int outage = 0; outage < 2; outage++) {
       member.log.hasQuorum = false;
@@ -119,14 +118,13 @@ final class WatchTest {
   @Test
   void a_function_that_is_stuck_makes_it_stale_and_does_not_run_twice_at_once() {
     AtomicInteger runs = new AtomicInteger();
-    var _ =
-        watch(run -> {
-          if (runs.incrementAndGet() == 1) {
-            member.advance(Duration.ofMinutes(5));
-            events.add("returns");
-          }
-          return get(run, "a");
-        });
+    watch(run -> {
+      if (runs.incrementAndGet() == 1) {
+        member.advance(Duration.ofMinutes(5));
+        events.add("returns");
+      }
+      return get(run, "a");
+    });
     member.advance(Duration.ofSeconds(2));
 
     assertThat(events).containsExactly("TRANSACTION_TIMED_OUT", "returns", "none");
@@ -167,7 +165,7 @@ final class WatchTest {
         watch(run -> {
           throw thrown;
         });
-    var _ = watch(run -> get(run, "a"));
+    watch(run -> get(run, "a"));
 
     set("a", "1");
 
@@ -196,11 +194,10 @@ final class WatchTest {
   @Test
   void each_result_is_delivered_before_its_thread_computes_another() {
     for (String name : List.of("first", "second")) {
-      var _ =
-          watch(run -> {
-            events.add("runs");
-            return name + " " + get(run, "a");
-          });
+      watch(run -> {
+        events.add("runs");
+        return name + " " + get(run, "a");
+      });
     }
     events.clear();
 

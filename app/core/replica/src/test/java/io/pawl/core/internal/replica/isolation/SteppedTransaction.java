@@ -62,11 +62,10 @@ final class SteppedTransaction implements AutoCloseable {
   void start(Follower member) {
     // After a pause, a transaction starts with a read barrier, and a stale run cannot interfere.
     time.await(time.after(Duration.ofSeconds(1)));
-    var _ =
-        member
-            .calls(this::runOnNewThread)
-            .transact(this::function)
-            .whenComplete((value, thrown) -> end(thrown));
+    member
+        .calls(this::runOnNewThread)
+        .transact(this::function)
+        .whenComplete((value, thrown) -> end(thrown));
     time.runUntil(() -> isWaitingForStep || hasEnded);
   }
 

@@ -31,7 +31,7 @@ final class DiskLocationTest {
 
         @Override
         public WriterRegistryStore open(Path directory) {
-          var _ = directory.resolve("data").toFile().mkdir();
+          directory.resolve("data").toFile().mkdir();
           return new InMemoryStore();
         }
       };

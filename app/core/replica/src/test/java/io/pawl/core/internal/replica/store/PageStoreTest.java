@@ -70,7 +70,7 @@ final class PageStoreTest {
     filled(SIZES).close();
     operations.clear();
 
-    var _ = open(SIZES);
+    open(SIZES);
 
     assertThat(operations.count("get")).isEqualTo(2);
     assertThat(operations).doesNotContain("commit");

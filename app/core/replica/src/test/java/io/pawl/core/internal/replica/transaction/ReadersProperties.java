@@ -163,7 +163,7 @@ final class ReadersProperties {
     Member member = new Member();
     member.apply(key(0), Optional.of(Bytes.wrap(new byte[10_000])), () -> {});
     member.store.sync();
-    var _ = member.readers.open(() -> false);
+    member.readers.open(() -> false);
     member.apply(key(0), Optional.empty(), () -> {});
     member.store.sync();
     assertThat(largestStoredRow(member)).isGreaterThan(10_000);
