@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class VocabularyTest {
-  /** Covers comments and messages, which the architecture rules cannot see. */
+  /// Covers comments and messages, which the architecture rules cannot see.
   @Test
   void the_sources_mention_no_key_service_and_no_protocol() throws IOException {
     try (Stream<Path> files = Files.walk(Path.of("src", "main"))) {

@@ -8,10 +8,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/**
- * Detects corruption of an open file. It keeps a checksum of each block in memory, about 1 MiB per
- * GiB, and verifies it on every read. The content at construction is trusted. Not thread-safe.
- */
+/// Detects corruption of an open file. It keeps a checksum of each block in memory, about 1 MiB per
+/// GiB, and verifies it on every read. The content at construction is trusted. Not thread-safe.
 final class ChecksummedFile {
   private static final int BLOCK_SIZE = 4096;
   private static final int CRC_OF_ZEROS = crc(new byte[BLOCK_SIZE]);
@@ -20,10 +18,10 @@ final class ChecksummedFile {
   private int[] checksums = new int[0];
   private long length;
 
-  /** After a failed write, a mismatch is only its consequence. */
+  /// After a failed write, a mismatch is only its consequence.
   private Optional<IOException> failedWrite = Optional.empty();
 
-  /** A block differs from what was written to it. */
+  /// A block differs from what was written to it.
   static final class MismatchException extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -44,7 +42,7 @@ final class ChecksummedFile {
     return length;
   }
 
-  /** Reads at most to the end of one block. Returns the number of bytes, or -1 past the end. */
+  /// Reads at most to the end of one block. Returns the number of bytes, or -1 past the end.
   int read(ByteBuffer target, long position) throws IOException {
     if (position >= length) {
       return -1;
@@ -55,7 +53,7 @@ final class ChecksummedFile {
     return count;
   }
 
-  /** Writes all of a heap buffer. Verifies the blocks that it overwrites only in part. */
+  /// Writes all of a heap buffer. Verifies the blocks that it overwrites only in part.
   void write(ByteBuffer source, long position) throws IOException {
     ByteBuffer data = source.slice();
     long end = position + data.limit();
@@ -86,7 +84,7 @@ final class ChecksummedFile {
     }
   }
 
-  /** Verifies the whole file. */
+  /// Verifies the whole file.
   void verify() throws IOException {
     for (int block = 0; offsetOf(block) < length; block++) {
       readVerified(block);
@@ -103,7 +101,7 @@ final class ChecksummedFile {
     return content;
   }
 
-  /** Pads the block with zeros if the file ends before it does. */
+  /// Pads the block with zeros if the file ends before it does.
   private byte[] readUnverified(int block) throws IOException {
     byte[] content = new byte[BLOCK_SIZE];
     file.seek(offsetOf(block));
@@ -123,10 +121,8 @@ final class ChecksummedFile {
     }
   }
 
-  /**
-   * Returns a block's checksum. It is 0 for a block of zeros, so that a block that was never
-   * written needs no initialization.
-   */
+  /// Returns a block's checksum. It is 0 for a block of zeros, so that a block that was never
+  /// written needs no initialization.
   private static int checksum(byte[] content) {
     return crc(content) ^ CRC_OF_ZEROS;
   }

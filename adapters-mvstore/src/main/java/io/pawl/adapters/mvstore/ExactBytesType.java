@@ -6,10 +6,8 @@ import org.h2.mvstore.WriteBuffer;
 import org.h2.mvstore.type.BasicDataType;
 import org.h2.mvstore.type.ByteArrayDataType;
 
-/**
- * MVStore's type for byte arrays, without its estimates of their size. MVStore would assume that a
- * row is about as large as the earlier ones, and so buffer many large rows as if they were small.
- */
+/// MVStore's type for byte arrays, without its estimates of their size. MVStore would assume that a
+/// row is about as large as the earlier ones, and so buffer many large rows as if they were small.
 final class ExactBytesType extends BasicDataType<byte[]> {
   static final ExactBytesType INSTANCE = new ExactBytesType();
 

@@ -9,12 +9,10 @@ import java.util.Collections;
 import java.util.List;
 import org.h2.engine.Constants;
 
-/**
- * The one release of MVStore that this engine runs on. The H2 database contains MVStore's classes
- * too, so an application that uses H2 can replace them without any conflict in its build.
- */
+/// The one release of MVStore that this engine runs on. The H2 database contains MVStore's classes
+/// too, so an application that uses H2 can replace them without any conflict in its build.
 final class H2Release {
-  /** Raise this only after the store's contract has passed. Releases 2.3 and 2.5 fail it. */
+  /// Raise this only after the store's contract has passed. Releases 2.3 and 2.5 fail it.
   private static final String VERSION = "2.6.260";
 
   private static final String CLASS_FILE = "org/h2/mvstore/MVStore.class";
@@ -25,11 +23,9 @@ final class H2Release {
 
   private H2Release() {}
 
-  /**
-   * Checks the MVStore that has been loaded.
-   *
-   * @throws Fault {@code STORE_UNSUPPORTED} if it is another release, or not the only copy
-   */
+  /// Checks the MVStore that has been loaded.
+  ///
+  /// @throws Fault `STORE_UNSUPPORTED` if it is another release, or not the only copy
   static void check() throws IOException {
     ClassLoader loader = Constants.class.getClassLoader();
     check(
@@ -40,10 +36,8 @@ final class H2Release {
             .toList());
   }
 
-  /**
-   * Rejects a second copy of MVStore even if the right one was loaded, because the application's H2
-   * would then run on classes from two releases.
-   */
+  /// Rejects a second copy of MVStore even if the right one was loaded, because the application's
+  /// H2 would then run on classes from two releases.
   static void check(String version, List<String> copies) {
     if (!version.equals(VERSION) || copies.size() > 1) {
       throw StoreError.STORE_UNSUPPORTED.fault(

@@ -14,21 +14,17 @@ import java.nio.file.Path;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 
-/** The {@code mvstore} storage engine, backed by H2's MVStore. */
+/// The `mvstore` storage engine, backed by H2's MVStore.
 public final class MvEngine implements WriterRegistryStore.Engine {
   private static final String LOCK = "pawl.lock";
   private static final String FILE = "rows.mv";
 
-  /**
-   * Small, because this cache is on the heap, and a member has two stores open while it rewrites
-   * one. The operating system caches the file as well.
-   */
+  /// Small, because this cache is on the heap, and a member has two stores open while it rewrites
+  /// one. The operating system caches the file as well.
   private static final int CACHE_MEGABYTES = 16;
 
-  /**
-   * A quarter of MVStore's default. Changing a row rewrites its whole page, and the library's rows
-   * have about 4 KiB each.
-   */
+  /// A quarter of MVStore's default. Changing a row rewrites its whole page, and the library's rows
+  /// have about 4 KiB each.
   private static final int KEYS_PER_PAGE = 12;
 
   @Override
@@ -71,7 +67,7 @@ public final class MvEngine implements WriterRegistryStore.Engine {
     }
   }
 
-  /** Disables auto-commit, so that MVStore starts no threads and writes only when told to. */
+  /// Disables auto-commit, so that MVStore starts no threads and writes only when told to.
   private static MVStore open(String file) {
     MVStore store =
         new MVStore.Builder()
@@ -87,7 +83,7 @@ public final class MvEngine implements WriterRegistryStore.Engine {
     return store;
   }
 
-  /** Releases the file without writing to it. Does nothing after a clean close. */
+  /// Releases the file without writing to it. Does nothing after a clean close.
   private static void abandon(MVStore store) {
     try {
       store.closeImmediately();

@@ -13,11 +13,9 @@ import org.h2.store.fs.FileBaseDefault;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
 
-/**
- * An H2 file system whose I/O is {@linkplain ChecksummedFile checksummed} and immune to interrupts.
- * By default, MVStore uses a {@link FileChannel}, which one interrupted reader would close for all
- * threads. This class is public because H2 instantiates it reflectively.
- */
+/// An H2 file system whose I/O is [checksummed][ChecksummedFile] and immune to interrupts. By
+/// default, MVStore uses a [FileChannel], which one interrupted reader would close for all threads.
+/// This class is public because H2 instantiates it reflectively.
 public final class MvFilePath extends FilePathWrapper {
   private static final String SCHEME = "steady";
 
@@ -25,7 +23,7 @@ public final class MvFilePath extends FilePathWrapper {
     FilePath.register(new MvFilePath());
   }
 
-  /** Returns the file name that makes MVStore open {@code file} through this file system. */
+  /// Returns the file name that makes MVStore open `file` through this file system.
   static String of(String file) {
     return SCHEME + ":" + file;
   }
@@ -92,10 +90,8 @@ public final class MvFilePath extends FilePathWrapper {
       return file.getChannel().tryLock(position, size, shared);
     }
 
-    /**
-     * Verifies the whole file before closing it. Otherwise, the shutdown marker would record the
-     * checksum of a corrupted file, and the next open would accept that file.
-     */
+    /// Verifies the whole file before closing it. Otherwise, the shutdown marker would record the
+    /// checksum of a corrupted file, and the next open would accept that file.
     @Override
     protected synchronized void implCloseChannel() throws IOException {
       try (file) {

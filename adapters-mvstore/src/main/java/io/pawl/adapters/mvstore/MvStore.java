@@ -30,25 +30,23 @@ import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.RootReference;
 import org.h2.mvstore.SingleFileStore;
 
-/**
- * A pure-Java store that keeps its rows in one MVStore map, in a single file.
- *
- * <p>MVStore does not detect corrupted data, and a crash may lose more than the most recent
- * commits. A file is therefore reopened only if it was closed cleanly and its checksum still
- * matches. Otherwise, the member rebuilds the store from its snapshot and log. While the file is
- * open, a {@link ChecksummedFile} verifies every read. Reading does not change the file, so it
- * counts as closed until the first commit.
- *
- * <p>Changing a row copies its page, which may hold a large neighbor, so a small commit can produce
- * more modified pages than fit in memory. Modified pages are therefore written even in the middle
- * of a commit. The commit is still atomic. Readers see only the {@link Snapshot} of a complete
- * commit, and a file that ends with a partial commit is never marked as closed cleanly.
- */
+/// A pure-Java store that keeps its rows in one MVStore map, in a single file.
+///
+/// MVStore does not detect corrupted data, and a crash may lose more than the most recent commits.
+/// A file is therefore reopened only if it was closed cleanly and its checksum still matches.
+/// Otherwise, the member rebuilds the store from its snapshot and log. While the file is open, a
+/// [ChecksummedFile] verifies every read. Reading does not change the file, so it counts as closed
+/// until the first commit.
+///
+/// Changing a row copies its page, which may hold a large neighbor, so a small commit can produce
+/// more modified pages than fit in memory. Modified pages are therefore written even in the middle
+/// of a commit. The commit is still atomic. Readers see only the [Snapshot] of a complete commit,
+/// and a file that ends with a partial commit is never marked as closed cleanly.
 final class MvStore implements WriterRegistryStore {
-  /** Modified pages are buffered in memory up to this size, and then written together. */
+  /// Modified pages are buffered in memory up to this size, and then written together.
   private static final int MAX_BUFFERED_BYTES = 4 << 20;
 
-  /** While less of the file than this is live data, each write also compacts part of it. */
+  /// While less of the file than this is live data, each write also compacts part of it.
   private static final int TARGET_FILL_PERCENT = 50;
 
   private static final int MAX_COMPACTION_BYTES = 1 << 20;
@@ -60,18 +58,18 @@ final class MvStore implements WriterRegistryStore {
   private final ResourceStack resources;
   private final MVMap<byte[], byte[]> rows;
 
-  /** The state after the last complete commit, which is all that readers see. */
+  /// The state after the last complete commit, which is all that readers see.
   private volatile Snapshot committed;
 
-  /** True during a commit, and after one has failed midway. */
+  /// True during a commit, and after one has failed midway.
   private boolean inCommit;
 
   private boolean isMarkedOpen;
 
-  /** Whether any operation has detected corruption. */
+  /// Whether any operation has detected corruption.
   private volatile boolean corrupted;
 
-  /** Takes ownership of {@code resources}, which must include the store. */
+  /// Takes ownership of `resources`, which must include the store.
   MvStore(MVStore store, DirectoryLock lock, ShutdownMarker marker, ResourceStack resources) {
     this.store = store;
     this.lock = lock;
@@ -86,23 +84,21 @@ final class MvStore implements WriterRegistryStore {
     this.committed = new Snapshot(store, rows);
   }
 
-  /**
-   * The map as of one commit. MVStore does not reuse its pages until every user has released it.
-   */
+  /// The map as of one commit. MVStore does not reuse its pages until every user has released it.
   private static final class Snapshot {
     private final MVStore store;
     private final MVStore.TxCounter version;
     private final RootReference<byte[], byte[]> root;
     private final AtomicInteger users = new AtomicInteger(1);
 
-    /** Captures the current state. The caller must {@link #release} it. */
+    /// Captures the current state. The caller must [#release] it.
     Snapshot(MVStore store, MVMap<byte[], byte[]> rows) {
       this.store = store;
       this.version = store.registerVersionUsage();
       this.root = rows.flushAndGetRoot();
     }
 
-    /** Adds a user, unless the last one has already left. */
+    /// Adds a user, unless the last one has already left.
     boolean tryRetain() {
       return users.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
     }
@@ -188,14 +184,12 @@ final class MvStore implements WriterRegistryStore {
     }
   }
 
-  /** Does nothing, because the file is discarded after a crash anyway. */
+  /// Does nothing, because the file is discarded after a crash anyway.
   @Override
   public void sync() {}
 
-  /**
-   * Rereads the whole file, bypassing MVStore's cache, so that {@link ChecksummedFile} verifies
-   * every block.
-   */
+  /// Rereads the whole file, bypassing MVStore's cache, so that [ChecksummedFile] verifies every
+  /// block.
   @Override
   public void verifyFiles(IntConsumer pace) {
     SingleFileStore file = (SingleFileStore) store.getFileStore();
@@ -235,11 +229,9 @@ final class MvStore implements WriterRegistryStore {
     }
   }
 
-  /**
-   * Translates an exception. Once MVStore has closed itself, the failure that made it do so is the
-   * cause of every later one. Corruption prevents a clean shutdown, so that the next open reports
-   * it too.
-   */
+  /// Translates an exception. Once MVStore has closed itself, the failure that made it do so is the
+  /// cause of every later one. Corruption prevents a clean shutdown, so that the next open reports
+  /// it too.
   private Fault failure(String action, MVStoreException e) {
     Fault failure = fault(action, requireNonNullElse(store.getPanicException(), e));
     if (failure.sentinel() == StoreError.STORE_CORRUPTED) {
@@ -248,7 +240,7 @@ final class MvStore implements WriterRegistryStore {
     return failure;
   }
 
-  /** Translates an exception. {@code action} completes the sentence "MVStore could not ...". */
+  /// Translates an exception. `action` completes the sentence "MVStore could not ...".
   static Fault fault(String action, MVStoreException e) {
     Throwable root = Throwables.getRootCause(e);
     if (root instanceof ChecksummedFile.MismatchException mismatch) {

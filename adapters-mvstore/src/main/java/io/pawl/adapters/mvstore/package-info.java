@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * A storage engine backed by H2's MVStore, with no native code. Start with {@link
- * io.pawl.adapters.mvstore.MvStore}.
- */
+/// A storage engine backed by H2's MVStore, with no native code. Start with
+/// [io.pawl.adapters.mvstore.MvStore].
 @Internal
 @NullMarked
 package io.pawl.adapters.mvstore;

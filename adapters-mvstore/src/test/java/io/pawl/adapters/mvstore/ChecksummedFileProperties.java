@@ -59,7 +59,7 @@ final class ChecksummedFileProperties {
     return bytes;
   }
 
-  /** Every other size is a whole number of blocks. */
+  /// Every other size is a whole number of blocks.
   private static int randomSize(Random random) {
     return 4096 * random.nextInt(1, 5) - (random.nextBoolean() ? 0 : random.nextInt(4096));
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class MvEngineTest extends StoreContract {
-  /** Of 1 MiB each. Two commits of them exceed the page cache. */
+  /// Of 1 MiB each. Two commits of them exceed the page cache.
   private static final int LARGE_ROWS = 48;
 
   private static final String ROTTEN_NAME = "key-0501";
@@ -43,7 +43,7 @@ final class MvEngineTest extends StoreContract {
     return false;
   }
 
-  /** Each commit is written in several parts, which must not reuse the space that a scan needs. */
+  /// Each commit is written in several parts, which must not reuse the space that a scan needs.
   @Test
   void a_scan_that_starts_during_a_large_commit_outlasts_later_ones(@TempDir Path home) {
     try (WriterRegistryStore store = engine().open(home)) {
@@ -108,7 +108,7 @@ final class MvEngineTest extends StoreContract {
     store.commit(changes);
   }
 
-  /** Waits until the file holds a good part of a second commit. */
+  /// Waits until the file holds a good part of a second commit.
   private static void awaitGrowth(Path file, Future<?> commit) {
     while (file.toFile().length() < (LARGE_ROWS << 20) * 3 / 2 && !commit.isDone()) {
       Thread.onSpinWait();
@@ -145,7 +145,7 @@ final class MvEngineTest extends StoreContract {
     assertCorrupted(() -> engine().open(home));
   }
 
-  /** Opens a store with an empty cache, and then flips a bit of one key in its file. */
+  /// Opens a store with an empty cache, and then flips a bit of one key in its file.
   private WriterRegistryStore openWithRottenKey(Path home) throws IOException {
     try (WriterRegistryStore store = engine().open(home)) {
       for (int n = 0; n < 1000; n++) {

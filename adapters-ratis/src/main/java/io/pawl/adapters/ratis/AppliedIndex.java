@@ -10,13 +10,13 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/** Tracks this member's applied index, and wakes the reads that are waiting for it to advance. */
+/// Tracks this member's applied index, and wakes the reads that are waiting for it to advance.
 final class AppliedIndex {
   @GuardedBy("this")
   private final Queue<Waiter> waiters =
       new PriorityQueue<>(Comparator.comparingLong(Waiter::index));
 
-  /** Changed under the lock. */
+  /// Changed under the lock.
   private volatile long applied = RaftLog.INVALID_LOG_INDEX;
 
   private record Waiter(long index, CompletableFuture<Boolean> barrier) {}
@@ -25,7 +25,7 @@ final class AppliedIndex {
     return applied >= index;
   }
 
-  /** Completes the barrier with true once {@code index} is applied, unless it times out first. */
+  /// Completes the barrier with true once `index` is applied, unless it times out first.
   void completeAt(long index, CompletableFuture<Boolean> barrier) {
     Waiter waiter = new Waiter(index, barrier);
     if (addIfAhead(waiter)) {
@@ -54,7 +54,7 @@ final class AppliedIndex {
     waiters.remove(waiter);
   }
 
-  /** Returns the number of waiters. Visible for testing. */
+  /// Returns the number of waiters. Visible for testing.
   synchronized int waiterCount() {
     return waiters.size();
   }

@@ -20,16 +20,14 @@ import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Replaces a leader that still sends heartbeats, but cannot do its work: the {@link
- * SlownessDetector} finds it slow, the {@link StallDetector} finds that it cannot append, or the
- * followers cannot connect to it. Raft alone would keep such a leader forever.
- */
+/// Replaces a leader that still sends heartbeats, but cannot do its work: the [SlownessDetector]
+/// finds it slow, the [StallDetector] finds that it cannot append, or the followers cannot connect
+/// to it. Raft alone would keep such a leader forever.
 final class HealthMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
   private static final Duration RELAY_INTERVAL = Timeouts.TOLERANCE.dividedBy(4);
 
-  /** A thread that waits for the disk uses less CPU time than this between two samples. */
+  /// A thread that waits for the disk uses less CPU time than this between two samples.
   private static final Duration MIN_COMPUTING_TIME = Duration.ofMillis(1);
 
   private final LogStateMachine stateMachine;
@@ -47,9 +45,7 @@ final class HealthMonitor implements AutoCloseable {
   private final StallDetector stalls = new StallDetector();
   private Duration lastCpuTime = Duration.ZERO;
 
-  /**
-   * @param relay sends a request to the leader, without blocking
-   */
+  /// @param relay sends a request to the leader, without blocking
   HealthMonitor(
       LogStateMachine stateMachine,
       RaftServer.Division division,
@@ -63,7 +59,7 @@ final class HealthMonitor implements AutoCloseable {
     this.relay = relay;
   }
 
-  /** Must be called once the log has started. */
+  /// Must be called once the log has started.
   void start() {
     repeat(this::checkProgress, SlownessDetector.SAMPLE_INTERVAL);
     repeat(this::checkRelays, RELAY_INTERVAL);
@@ -86,7 +82,7 @@ final class HealthMonitor implements AutoCloseable {
     threads.repeat(thread, interval, interval, guarded);
   }
 
-  /** Returns why this member can neither serve nor lead, if its disk is slow or it has stalled. */
+  /// Returns why this member can neither serve nor lead, if its disk is slow or it has stalled.
   Optional<String> ownProblem() {
     return switch (verdict) {
       case SLOW_DISK, STEP_DOWN ->
@@ -95,10 +91,8 @@ final class HealthMonitor implements AutoCloseable {
     };
   }
 
-  /**
-   * Returns why writes time out, if the cause is not this member's disk. Such a problem does not
-   * make this member ineligible to lead.
-   */
+  /// Returns why writes time out, if the cause is not this member's disk. Such a problem does not
+  /// make this member ineligible to lead.
   Optional<String> quorumProblem() {
     if (verdict != Verdict.SLOW_QUORUM) {
       return Optional.empty();
@@ -138,7 +132,7 @@ final class HealthMonitor implements AutoCloseable {
     }
   }
 
-  /** Never blocks, even while a thread that holds Ratis' locks waits for the disk. */
+  /// Never blocks, even while a thread that holds Ratis' locks waits for the disk.
   private Sample sample() {
     DivisionInfo info = division.getInfo();
     long committed = division.getRaftLog().getLastCommittedIndex();
@@ -163,7 +157,7 @@ final class HealthMonitor implements AutoCloseable {
     return isApplying || patches.isWaitingForDisk(division) ? Activity.WAITING : Activity.IDLE;
   }
 
-  /** Followers send the leader regular requests, so it can detect those that cannot connect. */
+  /// Followers send the leader regular requests, so it can detect those that cannot connect.
   private void checkRelays() {
     if (!local.isReady()) {
       local.resetRelayTimeouts();

@@ -13,10 +13,8 @@ import org.apache.ratis.metrics.RatisMetricRegistry;
 import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
 
-/**
- * Discards Ratis' metrics, which Pawl does not export. Ratis has no setting for that, but finds
- * this class with a {@link java.util.ServiceLoader}.
- */
+/// Discards Ratis' metrics, which Pawl does not export. Ratis has no setting for that, but finds
+/// this class with a [java.util.ServiceLoader].
 public final class NoMetrics extends MetricRegistries {
   @Override
   public RatisMetricRegistry create(MetricRegistryInfo info) {

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Replicates a node's log with Apache Ratis. */
+/// Replicates a node's log with Apache Ratis.
 public final class RatisEngine implements LogEngine {
   static {
     RatisPatches.prepareJvm();

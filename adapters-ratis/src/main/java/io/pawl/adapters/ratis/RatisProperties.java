@@ -18,11 +18,11 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** Configures Ratis, with the reason for each departure from its defaults. */
+/// Configures Ratis, with the reason for each departure from its defaults.
 final class RatisProperties {
   private static final long SNAPSHOT_CHECK_EVERY = 100;
 
-  /** The minimum election timeout. The actual one is randomized, up to twice this value. */
+  /// The minimum election timeout. The actual one is randomized, up to twice this value.
   private static final TimeDuration ELECTION_TIMEOUT = millis(600);
 
   private static final TimeDuration NEVER = TimeDuration.valueOf(365, TimeUnit.DAYS);

@@ -12,29 +12,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes reads linearizable on any member: obtains a read index from the leader, and waits until
- * this member has applied it.
- *
- * <p>One request is in flight at a time. Reads that arrive in the meantime share the next round,
- * because the leader may have chosen the current round's index before a write that they must see.
- */
+/// Makes reads linearizable on any member: obtains a read index from the leader, and waits until
+/// this member has applied it.
+///
+/// One request is in flight at a time. Reads that arrive in the meantime share the next round,
+/// because the leader may have chosen the current round's index before a write that they must see.
 final class ReadBarrier {
   private final Supplier<CompletableFuture<Long>> readIndex;
   private final AppliedIndex applied;
   private final long timeoutMillis;
 
-  /** The round whose request has not been sent yet. */
+  /// The round whose request has not been sent yet.
   @GuardedBy("this")
   private @Nullable CompletableFuture<Boolean> next;
 
   @GuardedBy("this")
   private boolean isInFlight;
 
-  /**
-   * @param readIndex requests a read index from the leader. Its future must eventually complete
-   * @param timeout measured from the first read of a round
-   */
+  /// @param readIndex requests a read index from the leader. Its future must eventually complete
+  /// @param timeout measured from the first read of a round
   ReadBarrier(Supplier<CompletableFuture<Long>> readIndex, AppliedIndex applied, Duration timeout) {
     this.readIndex = readIndex;
     this.applied = applied;
@@ -45,10 +41,8 @@ final class ReadBarrier {
     return joinNext().orElseGet(this::startRound);
   }
 
-  /**
-   * Waits for a read index that the caller already has. Such a read joins no round, where it would
-   * have to wait for whichever thread completes that round to get a CPU.
-   */
+  /// Waits for a read index that the caller already has. Such a read joins no round, where it would
+  /// have to wait for whichever thread completes that round to get a CPU.
   CompletableFuture<Boolean> awaitApplied(long index) {
     if (applied.hasReached(index)) {
       return CompletableFuture.completedFuture(true);

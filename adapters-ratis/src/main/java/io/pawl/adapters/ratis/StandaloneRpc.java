@@ -20,12 +20,10 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
 
-/**
- * The RPCs of a member without a network. It opens no port, and every request that it sends fails.
- * The only member of a cluster sends none.
- */
+/// The RPCs of a member without a network. It opens no port, and every request that it sends fails.
+/// The only member of a cluster sends none.
 public final class StandaloneRpc implements RpcType, ServerFactory {
-  /** Ratis calls this constructor reflectively. */
+  /// Ratis calls this constructor reflectively.
   public StandaloneRpc() {}
 
   @Override

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The replicated log on Apache Ratis, which {@link RatisEngine} starts. */
+/// The replicated log on Apache Ratis, which [RatisEngine] starts.
 @Internal
 @NullMarked
 package io.pawl.adapters.ratis;

@@ -21,10 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * An appender dies of any exception, for example if its connection is replaced while it sends. Each
- * defect is shown in stock Ratis, and then with the patches.
- */
+/// An appender dies of any exception, for example if its connection is replaced while it sends.
+/// Each defect is shown in stock Ratis, and then with the patches.
 final class AppenderFailureTest {
   private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(600);
 
@@ -109,7 +107,7 @@ final class AppenderFailureTest {
     return node;
   }
 
-  /** Makes a follower's appender throw once. The result completes when it has. */
+  /// Makes a follower's appender throw once. The result completes when it has.
   private static CompletableFuture<Void> failNextRequest(TestLeader leader, int follower) {
     CompletableFuture<Void> failed = new CompletableFuture<>();
     ThreadGroup leaderThreads = leader.division().getThreadGroup();

@@ -19,7 +19,7 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
-/** {@link RatisLogTest} covers a running member that waits for a key. */
+/// [RatisLogTest] covers a running member that waits for a key.
 final class AuthenticatedLogTest {
   private static final RaftGroupId GROUP = TestCluster.GROUP;
   private static final ByteString DATA = ByteString.copyFromUtf8("proposals");
@@ -51,7 +51,7 @@ final class AuthenticatedLogTest {
     assertThatThrownBy(appending::getLogEntry).hasMessageContaining("without its MAC");
   }
 
-  /** Ratis would store a longer entry, and then fail to read it back (RATIS-2717). */
+  /// Ratis would store a longer entry, and then fail to read it back (RATIS-2717).
   @Test
   void the_largest_entry_is_within_the_limit_even_with_its_length_and_checksum() {
     long max = Long.MAX_VALUE;

@@ -13,10 +13,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
-/**
- * Stops the thread that applies a node's entries, at a place where Ratis logs. A test that uses one
- * must be {@code Isolated}, because other tests have nodes with the same names.
- */
+/// Stops the thread that applies a node's entries, at a place where Ratis logs. A test that uses
+/// one must be `Isolated`, because other tests have nodes with the same names.
 final class Breakpoint extends TurboFilter implements AutoCloseable {
   private final LoggerContext logging = (LoggerContext) LoggerFactory.getILoggerFactory();
   private final CompletableFuture<Boolean> reached = new CompletableFuture<>();
@@ -25,9 +23,7 @@ final class Breakpoint extends TurboFilter implements AutoCloseable {
   private final String node;
   private final String message;
 
-  /**
-   * @param message a part of the log message's format, or of one of its arguments
-   */
+  /// @param message a part of the log message's format, or of one of its arguments
   Breakpoint(String node, String message) {
     this.node = node;
     this.message = message;
@@ -42,7 +38,7 @@ final class Breakpoint extends TurboFilter implements AutoCloseable {
     released.complete(true);
   }
 
-  /** Makes the thread throw when it next logs anything. */
+  /// Makes the thread throw when it next logs anything.
   void killThread() {
     shouldKill.set(true);
   }

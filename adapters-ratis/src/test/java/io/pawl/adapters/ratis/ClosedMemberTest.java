@@ -10,9 +10,9 @@ import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What remains in the heap once a member has been closed. */
+/// What remains in the heap once a member has been closed.
 final class ClosedMemberTest {
-  /** MVStore keeps a child of the group of whichever thread first starts one of its threads. */
+  /// MVStore keeps a child of the group of whichever thread first starts one of its threads.
   @Test
   void a_library_that_keeps_the_thread_group_does_not_keep_the_member(@TempDir Path directory) {
     Remains remains = runMember(directory);

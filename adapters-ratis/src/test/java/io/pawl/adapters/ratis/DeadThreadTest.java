@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A member halts if it has lost a thread that it needs, and only then. */
+/// A member halts if it has lost a thread that it needs, and only then.
 @Execution(ExecutionMode.CONCURRENT)
 final class DeadThreadTest {
   private final TestCluster cluster;
@@ -56,7 +56,7 @@ final class DeadThreadTest {
     assertThat(fault.sentinel()).isEqualTo(CoreError.OUT_OF_MEMORY);
   }
 
-  /** The thread throws an exception if it is interrupted during its term. */
+  /// The thread throws an exception if it is interrupted during its term.
   @Test
   void an_exception_that_ends_the_event_thread_of_the_leader_halts_the_member() {
     threadNamed("-LeaderStateImpl").interrupt();
@@ -71,7 +71,7 @@ final class DeadThreadTest {
     assertThat(awaitHalt()).hasMessageContaining("thread that writes the log has died");
   }
 
-  /** An append holds the log's lock while it waits for room in the writer's queue. */
+  /// An append holds the log's lock while it waits for room in the writer's queue.
   @Test
   void an_append_does_not_wait_for_a_writer_that_has_died() {
     threadNamed("-SegmentedRaftLogWorker").interrupt();

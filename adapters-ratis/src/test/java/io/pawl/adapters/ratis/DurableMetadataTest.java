@@ -37,7 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member never loses its term, vote or configuration, and notices if it has lost a vote. */
+/// A member never loses its term, vote or configuration, and notices if it has lost a vote.
 @Execution(ExecutionMode.CONCURRENT)
 final class DurableMetadataTest {
   @TempDir Path directory;
@@ -46,7 +46,7 @@ final class DurableMetadataTest {
     return cluster.stored("n1");
   }
 
-  /** A directory in place of its temporary file makes every write of a file fail. */
+  /// A directory in place of its temporary file makes every write of a file fail.
   private static Path obstruct(Path temporaryFile) throws IOException {
     Files.createDirectories(temporaryFile.resolve("obstacle"));
     return temporaryFile;
@@ -135,7 +135,7 @@ final class DurableMetadataTest {
     }
   }
 
-  /** A full disk leaves the file empty, and anyone who can write to the disk can forge it. */
+  /// A full disk leaves the file empty, and anyone who can write to the disk can forge it.
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void a_new_node_ignores_the_bootstrap_file(boolean isForged) throws IOException {
@@ -154,7 +154,7 @@ final class DurableMetadataTest {
     }
   }
 
-  /** Ratis stores a configuration when it delivers the entry, which a restart skips. */
+  /// Ratis stores a configuration when it delivers the entry, which a restart skips.
   @Test
   void a_member_that_has_lost_its_configuration_file_writes_it_at_startup() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 2)) {
@@ -196,7 +196,7 @@ final class DurableMetadataTest {
     }
   }
 
-  /** It would vote twice in a term, or make the others overflow theirs in the next election. */
+  /// It would vote twice in a term, or make the others overflow theirs in the next election.
   @ParameterizedTest
   @ValueSource(longs = {0, Long.MAX_VALUE})
   void a_member_whose_term_does_not_fit_its_log_does_not_start(long term) throws IOException {

@@ -21,14 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A member takes part in elections even if its configuration is missing or out of date. */
+/// A member takes part in elections even if its configuration is missing or out of date.
 @Execution(ExecutionMode.CONCURRENT)
 final class ElectionsTest {
   private static final TermIndex LAST = TermIndex.valueOf(OLD_TERM, 2);
 
   @TempDir Path directory;
 
-  /** The first member is reelected alone, and then needs the vote of one that is still joining. */
+  /// The first member is reelected alone, and then needs the vote of one that is still joining.
   @Test
   void an_outage_during_the_first_join_does_not_leave_the_cluster_without_a_leader() {
     try (TestCluster cluster = new TestCluster(directory, 2)) {
@@ -105,7 +105,7 @@ final class ElectionsTest {
     }
   }
 
-  /** It may be a removed member that has not learned of its removal. */
+  /// It may be a removed member that has not learned of its removal.
   @Test
   void an_unknown_candidate_cannot_depose_a_leader() throws Exception {
     try (TestFollower voter =
@@ -119,7 +119,7 @@ final class ElectionsTest {
     }
   }
 
-  /** On an overloaded machine, Ratis postpones the election timeout for as long as that lasts. */
+  /// On an overloaded machine, Ratis postpones the election timeout for as long as that lasts.
   @Test
   void a_joining_node_votes_for_its_former_leader_without_waiting_for_a_timeout() throws Exception {
     try (TestFollower voter = joining();
@@ -145,7 +145,7 @@ final class ElectionsTest {
     }
   }
 
-  /** Its log may be the longest, in which case no other member can get its vote. */
+  /// Its log may be the longest, in which case no other member can get its vote.
   @Test
   void a_node_that_is_being_added_stands_for_election_also_after_a_restart() throws Exception {
     try (TestFollower node = impatient();
@@ -175,7 +175,7 @@ final class ElectionsTest {
     }
   }
 
-  /** The leader sent the entry before syncing it, and lost it in a crash. */
+  /// The leader sent the entry before syncing it, and lost it in a crash.
   @Test
   void a_member_that_is_being_removed_votes_for_a_candidate_that_lacks_only_the_removal()
       throws Exception {

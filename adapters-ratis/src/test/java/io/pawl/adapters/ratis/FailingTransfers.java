@@ -13,11 +13,9 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
 
-/**
- * While this is open, a leadership transfer fails at once if the successor is up to date, but
- * cannot be asked to start an election. Ratis asks on another thread, and normally looks for a
- * failure before that thread has finished. This class makes it lose that race.
- */
+/// While this is open, a leadership transfer fails at once if the successor is up to date, but
+/// cannot be asked to start an election. Ratis asks on another thread, and normally looks for a
+/// failure before that thread has finished. This class makes it lose that race.
 final class FailingTransfers implements AutoCloseable {
   private final RaftServer.Division leader;
   private final Object executor;
@@ -28,7 +26,7 @@ final class FailingTransfers implements AutoCloseable {
     RatisField.SERVER_EXECUTOR.set(leader, newDirectExecutorService());
   }
 
-  /** Requests a transfer from Ratis itself, without Pawl's patch. */
+  /// Requests a transfer from Ratis itself, without Pawl's patch.
   RaftClientReply requestUnpatched(RaftPeerId successor) throws IOException {
     var request =
         new TransferLeadershipRequest(

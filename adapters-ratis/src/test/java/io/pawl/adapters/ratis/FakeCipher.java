@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BinaryOperator;
 
-/** A fake cipher that can lack its key, and that reports what the log does with it. */
+/// A fake cipher that can lack its key, and that reports what the log does with it.
 final class FakeCipher extends FakeLogCipher {
-  /** While this is false, {@link #verify} fails as it would with the wrong KEK. */
+  /// While this is false, [#verify] fails as it would with the wrong KEK.
   volatile boolean hasKey = true;
 
-  /** While this is true, {@link #admit} checks nothing, like a leader with a bug. */
+  /// While this is true, [#admit] checks nothing, like a leader with a bug.
   volatile boolean admitsAnything;
 
-  /** While this is true, a leader can append only configurations. */
+  /// While this is true, a leader can append only configurations.
   volatile boolean refusesEntries;
 
   final AtomicInteger verifications = new AtomicInteger();
   final AtomicInteger failedVerifications = new AtomicInteger();
 
-  /** Runs on the leader, just before it appends a configuration or sends one with a snapshot. */
+  /// Runs on the leader, just before it appends a configuration or sends one with a snapshot.
   volatile Runnable beforeConfiguration = () -> {};
 
   @Override

@@ -31,7 +31,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 
-/** A follower that grants every vote and acknowledges every entry, unless told otherwise. */
+/// A follower that grants every vote and acknowledges every entry, unless told otherwise.
 final class FakeFollower implements AutoCloseable {
   private static final int ANY_PORT = 0;
 
@@ -58,12 +58,12 @@ final class FakeFollower implements AutoCloseable {
     FOLLOWING_ANOTHER
   }
 
-  /** How the next acknowledgement is lost. */
+  /// How the next acknowledgement is lost.
   enum Loss {
     NONE,
-    /** The follower never sends it. */
+    /// The follower never sends it.
     NO_REPLY,
-    /** The follower fails the stream instead. */
+    /// The follower fails the stream instead.
     DISCONNECT
   }
 
@@ -87,25 +87,23 @@ final class FakeFollower implements AutoCloseable {
     loss.set(kind);
   }
 
-  /** Fails the stream of each request for which the function returns an error. */
+  /// Fails the stream of each request for which the function returns an error.
   void failWith(Function<AppendEntriesRequestProto, Optional<Throwable>> errors) {
     failures = errors;
   }
 
-  /** Stops voting, and queues replies until {@link #sendDelayed} or {@link #resume}. */
+  /// Stops voting, and queues replies until [#sendDelayed] or [#resume].
   void delayReplies() {
     mode = Mode.DELAYING;
   }
 
-  /** Replies only to heartbeats, in which it reports every entry received as committed. */
+  /// Replies only to heartbeats, in which it reports every entry received as committed.
   void stopSyncing() {
     mode = Mode.NOT_SYNCING;
   }
 
-  /**
-   * Rejects all further entries as already committed. The first rejection has an outdated commit
-   * index, because Ratis reads that before it checks the entries.
-   */
+  /// Rejects all further entries as already committed. The first rejection has an outdated commit
+  /// index, because Ratis reads that before it checks the entries.
   void rejectAsCommitted() {
     mode = Mode.REJECTING_AS_COMMITTED;
   }
@@ -114,14 +112,12 @@ final class FakeFollower implements AutoCloseable {
     return delayedReplies.size();
   }
 
-  /**
-   * Sends the oldest queued reply. After {@link #followAnother}, it is a {@code NOT_LEADER} reply.
-   */
+  /// Sends the oldest queued reply. After [#followAnother], it is a `NOT_LEADER` reply.
   synchronized void sendDelayed() {
     requireNonNull(delayedReplies.poll()).run();
   }
 
-  /** Sends all queued replies and stops delaying. */
+  /// Sends all queued replies and stops delaying.
   synchronized void resume() {
     mode = Mode.FOLLOWING;
     while (!delayedReplies.isEmpty()) {
@@ -129,32 +125,30 @@ final class FakeFollower implements AutoCloseable {
     }
   }
 
-  /**
-   * Stops voting, and replies {@code NOT_LEADER} as if another member had been elected.
-   *
-   * @param offset how far the other leader's term is ahead of this leader's
-   */
+  /// Stops voting, and replies `NOT_LEADER` as if another member had been elected.
+  ///
+  /// @param offset how far the other leader's term is ahead of this leader's
   void followAnother(int offset) {
     termOffset = offset;
     mode = Mode.FOLLOWING_ANOTHER;
   }
 
-  /** Returns the index of the last entry acknowledged. */
+  /// Returns the index of the last entry acknowledged.
   long acknowledged() {
     return acknowledged.get();
   }
 
-  /** Returns the commit indexes that heartbeats have carried. */
+  /// Returns the commit indexes that heartbeats have carried.
   Set<Long> announced() {
     return announced;
   }
 
-  /** Returns the highest commit index received. */
+  /// Returns the highest commit index received.
   long committed() {
     return committed.get();
   }
 
-  /** Returns the indexes of all entries received, including duplicates. */
+  /// Returns the indexes of all entries received, including duplicates.
   Queue<Long> received() {
     return received;
   }
@@ -163,7 +157,7 @@ final class FakeFollower implements AutoCloseable {
     return heartbeats.get();
   }
 
-  /** Waits for {@code count} more heartbeats, which tests use as a clock that the leader drives. */
+  /// Waits for `count` more heartbeats, which tests use as a clock that the leader drives.
   void awaitHeartbeats(int count) {
     long target = heartbeats.get() + count;
     Deadline.await(() -> heartbeats.get() >= target);

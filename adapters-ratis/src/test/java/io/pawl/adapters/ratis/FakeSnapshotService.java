@@ -13,7 +13,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 
-/** How a {@link FakeFollower} receives snapshots. It accepts every chunk, unless told otherwise. */
+/// How a [FakeFollower] receives snapshots. It accepts every chunk, unless told otherwise.
 final class FakeSnapshotService {
   private final List<Transfer> transfers = new ArrayList<>();
   private final List<SnapshotChunkProto> chunks = new ArrayList<>();
@@ -21,12 +21,12 @@ final class FakeSnapshotService {
   private InstallSnapshotResult result = InstallSnapshotResult.SUCCESS;
   private volatile Duration firstChunkDelay = Duration.ZERO;
 
-  /** From now on, never replies to the matching chunks. */
+  /// From now on, never replies to the matching chunks.
   synchronized void ignore(Predicate<SnapshotChunkProto> matching) {
     isIgnored = matching;
   }
 
-  /** Makes the first chunk of every transfer arrive late. */
+  /// Makes the first chunk of every transfer arrive late.
   void delayFirstChunk(Duration delay) {
     firstChunkDelay = delay;
   }
@@ -35,13 +35,13 @@ final class FakeSnapshotService {
     result = reply;
   }
 
-  /** Fails the open streams as a connection reset does, and replies on those that follow. */
+  /// Fails the open streams as a connection reset does, and replies on those that follow.
   synchronized void reset() {
     isIgnored = chunk -> false;
     transfers.stream().filter(transfer -> transfer.isOpen).forEach(Transfer::fail);
   }
 
-  /** Returns the chunks of all transfers, in the order in which they arrived. */
+  /// Returns the chunks of all transfers, in the order in which they arrived.
   synchronized List<SnapshotChunkProto> chunks() {
     return List.copyOf(chunks);
   }
@@ -50,7 +50,7 @@ final class FakeSnapshotService {
     return chunks.stream().anyMatch(SnapshotChunkProto::getDone);
   }
 
-  /** Returns the number of transfers that have started. */
+  /// Returns the number of transfers that have started.
   synchronized int transfers() {
     return transfers.size();
   }

@@ -20,10 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * A follower acknowledges entries only after syncing them. The test plays the leader and stalls the
- * disk.
- */
+/// A follower acknowledges entries only after syncing them. The test plays the leader and stalls
+/// the disk.
 @Execution(ExecutionMode.CONCURRENT)
 final class FollowerAcksTest {
   @TempDir Path directory;

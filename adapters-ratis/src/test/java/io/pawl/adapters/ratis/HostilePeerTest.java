@@ -30,17 +30,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A follower fails the leader's requests, with trailers that make Ratis run code of its choice. */
+/// A follower fails the leader's requests, with trailers that make Ratis run code of its choice.
 @Execution(ExecutionMode.CONCURRENT)
 final class HostilePeerTest {
   private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(600);
 
-  /** The ids of the attacks that have succeeded. */
+  /// The ids of the attacks that have succeeded.
   private static final Set<String> TRIGGERED = ConcurrentHashMap.newKeySet();
 
   @TempDir Path directory;
 
-  /** Ratis has a separate channel for each. */
+  /// Ratis has a separate channel for each.
   enum Request {
     ENTRIES,
     HEARTBEAT
@@ -93,7 +93,7 @@ final class HostilePeerTest {
     }
   }
 
-  /** Fails the first request of one kind. */
+  /// Fails the first request of one kind.
   private static final class Attack {
     private final String id = UUID.randomUUID().toString();
     private final AtomicInteger requests = new AtomicInteger();
@@ -109,7 +109,7 @@ final class HostilePeerTest {
       return TRIGGERED.contains(id);
     }
 
-    /** Whether the leader has handled the failure, and has sent another request. */
+    /// Whether the leader has handled the failure, and has sent another request.
     boolean isOver() {
       return requests.get() > 1;
     }
@@ -141,7 +141,7 @@ final class HostilePeerTest {
     }
   }
 
-  /** Ratis passes the description of the status to the constructor. */
+  /// Ratis passes the description of the status to the constructor.
   public static final class GadgetException extends Exception {
     private static final long serialVersionUID = 1L;
 

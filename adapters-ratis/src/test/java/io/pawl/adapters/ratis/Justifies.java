@@ -9,16 +9,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
-/** Marks a test that reproduces a defect in Ratis. Any failure of the test names the patch. */
+/// Marks a test that reproduces a defect in Ratis. Any failure of the test names the patch.
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(Justifies.Reporter.class)
 @interface Justifies {
 
-  /** The code to delete once Ratis is fixed. */
+  /// The code to delete once Ratis is fixed.
   String value();
 
-  /** Adds the name of the patch to a failure. */
+  /// Adds the name of the patch to a failure.
   final class Reporter implements TestExecutionExceptionHandler {
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) {

@@ -23,7 +23,7 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.TimeDuration;
 
-/** A connection on which the test plays the leader to a real follower. */
+/// A connection on which the test plays the leader to a real follower.
 final class LeaderConnection implements AutoCloseable {
   private static final int MAX_HEARTBEATS = 50;
 
@@ -53,14 +53,14 @@ final class LeaderConnection implements AutoCloseable {
     requests.onNext(request);
   }
 
-  /** Sends a snapshot chunk without waiting for the reply. */
+  /// Sends a snapshot chunk without waiting for the reply.
   void sendChunk(InstallSnapshotRequestProto chunk) {
     RaftServerProtocolServiceGrpc.newStub(channel)
         .installSnapshot(new ReplyObserver<>(reply -> {}))
         .onNext(chunk);
   }
 
-  /** Plays a candidate, and returns whether the follower grants its vote. */
+  /// Plays a candidate, and returns whether the follower grants its vote.
   boolean isGranted(RequestVoteRequestProto request) {
     return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
         .requestVote(request)
@@ -68,7 +68,7 @@ final class LeaderConnection implements AutoCloseable {
         .getSuccess();
   }
 
-  /** Sends a snapshot chunk and waits for the reply. */
+  /// Sends a snapshot chunk and waits for the reply.
   InstallSnapshotReplyProto install(InstallSnapshotRequestProto request)
       throws InterruptedException {
     BlockingQueue<InstallSnapshotReplyProto> replies = new LinkedBlockingQueue<>();
@@ -86,14 +86,14 @@ final class LeaderConnection implements AutoCloseable {
     return Deadline.take(replies, "snapshot reply");
   }
 
-  /** Sends snapshot chunks one by one, and asserts that the follower accepts each. */
+  /// Sends snapshot chunks one by one, and asserts that the follower accepts each.
   void installAll(List<InstallSnapshotRequestProto> chunks) throws InterruptedException {
     for (InstallSnapshotRequestProto chunk : chunks) {
       assertThat(install(chunk).getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
     }
   }
 
-  /** Waits for the next reply to a request with entries. */
+  /// Waits for the next reply to a request with entries.
   AppendEntriesReplyProto acknowledgement() throws InterruptedException {
     return Deadline.take(acknowledgements, "acknowledgement");
   }
@@ -102,10 +102,8 @@ final class LeaderConnection implements AutoCloseable {
     return Deadline.take(failures, "failure");
   }
 
-  /**
-   * Whether the follower has acknowledged an append without waiting for its disk. Such an
-   * acknowledgement would arrive during the heartbeat round trips that this method makes.
-   */
+  /// Whether the follower has acknowledged an append without waiting for its disk. Such an
+  /// acknowledgement would arrive during the heartbeat round trips that this method makes.
   boolean acknowledgesImmediately(AppendEntriesRequestProto heartbeat) throws InterruptedException {
     for (int i = 0; i < MAX_HEARTBEATS && acknowledgements.isEmpty(); i++) {
       send(heartbeat);

@@ -26,15 +26,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests a real leader whose followers reply late or not at all. By then, a newer leader may have
- * committed entries that this one lacks.
- */
+/// Tests a real leader whose followers reply late or not at all. By then, a newer leader may have
+/// committed entries that this one lacks.
 @Execution(ExecutionMode.CONCURRENT)
 final class LeadershipTest {
   private static final Duration SHORT_ELECTION_TIMEOUT = Duration.ofMillis(600);
 
-  /** Long enough that the deadline expires before a periodic heartbeat is sent. */
+  /// Long enough that the deadline expires before a periodic heartbeat is sent.
   private static final Duration LONG_ELECTION_TIMEOUT = Deadline.TIMEOUT.multipliedBy(5);
 
   @TempDir Path directory;
@@ -49,7 +47,7 @@ final class LeadershipTest {
     }
   }
 
-  /** This happens when a node retries a failed join. */
+  /// This happens when a node retries a failed join.
   @Test
   void entries_rejected_as_already_committed_count_as_replicated() throws IOException {
     try (TestLeader leader = new TestLeader(directory, 2, SHORT_ELECTION_TIMEOUT)) {
@@ -60,7 +58,7 @@ final class LeadershipTest {
     }
   }
 
-  /** Ratis echoes the leader's commit index, even if the follower has not synced that far. */
+  /// Ratis echoes the leader's commit index, even if the follower has not synced that far.
   @Test
   void the_commit_index_in_a_successful_reply_acknowledges_nothing() throws IOException {
     try (TestLeader leader = leader(2, SHORT_ELECTION_TIMEOUT)) {
@@ -85,10 +83,8 @@ final class LeadershipTest {
     }
   }
 
-  /**
-   * The late follower acknowledges two entries sent before the read arrived. The test cannot count
-   * heartbeats instead, because any number of them may be in flight.
-   */
+  /// The late follower acknowledges two entries sent before the read arrived. The test cannot count
+  /// heartbeats instead, because any number of them may be in flight.
   @Test
   void only_requests_sent_after_a_read_confirm_it() throws IOException {
     try (TestLeader leader = leader(2, LONG_ELECTION_TIMEOUT)) {
@@ -130,7 +126,7 @@ final class LeadershipTest {
     }
   }
 
-  /** The test would time out before the next periodic heartbeat. */
+  /// The test would time out before the next periodic heartbeat.
   @Test
   void followers_learn_of_a_commit_without_a_periodic_heartbeat() throws IOException {
     try (TestLeader leader = leader(2, LONG_ELECTION_TIMEOUT)) {
@@ -141,7 +137,7 @@ final class LeadershipTest {
     }
   }
 
-  /** The test would time out before either the delay or the next periodic heartbeat. */
+  /// The test would time out before either the delay or the next periodic heartbeat.
   @Test
   void followers_learn_at_once_of_a_commit_that_ends_a_turn_but_not_of_others() throws IOException {
     try (TestLeader leader =
@@ -170,7 +166,7 @@ final class LeadershipTest {
     }
   }
 
-  /** Covers both followers, because the leader may contact either one first. */
+  /// Covers both followers, because the leader may contact either one first.
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void a_read_does_not_wait_for_an_unresponsive_follower(int unresponsive) throws IOException {
@@ -196,7 +192,7 @@ final class LeadershipTest {
     }
   }
 
-  /** A fake follower rejects the request to start an election. */
+  /// A fake follower rejects the request to start an election.
   @Test
   void a_leader_accepts_writes_after_a_transfer_has_failed_at_once() throws IOException {
     try (TestLeader leader = leader(1, LONG_ELECTION_TIMEOUT)) {
@@ -208,7 +204,7 @@ final class LeadershipTest {
     }
   }
 
-  /** It stores its new term last, and the directory may belong to another server by then. */
+  /// It stores its new term last, and the directory may belong to another server by then.
   @Test
   void closing_waits_for_a_leader_that_is_stepping_down() throws IOException {
     CompletableFuture<Thread> steppingDown = new CompletableFuture<>();
@@ -232,7 +228,7 @@ final class LeadershipTest {
     assertThat(steppingDown.join().isAlive()).isFalse();
   }
 
-  /** The leader cannot wait for the next entry, because clients are waiting for this one. */
+  /// The leader cannot wait for the next entry, because clients are waiting for this one.
   @ParameterizedTest
   @EnumSource(names = {"NO_REPLY", "DISCONNECT"})
   void the_last_entry_is_resent_if_its_acknowledgement_is_lost(Loss loss) throws IOException {

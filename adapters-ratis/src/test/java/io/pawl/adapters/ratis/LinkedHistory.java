@@ -17,19 +17,17 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/**
- * A log that real leaders could have written under a {@link FakeCipher}. It is immutable, so two
- * continuations of one history are forks.
- *
- * @param next the link of the next entry
- */
+/// A log that real leaders could have written under a [FakeCipher]. It is immutable, so two
+/// continuations of one history are forks.
+///
+/// @param next the link of the next entry
 record LinkedHistory(List<LogEntryProto> entries, long term, Link next) {
   static final LinkedHistory EMPTY = new LinkedHistory(List.of(), 0, Link.NONE);
 
   private static final RaftGroupId GROUP = TestCluster.GROUP;
   private static final FakeCipher CIPHER = new FakeCipher();
 
-  /** Returns a client's write as the leader holds it before appending it. */
+  /// Returns a client's write as the leader holds it before appending it.
   static TransactionContext proposed(ByteString data) {
     return TransactionContext.newBuilder()
         .setStateMachine(new BaseStateMachine())
@@ -44,7 +42,7 @@ record LinkedHistory(List<LogEntryProto> entries, long term, Link next) {
         .build();
   }
 
-  /** Starts a term, with these members. */
+  /// Starts a term, with these members.
   LinkedHistory elect(long newTerm, String... members) {
     RaftConfigurationProto.Builder configuration = RaftConfigurationProto.newBuilder();
     for (String member : members) {
@@ -59,7 +57,7 @@ record LinkedHistory(List<LogEntryProto> entries, long term, Link next) {
     return with(ConfigurationMac.add(next.addTo(entry), GROUP, CIPHER), next);
   }
 
-  /** Appends a proposal. Its number becomes the digest of a {@link MemoryApplier}. */
+  /// Appends a proposal. Its number becomes the digest of a [MemoryApplier].
   LinkedHistory write(long number) {
     List<Proposal> proposals = List.of(TestCluster.proposal(number));
     byte[] data = Proposal.encode(proposals).toArray();
@@ -72,7 +70,7 @@ record LinkedHistory(List<LogEntryProto> entries, long term, Link next) {
     return with(entry, new Link(lineage, new Link.Parent(lineage, digest, term, entries.size())));
   }
 
-  /** Starts a lineage with the next entry. */
+  /// Starts a lineage with the next entry.
   LinkedHistory lineage(long lineage) {
     return new LinkedHistory(entries, term, new Link(lineage, next.parent()));
   }

@@ -40,19 +40,19 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member never joins two histories. Unless it starts n1, a test plays the leader of n2. */
+/// A member never joins two histories. Unless it starts n1, a test plays the leader of n2.
 @Execution(ExecutionMode.CONCURRENT)
 final class LogChainTest {
   private static final long LEADER_TERM = 1_000;
   private static final long NOTHING = -1;
 
-  /** Entries 0 and 1, from before the upgrade to cluster version 3. */
+  /// Entries 0 and 1, from before the upgrade to cluster version 3.
   private static final LinkedHistory UNLINKED = LinkedHistory.EMPTY.elect(1, "a").write(1);
 
-  /** Entries 0 to 2. */
+  /// Entries 0 to 2.
   private static final LinkedHistory COMMON = UNLINKED.lineage(7).write(2);
 
-  /** Two histories with the same terms and indexes, which differ from entry 3 on. */
+  /// Two histories with the same terms and indexes, which differ from entry 3 on.
   private static final LinkedHistory GENUINE = grown(8, "b");
 
   private static final LinkedHistory FORK = grown(9, "c");
@@ -60,7 +60,7 @@ final class LogChainTest {
   @TempDir Path directory;
   private TestCluster cluster;
 
-  /** Entries 0 to 6. */
+  /// Entries 0 to 6.
   private static LinkedHistory grown(long lineage, String second) {
     return COMMON.lineage(lineage).elect(101, "a").write(lineage).elect(102, "a", second).write(10);
   }
@@ -101,7 +101,7 @@ final class LogChainTest {
     assertThat(cluster.applier("n2").lastApplied().lineage()).isEqualTo(alone);
   }
 
-  /** A member elects itself under it, and Ratis repeats it as the first entry of the term. */
+  /// A member elects itself under it, and Ratis repeats it as the first entry of the term.
   @Test
   void a_joint_configuration_of_one_member_starts_a_lineage() throws Exception {
     startWith(COMMON, NOTHING);
@@ -198,7 +198,7 @@ final class LogChainTest {
     restart("n2");
   }
 
-  /** The first leader of several initial members can crash before it has replicated anything. */
+  /// The first leader of several initial members can crash before it has replicated anything.
   @Test
   void an_uncommitted_first_entry_is_overwritten() throws Exception {
     startWith(LinkedHistory.EMPTY.elect(2, "a", "b", "c"), NOTHING);
@@ -226,7 +226,7 @@ final class LogChainTest {
     assertThat(cluster.log("n2").members()).map(Member::node).containsExactly("a", "b", "c");
   }
 
-  /** Ratis alone would keep them, and they would look like a fork at the next start. */
+  /// Ratis alone would keep them, and they would look like a fork at the next start.
   @Test
   void a_snapshot_replaces_the_uncommitted_entries_that_it_contradicts() throws Exception {
     startWith(GENUINE.write(11).write(12).write(13), 6);
@@ -243,7 +243,7 @@ final class LogChainTest {
     restart("n2");
   }
 
-  /** After a restart, Ratis knows of no committed entry, and would install it. */
+  /// After a restart, Ratis knows of no committed entry, and would install it.
   @ParameterizedTest
   @ValueSource(longs = {NOTHING, 6})
   void a_snapshot_that_ends_within_the_log_is_declined(long applied) throws Exception {
@@ -277,7 +277,7 @@ final class LogChainTest {
     assertThat(notReadyReason()).isPresent();
   }
 
-  /** Ratis reads a segment with this name, but Pawl's own reader does not. */
+  /// Ratis reads a segment with this name, but Pawl's own reader does not.
   @Test
   void a_fork_cannot_hide_in_a_segment_below_the_authenticated_entries() throws Exception {
     startWith(GENUINE, 6);
@@ -289,7 +289,7 @@ final class LogChainTest {
     assertThatThrownBy(() -> cluster.start("n2")).hasMessageContaining("not authenticated");
   }
 
-  /** Ratis accepts entries after a snapshot's position, whatever the log has there. */
+  /// Ratis accepts entries after a snapshot's position, whatever the log has there.
   @Test
   void a_genuine_snapshot_does_not_let_entries_overwrite_an_applied_fork() throws Exception {
     startWith(UNLINKED.elect(101, "a", "c").write(9).write(9), 4);
@@ -310,7 +310,7 @@ final class LogChainTest {
     }
   }
 
-  /** The order of the directory would decide between it and the snapshot that replaces it. */
+  /// The order of the directory would decide between it and the snapshot that replaces it.
   @Test
   void a_fork_cannot_hide_in_a_snapshot_whose_name_has_a_leading_zero() throws Exception {
     startWith(GENUINE, 6);
@@ -345,7 +345,7 @@ final class LogChainTest {
     assertRefused(new LinkedHistory(spliced, 102, Link.NONE), 6);
   }
 
-  /** The follower accepts it, because it authenticates entries only when it applies them. */
+  /// The follower accepts it, because it authenticates entries only when it applies them.
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void a_link_cannot_be_removed_from_an_entry(boolean isConfiguration) throws Exception {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a restart has to read, verify and deliver. */
+/// What a restart has to read, verify and deliver.
 final class LogLimitTest {
   @TempDir Path directory;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A leader steps down just as it is about to reply to a write, and is then elected again. */
+/// A leader steps down just as it is about to reply to a write, and is then elected again.
 @Isolated
 @Tag("faults")
 final class LostReplyTest {

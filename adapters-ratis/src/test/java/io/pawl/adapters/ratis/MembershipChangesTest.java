@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Membership changes on a real cluster. */
+/// Membership changes on a real cluster.
 @Execution(ExecutionMode.CONCURRENT)
 final class MembershipChangesTest {
   @TempDir Path directory;
@@ -128,7 +128,7 @@ final class MembershipChangesTest {
     }
   }
 
-  /** The reachable members must form a quorum of the new configuration without the joining node. */
+  /// The reachable members must form a quorum of the new configuration without the joining node.
   @Test
   void a_membership_change_is_refused_without_a_reachable_quorum() {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
@@ -212,10 +212,8 @@ final class MembershipChangesTest {
     }
   }
 
-  /**
-   * Waits for {@code MEMBERS_MISSING}. The leader reports {@code MEMBERS_CHANGING} at first, while
-   * it gives the members time to respond, and a busy machine can cause an election.
-   */
+  /// Waits for `MEMBERS_MISSING`. The leader reports `MEMBERS_CHANGING` at first, while it gives
+  /// the members time to respond, and a busy machine can cause an election.
   private static void awaitRefusal(Supplier<CompletableFuture<?>> change) {
     await(() -> {
       try {

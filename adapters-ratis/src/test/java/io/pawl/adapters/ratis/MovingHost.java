@@ -12,13 +12,11 @@ import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
 import org.apache.ratis.thirdparty.io.grpc.StatusOr;
 
-/**
- * A host name whose address can change, like that of a pod. Ports on the loopback interface stand
- * in for IP addresses.
- *
- * <p>gRPC parses {@code HOST:PORT} as a URI, so it selects this provider by the host name. Each
- * resolver looks the name up once, as gRPC's DNS resolver does within the 30 seconds of its cache.
- */
+/// A host name whose address can change, like that of a pod. Ports on the loopback interface stand
+/// in for IP addresses.
+///
+/// gRPC parses `HOST:PORT` as a URI, so it selects this provider by the host name. Each resolver
+/// looks the name up once, as gRPC's DNS resolver does within the 30 seconds of its cache.
 final class MovingHost extends NameResolverProvider implements AutoCloseable {
   private static final String NAME = "moving";
 
@@ -48,7 +46,7 @@ final class MovingHost extends NameResolverProvider implements AutoCloseable {
     return true;
   }
 
-  /** The lowest priority leaves all other names to DNS. */
+  /// The lowest priority leaves all other names to DNS.
   @Override
   protected int priority() {
     return 0;

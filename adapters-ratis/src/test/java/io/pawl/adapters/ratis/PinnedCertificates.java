@@ -20,15 +20,15 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Self-signed certificates, with a trust manager that pins the certificate of each member. */
+/// Self-signed certificates, with a trust manager that pins the certificate of each member.
 final class PinnedCertificates {
-  /** The suffix of a member's second certificate, which is valid for one day instead of ninety. */
+  /// The suffix of a member's second certificate, which is valid for one day instead of ninety.
   static final String SHORT_LIVED = "-short-lived";
 
-  /** Expired yesterday. Pinning ignores validity, so it still passes the handshake. */
+  /// Expired yesterday. Pinning ignores validity, so it still passes the handshake.
   static final String EXPIRED = "expired";
 
-  /** Every handshake loads stores, and PKCS #12 would run a slow key derivation each time. */
+  /// Every handshake loads stores, and PKCS #12 would run a slow key derivation each time.
   private static final String STORE_TYPE = "JKS";
 
   private static final String PASSWORD = "password";
@@ -81,12 +81,10 @@ final class PinnedCertificates {
     return store;
   }
 
-  /**
-   * Returns a context for mutual TLS.
-   *
-   * @param owner the name of the certificate to present
-   * @param members member names by port
-   */
+  /// Returns a context for mutual TLS.
+  ///
+  /// @param owner the name of the certificate to present
+  /// @param members member names by port
   SSLContext context(String owner, Map<Integer, String> members)
       throws GeneralSecurityException, IOException {
     SSLContext context = SSLContext.getInstance("TLS");

@@ -26,7 +26,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.ProtoUtils;
 
-/** Requests that other members send to a {@link TestFollower}. */
+/// Requests that other members send to a [TestFollower].
 final class RaftRequests {
   static final long OLD_TERM = 1;
   static final long NEW_TERM = 2;
@@ -39,12 +39,12 @@ final class RaftRequests {
     return emptyAppend(term).build();
   }
 
-  /** Entries whose predecessor has the same term. */
+  /// Entries whose predecessor has the same term.
   static AppendEntriesRequestProto entries(long term, long first, long last) {
     return withPrevious(append(term, first, last), term, first);
   }
 
-  /** Entries of the new term whose predecessor has the old term. */
+  /// Entries of the new term whose predecessor has the old term.
   static AppendEntriesRequestProto overwriting(long first, long last) {
     return withPrevious(append(NEW_TERM, first, last), OLD_TERM, first);
   }
@@ -89,10 +89,8 @@ final class RaftRequests {
         .build();
   }
 
-  /**
-   * The second chunk of a snapshot whose first chunk has not arrived. It covers no entry, so the
-   * patches leave it to Ratis.
-   */
+  /// The second chunk of a snapshot whose first chunk has not arrived. It covers no entry, so the
+  /// patches leave it to Ratis.
   static InstallSnapshotRequestProto unexpectedChunk() {
     InstallSnapshotRequestProto.Builder request = snapshot().toBuilder();
     request
@@ -104,7 +102,7 @@ final class RaftRequests {
     return request.build();
   }
 
-  /** A new transfer of a snapshot that a {@link MemoryApplier} can load, one byte at a time. */
+  /// A new transfer of a snapshot that a [MemoryApplier] can load, one byte at a time.
   static List<InstallSnapshotRequestProto> snapshotChunks(long leaderTerm, TermIndex last) {
     return snapshotChunks(leaderTerm, last, 0);
   }
@@ -125,11 +123,8 @@ final class RaftRequests {
         .toList();
   }
 
-  /**
-   * A chunk that writes a file beside a group's directory. Its transfer's ID leads there from
-   * {@code tmp/snapshot-x}, which must exist for that path to resolve, so its first file creates
-   * it.
-   */
+  /// A chunk that writes a file beside a group's directory. Its transfer's ID leads there from
+  /// `tmp/snapshot-x`, which must exist for that path to resolve, so its first file creates it.
   static InstallSnapshotRequestProto chunkThatEscapes(Path group, String fileName) {
     InstallSnapshotRequestProto.Builder request = snapshot().toBuilder();
     SnapshotChunkProto.Builder chunk =
@@ -161,7 +156,7 @@ final class RaftRequests {
                 .setDone(isLast));
   }
 
-  /** A vote request from n3, whose log is empty. */
+  /// A vote request from n3, whose log is empty.
   static RequestVoteRequestProto voteRequest(long term) {
     return RequestVoteRequestProto.newBuilder()
         .setServerRequest(header().setRequestorId(ByteString.copyFromUtf8("n3-00000003")))
@@ -169,7 +164,7 @@ final class RaftRequests {
         .build();
   }
 
-  /** A vote request from a candidate whose log ends with {@code last}. */
+  /// A vote request from a candidate whose log ends with `last`.
   static RequestVoteRequestProto voteRequest(String candidate, long term, TermIndex last) {
     return RequestVoteRequestProto.newBuilder()
         .setServerRequest(header().setRequestorId(ByteString.copyFromUtf8(candidate)))
@@ -178,12 +173,12 @@ final class RaftRequests {
         .build();
   }
 
-  /** The first entry of the log: a joint configuration that adds n2 to n1 and n3. */
+  /// The first entry of the log: a joint configuration that adds n2 to n1 and n3.
   static AppendEntriesRequestProto jointConfiguration() {
     return emptyAppend(OLD_TERM).addEntries(jointConfigurationEntry()).build();
   }
 
-  /** A snapshot's chunk, which carries the {@link #jointConfiguration}. */
+  /// A snapshot's chunk, which carries the [#jointConfiguration].
   static InstallSnapshotRequestProto chunkWithConfiguration(boolean isLast) {
     InstallSnapshotRequestProto.Builder request = snapshot().toBuilder();
     request.getSnapshotChunkBuilder().setDone(isLast);
@@ -199,7 +194,7 @@ final class RaftRequests {
     return LogEntryProto.newBuilder().setTerm(OLD_TERM).setConfigurationEntry(members).build();
   }
 
-  /** A joint configuration that removes n2, and leaves only n1. */
+  /// A joint configuration that removes n2, and leaves only n1.
   static AppendEntriesRequestProto removal(long index) {
     RaftConfigurationProto.Builder members =
         RaftConfigurationProto.newBuilder()

@@ -10,10 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/**
- * Lists the code in Ratis that could harm the JVM, so that a new release cannot add any unnoticed.
- * If a test fails, find out whether a member can reach the new caller.
- */
+/// Lists the code in Ratis that could harm the JVM, so that a new release cannot add any unnoticed.
+/// If a test fails, find out whether a member can reach the new caller.
 final class RatisBytecodeTest {
   private static final List<JavaAccess<?>> ACCESSES =
       new ClassFileImporter()
@@ -58,9 +56,7 @@ final class RatisBytecodeTest {
             "GrpcClientRpc.sendRequest");
   }
 
-  /**
-   * {@code SystemExitPatch} disables the first, and removes the handler that the second installs.
-   */
+  /// `SystemExitPatch` disables the first, and removes the handler that the second installs.
   @Test
   void only_a_failed_bind_and_an_uncaught_exception_exit() {
     assertThat(
@@ -68,7 +64,7 @@ final class RatisBytecodeTest {
         .containsExactlyInAnyOrder("GrpcServicesImpl.startImpl", "ExitUtils$States.<init>");
   }
 
-  /** Returns the methods that call one of the targets, directly or through utility classes. */
+  /// Returns the methods that call one of the targets, directly or through utility classes.
   private static Set<String> callersOf(String... targets) {
     Set<String> reached = new TreeSet<>(List.of(targets));
     Set<String> callers = new TreeSet<>();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Starts a member on a copy of Ratis in which one string has been replaced. */
+/// Starts a member on a copy of Ratis in which one string has been replaced.
 final class RatisReleaseTest {
   @ParameterizedTest
   @CsvSource({
@@ -38,7 +38,7 @@ final class RatisReleaseTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  /** Public, because it is instantiated across class loaders. */
+  /// Public, because it is instantiated across class loaders.
   public record Startup(Path directory) implements Runnable {
     @Override
     public void run() {
@@ -46,9 +46,8 @@ final class RatisReleaseTest {
     }
   }
 
-  /**
-   * Reloads this module and Ratis. The strings must have the same length to keep class files valid.
-   */
+  /// Reloads this module and Ratis. The strings must have the same length to keep class files
+  /// valid.
   private static final class ReplacingLoader extends ClassLoader {
     private static final String RELOADED =
         "(io.pawl.adapters|org.apache).ratis.(?!thirdparty|proto\\.).*";

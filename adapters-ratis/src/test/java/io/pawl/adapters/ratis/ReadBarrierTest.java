@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The test stands in for the leader, and controls this member's applied index. */
+/// The test stands in for the leader, and controls this member's applied index.
 final class ReadBarrierTest {
   private final List<CompletableFuture<Long>> requests = new ArrayList<>();
   private final AppliedIndex applied = new AppliedIndex();

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member gives up on a connection that stays open, but on which nothing ever arrives. */
+/// A member gives up on a connection that stays open, but on which nothing ever arrives.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class ReconnectTest {
@@ -60,7 +60,7 @@ final class ReconnectTest {
     }
   }
 
-  /** The patch is called only twice, so waiting for its timeout would never replace the channel. */
+  /// The patch is called only twice, so waiting for its timeout would never replace the channel.
   @Test
   void a_channel_that_was_opened_during_a_partition_is_replaced_once_a_later_one_connects()
       throws IOException {
@@ -111,10 +111,8 @@ final class ReconnectTest {
     }
   }
 
-  /**
-   * The first leader regains its leadership after n3 has moved. As that leader, n1 has connections
-   * to n3 from its previous term. If the leader is n3, n2 has one on which it relayed requests.
-   */
+  /// The first leader regains its leadership after n3 has moved. As that leader, n1 has connections
+  /// to n3 from its previous term. If the leader is n3, n2 has one on which it relayed requests.
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n3"})
   @ResourceLock(MovingHost.ADDRESS)
@@ -160,7 +158,7 @@ final class ReconnectTest {
     assertThat(cluster.awaitFollowers()).hasSize(2);
   }
 
-  /** Replaces a member with a socket that accepts connections and never responds. */
+  /// Replaces a member with a socket that accepts connections and never responds.
   private static void assertReconnects(TestCluster cluster, String name, int usualConnections)
       throws IOException {
     cluster.stop(name);
@@ -176,11 +174,11 @@ final class ReconnectTest {
     }
   }
 
-  /** A socket to which only the test makes n1 connect, and whose handshakes the test completes. */
+  /// A socket to which only the test makes n1 connect, and whose handshakes the test completes.
   private static final class Peer implements AutoCloseable {
     private static final RaftPeerId ID = RaftPeerId.valueOf("peer");
 
-    /** An HTTP/2 server's preface: a SETTINGS frame without settings. */
+    /// An HTTP/2 server's preface: a SETTINGS frame without settings.
     private static final byte[] PREFACE = {0, 0, 0, 4, 0, 0, 0, 0, 0};
 
     private final ServerSocket listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
@@ -206,7 +204,7 @@ final class ReconnectTest {
       patch.onResponse(ID);
     }
 
-    /** Makes the current channel start to connect, and returns it. */
+    /// Makes the current channel start to connect, and returns it.
     ManagedChannel connect() throws IOException {
       var channel = (ManagedChannel) RatisField.CHANNEL.get(clients.getProxy(ID));
       Deadline.await(

@@ -11,7 +11,7 @@ import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
-/** An {@link SSLContext} whose delegate can be replaced, to simulate certificate renewal. */
+/// An [SSLContext] whose delegate can be replaced, to simulate certificate renewal.
 final class RenewableContext extends SSLContextSpi {
   private volatile SSLContext current;
 

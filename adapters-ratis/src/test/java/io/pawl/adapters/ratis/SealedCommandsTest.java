@@ -26,10 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What the log does with sealed commands, beyond {@link RatisLogContractTest}. */
+/// What the log does with sealed commands, beyond [RatisLogContractTest].
 @Execution(ExecutionMode.CONCURRENT)
 final class SealedCommandsTest {
-  /** Longer than a leader may lack the active key. */
+  /// Longer than a leader may lack the active key.
   private static final Duration BEYOND_STEP_DOWN_TIMEOUT = Duration.ofSeconds(6);
 
   @TempDir Path directory;
@@ -67,7 +67,7 @@ final class SealedCommandsTest {
     }
   }
 
-  /** Ratis accepts no more writes once all of its permits for pending ones have leaked. */
+  /// Ratis accepts no more writes once all of its permits for pending ones have leaked.
   @Test
   void batches_that_are_refused_for_their_key_leak_no_permit() {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {

@@ -19,12 +19,10 @@ import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Simulates a slow disk. Ratis waits for the state machine's {@code flush} on every log sync, which
- * lets a test stall the sync.
- */
+/// Simulates a slow disk. Ratis waits for the state machine's `flush` on every log sync, which lets
+/// a test stall the sync.
 final class SlowDisk extends BaseStateMachine {
-  /** The position of the only snapshot that this state machine can install. */
+  /// The position of the only snapshot that this state machine can install.
   static final TermIndex SNAPSHOT = TermIndex.valueOf(1, 10);
 
   private final BlockingQueue<CompletableFuture<@Nullable Void>> pendingSyncs =
@@ -36,17 +34,17 @@ final class SlowDisk extends BaseStateMachine {
     stalled = true;
   }
 
-  /** Stalls the loading of a snapshot until {@link #release}. */
+  /// Stalls the loading of a snapshot until [#release].
   void stallLoad() {
     load = new CompletableFuture<>();
   }
 
-  /** Waits for the next sync and lets it finish. */
+  /// Waits for the next sync and lets it finish.
   void finishOneSync() throws InterruptedException {
     nextSync().complete(null);
   }
 
-  /** Waits for the next sync and leaves it stalled. */
+  /// Waits for the next sync and leaves it stalled.
   void awaitSync() throws InterruptedException {
     pendingSyncs.add(nextSync());
   }
@@ -86,7 +84,7 @@ final class SlowDisk extends BaseStateMachine {
     getLifeCycle().startAndTransition(() -> setLastAppliedTermIndex(SNAPSHOT));
   }
 
-  /** Returns the installed snapshot, or null if there is none. */
+  /// Returns the installed snapshot, or null if there is none.
   @Override
   public @Nullable SnapshotInfo getLatestSnapshot() {
     return SNAPSHOT.equals(getLastAppliedTermIndex())

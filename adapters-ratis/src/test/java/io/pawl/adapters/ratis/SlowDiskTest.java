@@ -25,11 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Real members with slow or hung disks. {@code SlownessProperties} covers the decision itself. */
+/// Real members with slow or hung disks. `SlownessProperties` covers the decision itself.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class SlowDiskTest {
-  /** Too slow for any proposal, although every sync completes. */
+  /// Too slow for any proposal, although every sync completes.
   private static final Duration SYNC = Duration.ofMillis(3500);
 
   @TempDir Path directory;
@@ -65,7 +65,7 @@ final class SlowDiskTest {
     }
   }
 
-  /** A later leader may truncate the others, and the member would seem to have lost them. */
+  /// A later leader may truncate the others, and the member would seem to have lost them.
   @Test
   void a_member_is_held_only_to_the_committed_entries_that_it_acknowledged() {
     try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 4)) {
@@ -116,7 +116,7 @@ final class SlowDiskTest {
     }
   }
 
-  /** Such a leader accepts no proposal, so no later write would reveal the stall. */
+  /// Such a leader accepts no proposal, so no later write would reveal the stall.
   @Test
   @EnabledOnOs(value = LINUX, disabledReason = "Blocks on a pipe from mkfifo.")
   void a_new_leader_that_hangs_while_storing_its_configuration_is_replaced() throws IOException {
@@ -142,7 +142,7 @@ final class SlowDiskTest {
     }
   }
 
-  /** Proposes without waiting for the result, and returns whether the member has a problem. */
+  /// Proposes without waiting for the result, and returns whether the member has a problem.
   private static boolean hasProblemUnderLoad(RatisLog log) {
     log.propose(proposal(1));
     return log.problem().isPresent();

@@ -26,11 +26,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Disks that are fast enough for a proposal are fast enough for an election. */
+/// Disks that are fast enough for a proposal are fast enough for an election.
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class SlowElectionTest {
-  /** A vote takes two syncs, which outlast the longest election timeout. */
+  /// A vote takes two syncs, which outlast the longest election timeout.
   private static final Duration SYNC = Duration.ofMillis(700);
 
   @TempDir Path directory;
@@ -69,7 +69,7 @@ final class SlowElectionTest {
     }
   }
 
-  /** The successor skips the pre-vote, and could start terms faster than the voter stores them. */
+  /// The successor skips the pre-vote, and could start terms faster than the voter stores them.
   @Test
   void a_transfer_that_needs_the_vote_of_a_slow_member_ends_with_a_leader() {
     try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 2);
@@ -87,7 +87,7 @@ final class SlowElectionTest {
     }
   }
 
-  /** Its removal may need its vote, and it stays an idle candidate for as long as it runs. */
+  /// Its removal may need its vote, and it stays an idle candidate for as long as it runs.
   @Test
   void a_member_that_once_won_a_slow_election_grants_pre_votes_when_it_is_removed() {
     try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 2)) {

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import org.apache.ratis.util.function.CheckedRunnable;
 
-/** A TCP proxy on the loopback interface. Its connections share a limited inbound bandwidth. */
+/// A TCP proxy on the loopback interface. Its connections share a limited inbound bandwidth.
 final class SlowLink implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final AtomicLong delivered = new AtomicLong();
@@ -30,7 +30,7 @@ final class SlowLink implements AutoCloseable {
     });
   }
 
-  /** Returns the number of bytes that have reached the target. */
+  /// Returns the number of bytes that have reached the target.
   long delivered() {
     return delivered.get();
   }
@@ -70,7 +70,7 @@ final class SlowLink implements AutoCloseable {
     });
   }
 
-  /** Stops accepting connections. The open ones end when the members close them. */
+  /// Stops accepting connections. The open ones end when the members close them.
   @Override
   public void close() throws IOException {
     listener.close();

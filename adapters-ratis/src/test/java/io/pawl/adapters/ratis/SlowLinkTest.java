@@ -22,11 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Replication makes progress although a single message takes longer than the usual timeouts. */
+/// Replication makes progress although a single message takes longer than the usual timeouts.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class SlowLinkTest {
-  /** The largest request takes eight seconds at this rate. */
+  /// The largest request takes eight seconds at this rate.
   private static final int BYTES_PER_SECOND = MessageLimits.MAX_ENTRY_BYTES / 8;
 
   private static final int BACKLOG_BYTES = MessageLimits.MAX_ENTRY_BYTES * 9 / 8;

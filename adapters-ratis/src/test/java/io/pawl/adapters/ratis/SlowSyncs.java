@@ -16,12 +16,10 @@ import java.util.concurrent.CountDownLatch;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
-/**
- * Delays the syncs of some members' logs and votes, at the places where they are logged. Their ids
- * must be {@linkplain TestCluster#startedWithUniqueIds unique}.
- */
+/// Delays the syncs of some members' logs and votes, at the places where they are logged. Their ids
+/// must be [unique][TestCluster#startedWithUniqueIds].
 final class SlowSyncs extends TurboFilter implements AutoCloseable {
-  /** The number of syncs that each log message stands for. */
+  /// The number of syncs that each log message stands for.
   private static final ImmutableMap<String, Integer> SYNCS =
       ImmutableMap.of(
           "{}: flush {}", 1, "{}: created new log segment {}", 1, "{}: storing the vote {}", 2);

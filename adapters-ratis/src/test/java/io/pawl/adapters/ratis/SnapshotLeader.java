@@ -25,12 +25,10 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/**
- * A real leader with one follower, a snapshot of a few chunks, and a node that is about to join.
- * Nothing times out unless a test asks for it.
- */
+/// A real leader with one follower, a snapshot of a few chunks, and a node that is about to join.
+/// Nothing times out unless a test asks for it.
 final class SnapshotLeader implements AutoCloseable {
-  /** The number of chunks that may be in flight. The snapshot has more. */
+  /// The number of chunks that may be in flight. The snapshot has more.
   static final int WINDOW = 2;
 
   private final TestLeader leader;
@@ -62,7 +60,7 @@ final class SnapshotLeader implements AutoCloseable {
     GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(properties, TimeDuration.ONE_DAY);
   }
 
-  /** Requests a snapshot of all entries, and waits until Ratis knows of it. */
+  /// Requests a snapshot of all entries, and waits until Ratis knows of it.
   void takeSnapshot() {
     RaftServer.Division division = leader.division();
     long last = machine().snapshotter().take().join().index();
@@ -87,12 +85,12 @@ final class SnapshotLeader implements AutoCloseable {
     return (LogStateMachine) leader.division().getStateMachine();
   }
 
-  /** Returns the snapshot that the leader sends, and up to which it purges its log. */
+  /// Returns the snapshot that the leader sends, and up to which it purges its log.
   SnapshotInfo snapshot() {
     return requireNonNull(machine().getLatestSnapshot());
   }
 
-  /** Commits an entry and returns its index. A snapshot is due after every entry. */
+  /// Commits an entry and returns its index. A snapshot is due after every entry.
   @CanIgnoreReturnValue
   long append() {
     try {
@@ -113,12 +111,12 @@ final class SnapshotLeader implements AutoCloseable {
     return joiner;
   }
 
-  /** Starts to add the joiner, which is sent the snapshot first. */
+  /// Starts to add the joiner, which is sent the snapshot first.
   CompletableFuture<RaftClientReply> startJoin() throws IOException {
     return leader.add(joiner);
   }
 
-  /** Waits until the leader has sent its follower this many more heartbeats. */
+  /// Waits until the leader has sent its follower this many more heartbeats.
   void awaitHeartbeats(int count) {
     leader.follower(0).awaitHeartbeats(count);
   }

@@ -27,12 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/**
- * A snapshot replaces a follower's log while its disk stalls or fails. The test plays the leader.
- */
+/// A snapshot replaces a follower's log while its disk stalls or fails. The test plays the leader.
 @Isolated("Stalls the log of every member with this id")
 final class SnapshotOverLogTest {
-  /** Entries 0 to 3. */
+  /// Entries 0 to 3.
   private static final LinkedHistory STORED =
       LinkedHistory.EMPTY.elect(OLD_TERM, "a").write(1).write(2).write(3);
 
@@ -105,14 +103,14 @@ final class SnapshotOverLogTest {
     assertThat(machine.getLatestSnapshot()).isNull();
   }
 
-  /** Makes every attempt to open the segment fail, even as root. */
+  /// Makes every attempt to open the segment fail, even as root.
   private void breakSegment() throws IOException {
     Path segment = segments.resolve("log_inprogress_0");
     Files.delete(segment);
     Files.createDirectory(segment);
   }
 
-  /** Sends a snapshot, without waiting for the reply to its last chunk. */
+  /// Sends a snapshot, without waiting for the reply to its last chunk.
   private void sendSnapshot(TermIndex last) throws InterruptedException {
     List<InstallSnapshotRequestProto> chunks = snapshotChunks(NEW_TERM, last);
     leader.installAll(chunks.subList(0, chunks.size() - 1));
@@ -123,7 +121,7 @@ final class SnapshotOverLogTest {
     return new LeaderConnection(cluster.member("n2").address());
   }
 
-  /** Every request has the same term, because storing another would stall as well. */
+  /// Every request has the same term, because storing another would stall as well.
   private static AppendEntriesRequestProto append(LinkedHistory history) {
     return RaftRequests.append(NEW_TERM, Optional.empty(), history.entries(), -1);
   }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The follower's side of a snapshot transfer. The test plays the leader. */
+/// The follower's side of a snapshot transfer. The test plays the leader.
 @Execution(ExecutionMode.CONCURRENT)
 final class SnapshotReceivingTest {
   private static final TermIndex FIRST = TermIndex.valueOf(OLD_TERM, 10);
@@ -57,7 +57,7 @@ final class SnapshotReceivingTest {
     assertThat(cluster.halts()).isEmpty();
   }
 
-  /** The leader counts it as replicated, and a vote that ignored it could lose those entries. */
+  /// The leader counts it as replicated, and a vote that ignored it could lose those entries.
   @Test
   void a_snapshot_counts_as_the_end_of_the_log_while_it_is_being_loaded() throws Exception {
     cluster.applier("n2").block();
@@ -96,7 +96,7 @@ final class SnapshotReceivingTest {
     }
   }
 
-  /** A crash between Ratis' two renames would leave the member without any snapshot. */
+  /// A crash between Ratis' two renames would leave the member without any snapshot.
   @Test
   void a_snapshot_replaces_the_previous_one_without_replacing_their_directory() throws Exception {
     send(snapshotChunks(OLD_TERM, FIRST));
@@ -216,7 +216,7 @@ final class SnapshotReceivingTest {
             && !LostReloadPatch.isPending(log.division()));
   }
 
-  /** Returns the complete and partial snapshots on the follower's disk. */
+  /// Returns the complete and partial snapshots on the follower's disk.
   private List<String> snapshotFiles() throws IOException {
     try (Stream<Path> files = Files.walk(group)) {
       return files

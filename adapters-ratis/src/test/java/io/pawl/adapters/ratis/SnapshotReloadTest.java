@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Runs alone, because its breakpoint would catch the members of other tests. */
+/// Runs alone, because its breakpoint would catch the members of other tests.
 @Isolated
 final class SnapshotReloadTest {
-  /** Ratis logs this between the state machine's reload and the end of its own. */
+  /// Ratis logs this between the state machine's reload and the end of its own.
   private static final String END_OF_RELOAD = "appliedIndex: setUnconditionally";
 
   @TempDir Path directory;
@@ -69,7 +69,7 @@ final class SnapshotReloadTest {
     }
   }
 
-  /** Ratis purges only whole segments, and a new term starts a new segment. */
+  /// Ratis purges only whole segments, and a new term starts a new segment.
   private static void purgeBeyondN3(TestCluster cluster) {
     List<String> others = List.of("n1", "n2");
     cluster.stop("n3");

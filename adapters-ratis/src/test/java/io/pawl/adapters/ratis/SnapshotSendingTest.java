@@ -23,13 +23,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The leader's side of a snapshot transfer. {@link StockSnapshotsTest} shows Ratis' own. */
+/// The leader's side of a snapshot transfer. [StockSnapshotsTest] shows Ratis' own.
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class SnapshotSendingTest {
   @TempDir Path directory;
 
-  /** Ratis gives up on a joining node that has not responded to anything for a few seconds. */
+  /// Ratis gives up on a joining node that has not responded to anything for a few seconds.
   @Test
   void heartbeats_continue_while_a_chunk_is_in_flight() throws IOException {
     try (SnapshotLeader leader = leaderWithStalledTransfer()) {
@@ -117,7 +117,7 @@ final class SnapshotSendingTest {
     }
   }
 
-  /** Otherwise a follower under write load would need the next snapshot after each transfer. */
+  /// Otherwise a follower under write load would need the next snapshot after each transfer.
   @Test
   void the_entries_after_a_snapshot_are_kept_until_its_recipient_has_them() throws IOException {
     try (SnapshotLeader leader = leader()) {
@@ -151,7 +151,7 @@ final class SnapshotSendingTest {
     }
   }
 
-  /** Writing the requested snapshot deletes the file that the leader was sending. */
+  /// Writing the requested snapshot deletes the file that the leader was sending.
   @Test
   void a_kept_snapshot_is_given_up_before_a_requested_one_is_complete() throws IOException {
     CompletableFuture<Boolean> release = new CompletableFuture<>();

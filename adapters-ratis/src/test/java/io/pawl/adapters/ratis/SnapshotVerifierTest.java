@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each test starts with a stopped member, n1, whose snapshot has replaced its first entries. */
+/// Each test starts with a stopped member, n1, whose snapshot has replaced its first entries.
 @Execution(ExecutionMode.CONCURRENT)
 final class SnapshotVerifierTest {
   @TempDir Path directory;
@@ -107,7 +107,7 @@ final class SnapshotVerifierTest {
     assertRestartReplacesTheSnapshot();
   }
 
-  /** Startup compares only the genuine snapshot with the log, but trusts the digest of the fork. */
+  /// Startup compares only the genuine snapshot with the log, but trusts the digest of the fork.
   @Test
   void a_fork_that_takes_the_place_of_the_snapshot_after_startup_is_not_sent() throws IOException {
     String genuine = Files.readString(snapshot);
@@ -177,7 +177,7 @@ final class SnapshotVerifierTest {
     cluster.log("n1").scrub(bytes -> {});
   }
 
-  /** Lets n2 try to join, which makes n1 halt. */
+  /// Lets n2 try to join, which makes n1 halt.
   private void assertTransferHalts() {
     cluster.awaitLeader();
     cluster.start("n2");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SnapshotterTest {
   @TempDir Path directory;
 
-  /** The older snapshot would keep the values that an operator has just purged to free space. */
+  /// The older snapshot would keep the values that an operator has just purged to free space.
   @Test
   void a_requested_snapshot_replaces_one_that_began_before_the_last_write() {
     CompletableFuture<Boolean> release = new CompletableFuture<>();
@@ -72,7 +72,7 @@ final class SnapshotterTest {
     }
   }
 
-  /** Ratis loses track of a segment if it installs a snapshot just before closing it. */
+  /// Ratis loses track of a segment if it installs a snapshot just before closing it.
   @Tag("faults")
   @Test
   void a_requested_snapshot_fails_until_a_restart_if_ratis_has_lost_a_segment() throws IOException {
@@ -108,11 +108,9 @@ final class SnapshotterTest {
     }
   }
 
-  /**
-   * Restarts n1 after it has written a snapshot, but before it has purged its log.
-   *
-   * @return the position of the snapshot, which is that of the last write
-   */
+  /// Restarts n1 after it has written a snapshot, but before it has purged its log.
+  ///
+  /// @return the position of the snapshot, which is that of the last write
   private static LogPosition interruptPurge(TestCluster cluster) throws IOException {
     LogPosition lastWrite = restartWithoutQuorum(cluster);
     CompletableFuture<LogPosition> interrupted = cluster.log("n1").takeSnapshot();
@@ -124,12 +122,10 @@ final class SnapshotterTest {
     return lastWrite;
   }
 
-  /**
-   * Leaves n1 with a snapshot, and with a later write at the start of a new segment. Ratis purges
-   * nothing until it learns that this write is committed, for which it needs a leader.
-   *
-   * @return the position of the write
-   */
+  /// Leaves n1 with a snapshot, and with a later write at the start of a new segment. Ratis purges
+  /// nothing until it learns that this write is committed, for which it needs a leader.
+  ///
+  /// @return the position of the write
   private static LogPosition restartWithoutQuorum(TestCluster cluster) throws IOException {
     cluster.append(1);
     cluster.awaitSameState();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member that is alone, and a cluster of several members, never stay in the same term. */
+/// A member that is alone, and a cluster of several members, never stay in the same term.
 @Execution(ExecutionMode.CONCURRENT)
 final class SoloTermsTest {
   @TempDir Path directory;

@@ -25,10 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * Real leaders that cannot append, each for another reason. {@code StallDetectorTest} covers the
- * decision itself.
- */
+/// Real leaders that cannot append, each for another reason. `StallDetectorTest` covers the
+/// decision itself.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class StalledLeaderTest {
@@ -55,7 +53,7 @@ final class StalledLeaderTest {
     }
   }
 
-  /** Such a leader cannot step down, but its heartbeats need the lock too. */
+  /// Such a leader cannot step down, but its heartbeats need the lock too.
   @Test
   void a_leader_whose_lock_is_never_released_says_so_and_is_replaced() {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
@@ -129,7 +127,7 @@ final class StalledLeaderTest {
     return log.problem().isPresent();
   }
 
-  /** Takes all the permits for pending writes that Ratis has in this term. */
+  /// Takes all the permits for pending writes that Ratis has in this term.
   private static void leakPermits(RaftServer.Division division)
       throws ReflectiveOperationException {
     Object role = RatisField.ROLE.get(division);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Like {@link StockRatisTest}, for the defects that prevent or corrupt an election. */
+/// Like [StockRatisTest], for the defects that prevent or corrupt an election.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class StockElectionsTest {
@@ -101,7 +101,7 @@ final class StockElectionsTest {
     }
   }
 
-  /** Ratis writes terms, votes and configurations like this. A full disk fails the same call. */
+  /// Ratis writes terms, votes and configurations like this. A full disk fails the same call.
   @Test
   @Justifies("LostVotePatch and StoredLog.syncConfiguration")
   void a_failed_write_replaces_the_file_with_an_empty_one() throws Exception {
@@ -118,7 +118,7 @@ final class StockElectionsTest {
     assertThat(file).isEmptyFile();
   }
 
-  /** A follower does not time out while it has an outstanding request. */
+  /// A follower does not time out while it has an outstanding request.
   @Test
   @Justifies("StaleConfigurationPatch.restartTimer")
   void a_rejected_snapshot_chunk_stays_outstanding() throws Exception {

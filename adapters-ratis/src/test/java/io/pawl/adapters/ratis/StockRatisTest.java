@@ -55,14 +55,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * Reproduces the defects that the adapter works around, using Pawl's settings but none of its
- * patches.
- *
- * <p>Every test asserts the <em>wrong</em> behavior, so a failure after a Ratis upgrade is good
- * news: it names a patch that may no longer be needed. A fix can also make a test block, hence the
- * timeout.
- */
+/// Reproduces the defects that the adapter works around, using Pawl's settings but none of its
+/// patches.
+///
+/// Every test asserts the *wrong* behavior, so a failure after a Ratis upgrade is good news: it
+/// names a patch that may no longer be needed. A fix can also make a test block, hence the timeout.
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class StockRatisTest {
@@ -151,7 +148,7 @@ final class StockRatisTest {
     }
   }
 
-  /** The old leader can now commit an entry that the new leader does not have. */
+  /// The old leader can now commit an entry that the new leader does not have.
   @Test
   @Justifies("EarlyAckPatch.exclusively")
   void an_entry_is_acknowledged_after_a_vote_for_a_candidate_that_lacks_it() throws Exception {
@@ -202,7 +199,7 @@ final class StockRatisTest {
     }
   }
 
-  /** A node that retries a failed join is in this state, and so never catches up. */
+  /// A node that retries a failed join is in this state, and so never catches up.
   @Test
   @Justifies("the match index update in PatchedAppender.onReply")
   void entries_rejected_as_already_committed_never_count_as_replicated() throws Exception {
@@ -217,9 +214,7 @@ final class StockRatisTest {
     }
   }
 
-  /**
-   * The minimum wait is Ratis' only way to batch, and it applies even when nothing is in flight.
-   */
+  /// The minimum wait is Ratis' only way to batch, and it applies even when nothing is in flight.
   @Test
   @Justifies("PatchedAppender.batchingMillisLeft")
   void batching_delays_an_entry_even_if_no_request_is_in_flight() throws Exception {
@@ -334,7 +329,7 @@ final class StockRatisTest {
     }
   }
 
-  /** Ratis checks for the timeout only when the new node replies or the leader has been idle. */
+  /// Ratis checks for the timeout only when the new node replies or the leader has been idle.
   @Test
   @Justifies("the progress check in ObservedLeaderState.checkHealth")
   void adding_a_dead_node_does_not_time_out_while_the_leader_is_busy() throws Exception {
@@ -426,7 +421,7 @@ final class StockRatisTest {
         .noneMatch(type -> type.equalsIgnoreCase("SSLContext"));
   }
 
-  /** To Ratis, this looks like a certificate that expired after the handshake accepted it. */
+  /// To Ratis, this looks like a certificate that expired after the handshake accepted it.
   @Test
   @Justifies("ExpiringTls")
   void a_connection_outlives_its_certificate(@TempDir Path keyStores) throws Exception {
@@ -464,7 +459,7 @@ final class StockRatisTest {
     return leader;
   }
 
-  /** Creates a leader that does not step down, however slow the machine is. */
+  /// Creates a leader that does not step down, however slow the machine is.
   private TestLeader unstartedLeader(
       int followers, Duration heartbeatInterval, Consumer<RaftProperties> overrides)
       throws IOException {

@@ -18,15 +18,13 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/**
- * Ratis' gRPC transport without any patch. Records the appenders so that tests can inspect them.
- */
+/// Ratis' gRPC transport without any patch. Records the appenders so that tests can inspect them.
 final class StockRpc implements RpcType {
   private static final String PARAMETER = StockRpc.class.getName();
 
   private final Map<RaftPeerId, LogAppender> appenders = new ConcurrentHashMap<>();
 
-  /** Replaces the patched transport in a server's configuration. */
+  /// Replaces the patched transport in a server's configuration.
   void install(RaftProperties properties, Parameters parameters) {
     RaftConfigKeys.Rpc.setType(properties, this);
     parameters.put(PARAMETER, this, StockRpc.class);
@@ -41,7 +39,7 @@ final class StockRpc implements RpcType {
     return StockRpc.class.getName();
   }
 
-  /** Ratis calls this on an instance of its own, which it creates by reflection. */
+  /// Ratis calls this on an instance of its own, which it creates by reflection.
   @Override
   public RpcFactory newFactory(Parameters parameters) {
     StockRpc installed = requireNonNull(parameters.get(PARAMETER, StockRpc.class));

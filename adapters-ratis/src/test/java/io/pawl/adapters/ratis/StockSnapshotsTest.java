@@ -39,10 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * Reproduces the defects in Ratis' snapshot transfer. As in {@link StockRatisTest}, every test
- * asserts the <em>wrong</em> behavior.
- */
+/// Reproduces the defects in Ratis' snapshot transfer. As in [StockRatisTest], every test asserts
+/// the *wrong* behavior.
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class StockSnapshotsTest {
@@ -104,17 +102,15 @@ final class StockSnapshotsTest {
     }
   }
 
-  /** With more chunks, a reply that arrives before its chunk is queued could end the transfer. */
+  /// With more chunks, a reply that arrives before its chunk is queued could end the transfer.
   private void sendInOneChunk(RaftProperties properties, Parameters parameters) {
     rpc.install(properties, parameters);
     RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.ONE_KB);
   }
 
-  /**
-   * A rejected chunk also stays in the queue of pending ones (RATIS-2703). {@code
-   * ALREADY_INSTALLED} is ignored too, but not reliably: a reply that arrives before its chunk is
-   * queued fails the stream.
-   */
+  /// A rejected chunk also stays in the queue of pending ones (RATIS-2703). `ALREADY_INSTALLED` is
+  /// ignored too, but not reliably: a reply that arrives before its chunk is queued fails the
+  /// stream.
   @Test
   @Justifies("the handling of replies in SnapshotStream")
   void the_whole_snapshot_is_sent_to_a_follower_that_declines_every_chunk() throws IOException {
@@ -180,7 +176,7 @@ final class StockSnapshotsTest {
     }
   }
 
-  /** Between the two renames, there is no snapshot directory, and no start puts it back. */
+  /// Between the two renames, there is no snapshot directory, and no start puts it back.
   @Test
   @Justifies("SnapshotDirectory.getSnapshotDir")
   void installing_a_snapshot_replaces_the_whole_snapshot_directory() throws Exception {
@@ -208,7 +204,7 @@ final class StockSnapshotsTest {
     }
   }
 
-  /** The candidate can then overwrite entries that were committed with this follower's help. */
+  /// The candidate can then overwrite entries that were committed with this follower's help.
   @Test
   @Justifies("Snapshotter.acceptReceived reporting the snapshot before it is loaded")
   void a_follower_that_is_loading_a_snapshot_votes_for_a_candidate_with_an_empty_log()

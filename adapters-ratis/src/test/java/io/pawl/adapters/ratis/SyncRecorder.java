@@ -9,19 +9,19 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 
-/** Observes which files and directories this JVM syncs, through the JDK's flight recorder. */
+/// Observes which files and directories this JVM syncs, through the JDK's flight recorder.
 final class SyncRecorder implements AutoCloseable {
   private final Recording recording = new Recording();
   private final Path directory;
 
-  /** Starts to record the syncs under a directory. */
+  /// Starts to record the syncs under a directory.
   SyncRecorder(Path directory) {
     this.directory = directory;
     recording.enable("jdk.FileForce").withoutThreshold().withoutStackTrace();
     recording.start();
   }
 
-  /** Stops recording, and returns the files and directories that were synced, in order. */
+  /// Stops recording, and returns the files and directories that were synced, in order.
   List<Path> stop() throws IOException {
     recording.stop();
     Path dump = directory.resolve("syncs.jfr");

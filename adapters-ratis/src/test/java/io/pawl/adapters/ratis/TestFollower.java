@@ -17,20 +17,20 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.TimeDuration;
 
-/** A real follower, n2 in a group of three. The test plays the other members. */
+/// A real follower, n2 in a group of three. The test plays the other members.
 final class TestFollower implements AutoCloseable {
   private final SlowDisk disk;
   private final String address;
   private final RaftServer server;
   private final RaftServer.Division division;
 
-  /** Starts the follower with the production settings, as modified by {@code overrides}. */
+  /// Starts the follower with the production settings, as modified by `overrides`.
   TestFollower(Path directory, SlowDisk disk, BiConsumer<RaftProperties, Parameters> overrides)
       throws IOException {
     this(directory, disk, overrides, /* isMember= */ true);
   }
 
-  /** Starts a node that has no configuration, unless it finds one in its log. */
+  /// Starts a node that has no configuration, unless it finds one in its log.
   static TestFollower joining(Path directory, BiConsumer<RaftProperties, Parameters> overrides)
       throws IOException {
     return new TestFollower(directory, new SlowDisk(), overrides, /* isMember= */ false);
@@ -71,7 +71,7 @@ final class TestFollower implements AutoCloseable {
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, never);
   }
 
-  /** An override that makes the follower start an election as soon as it can. */
+  /// An override that makes the follower start an election as soon as it can.
   static void enableElections(RaftProperties properties) {
     TimeDuration soon = TimeDuration.valueOf(50, TimeUnit.MILLISECONDS);
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, soon);

@@ -42,7 +42,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.function.CheckedSupplier;
 
-/** A real leader with fake followers. */
+/// A real leader with fake followers.
 final class TestLeader implements AutoCloseable {
   private static final TimeDuration MAX_FIRST_ELECTION_TIMEOUT =
       TimeDuration.valueOf(300, TimeUnit.MILLISECONDS);
@@ -54,12 +54,10 @@ final class TestLeader implements AutoCloseable {
   private RaftServer server;
   private RaftServer.Division division;
 
-  /**
-   * Creates the leader without starting it.
-   *
-   * @param electionTimeout applies after the first election. The leader sends heartbeats at half
-   *     this interval, and steps down after twice this time without replies
-   */
+  /// Creates the leader without starting it.
+  ///
+  /// @param electionTimeout applies after the first election. The leader sends heartbeats at half
+  ///   this interval, and steps down after twice this time without replies
   TestLeader(Path directory, int followerCount, Duration electionTimeout) throws IOException {
     this(directory, followerCount, electionTimeout, (properties, parameters) -> {});
   }
@@ -125,7 +123,7 @@ final class TestLeader implements AutoCloseable {
     return patches.rpcParameters(TestCluster.NETWORK_THREADS, server -> {}, Optional::empty);
   }
 
-  /** Starts the leader, and waits until it is ready and all followers have its first entry. */
+  /// Starts the leader, and waits until it is ready and all followers have its first entry.
   void start() throws IOException {
     server.start();
     // On a busy machine, the first election can time out while gRPC is still loading. The next one
@@ -162,22 +160,22 @@ final class TestLeader implements AutoCloseable {
     return followers.get(index);
   }
 
-  /** Appends an entry, and completes with its index once it is committed. */
+  /// Appends an entry, and completes with its index once it is committed.
   CompletableFuture<Long> append() throws IOException {
     return write().thenApply(RaftClientReply::getLogIndex);
   }
 
-  /** Submits an entry, and completes with Ratis' reply. */
+  /// Submits an entry, and completes with Ratis' reply.
   CompletableFuture<RaftClientReply> write() throws IOException {
     return submit(RaftClientRequest.writeRequestType());
   }
 
-  /** Proposes a command the way a member does. */
+  /// Proposes a command the way a member does.
   CompletableFuture<Result> propose(Command command) {
     return local().propose(new Proposal(new RequestId(0, 0, CallId.getAndIncrement()), command));
   }
 
-  /** Transfers leadership the way a member does. */
+  /// Transfers leadership the way a member does.
   CompletableFuture<?> transferTo(int follower) {
     return local().transferLeadership(Set.of(followerId(follower).toString()));
   }
@@ -191,7 +189,7 @@ final class TestLeader implements AutoCloseable {
         applier::clusterVersion);
   }
 
-  /** Reads through Ratis' own read path, which Pawl does not use. */
+  /// Reads through Ratis' own read path, which Pawl does not use.
   CompletableFuture<RaftClientReply> read() throws IOException {
     return submit(RaftClientRequest.readRequestType());
   }
@@ -210,7 +208,7 @@ final class TestLeader implements AutoCloseable {
                 .build());
   }
 
-  /** Starts a membership change that adds {@code follower}. */
+  /// Starts a membership change that adds `follower`.
   CompletableFuture<RaftClientReply> add(FakeFollower follower) throws IOException {
     List<RaftPeer> members = new ArrayList<>(division.getRaftConf().getCurrentPeers());
     members.add(register(follower));
@@ -223,17 +221,17 @@ final class TestLeader implements AutoCloseable {
             members));
   }
 
-  /** Returns the leader's match index for a follower. */
+  /// Returns the leader's match index for a follower.
   long matchIndex(int follower) {
     return patches.followers().matchIndex(followerId(follower));
   }
 
-  /** Confirms leadership for a read on the leader. */
+  /// Confirms leadership for a read on the leader.
   CompletableFuture<Boolean> confirm() {
     return patches.followers().confirm(division, division.getId());
   }
 
-  /** Confirms leadership for a read on a follower that is in the leader's term. */
+  /// Confirms leadership for a read on a follower that is in the leader's term.
   CompletableFuture<Boolean> confirmFor(int follower) {
     return patches.followers().confirm(division, followerId(follower));
   }

@@ -73,7 +73,7 @@ final class TlsTest {
     }
   }
 
-  /** Covers the leader's AppendEntries streams (n1) and the follower's relay connection (n2). */
+  /// Covers the leader's AppendEntries streams (n1) and the follower's relay connection (n2).
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n2"})
   void a_member_is_disconnected_when_its_certificate_expires_and_reconnects_after_renewal(
@@ -139,7 +139,7 @@ final class TlsTest {
     }
   }
 
-  /** Connects and reads without starting a handshake. */
+  /// Connects and reads without starting a handshake.
   private static int firstByteFrom(Member member) throws IOException {
     HostAndPort address = HostAndPort.fromString(member.address());
     try (Socket socket = new Socket(address.getHost(), address.getPort())) {

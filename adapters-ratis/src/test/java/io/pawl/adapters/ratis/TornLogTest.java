@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Starts a real member whose log is torn or corrupt. See also {@code LogInspectionProperties}. */
+/// Starts a real member whose log is torn or corrupt. See also `LogInspectionProperties`.
 @Execution(ExecutionMode.CONCURRENT)
 final class TornLogTest {
   private static final int PROPOSALS = 6;
@@ -36,10 +36,10 @@ final class TornLogTest {
   private TestCluster cluster;
   private MemoryApplier store;
 
-  /** The content of the open segment, captured while the member was running. */
+  /// The content of the open segment, captured while the member was running.
   private byte[] original;
 
-  /** The end offset of each entry in the segment, by log index. */
+  /// The end offset of each entry in the segment, by log index.
   private List<Integer> ends;
 
   @BeforeEach
@@ -79,12 +79,12 @@ final class TornLogTest {
     return new StoredLog(RaftDirectory.of(cluster.files("n1")).directory());
   }
 
-  /** Returns the end offset of an entry, counting back from the last. */
+  /// Returns the end offset of an entry, counting back from the last.
   private int end(int fromLast) {
     return ends.get(ends.size() - 1 - fromLast);
   }
 
-  /** Zeroed bytes are indistinguishable from the end of the log. */
+  /// Zeroed bytes are indistinguishable from the end of the log.
   @Test
   void a_synced_entry_that_is_zeroed_is_corruption_unless_the_store_holds_it() throws IOException {
     byte[] zeroed = original.clone();
@@ -109,7 +109,7 @@ final class TornLogTest {
     assertStartsAndAppends(store.afterCrash(), 1L, 2L, 3L, 4L, 5L, 7L);
   }
 
-  /** Also rebuilds the store, which shows that the snapshot and the log cover everything. */
+  /// Also rebuilds the store, which shows that the snapshot and the log cover everything.
   private void assertStartsAndAppends(MemoryApplier applier, Long... expected) {
     cluster.start("n1", applier);
     cluster.append(PROPOSALS + 1L);
@@ -120,7 +120,7 @@ final class TornLogTest {
     cluster.close();
   }
 
-  /** This happens when the log of a running member is read. */
+  /// This happens when the log of a running member is read.
   @Test
   void a_reader_visits_each_entry_once_even_if_the_segment_rolls_during_the_scan()
       throws IOException {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A follower commits only what it has synced, because a leader counts that as replicated. */
+/// A follower commits only what it has synced, because a leader counts that as replicated.
 @Isolated("Stalls the log of every member with this id")
 final class UnsyncedCommitTest {
   private static final LinkedHistory COMMON = LinkedHistory.EMPTY.elect(OLD_TERM, "a");
@@ -52,7 +52,7 @@ final class UnsyncedCommitTest {
     }
   }
 
-  /** Every request has the same term, because storing another would stall as well. */
+  /// Every request has the same term, because storing another would stall as well.
   private static AppendEntriesRequestProto append(LinkedHistory history) {
     return RaftRequests.append(NEW_TERM, Optional.empty(), history.entries(), -1);
   }

@@ -13,7 +13,7 @@ import org.apache.ratis.util.AwaitForSignal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ratis' updater is the thread that applies committed entries. */
+/// Ratis' updater is the thread that applies committed entries.
 final class UpdaterSignalTest {
 
   @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Schedules one of Ratis' timeouts in a process whose wall clock stands still. */
+/// Schedules one of Ratis' timeouts in a process whose wall clock stands still.
 @Tag("faults")
 final class WallClockTest {
 
@@ -46,7 +46,7 @@ final class WallClockTest {
     return new String(probe.start().getInputStream().readAllBytes(), UTF_8);
   }
 
-  /** Starts a member if it is given a directory, and prints whether a short timeout expires. */
+  /// Starts a member if it is given a directory, and prints whether a short timeout expires.
   static final class Probe {
     private Probe() {}
 

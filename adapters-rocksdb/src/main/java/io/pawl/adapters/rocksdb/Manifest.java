@@ -9,29 +9,27 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Finds the damage to a manifest that RocksDB does not report as corruption. RocksDB reports a
- * missing manifest as an I/O error, and it loops forever on a record whose type belongs in a
- * recycled log.
- *
- * <p>A manifest consists of 32 KiB blocks of records. Integers are little-endian:
- *
- * <pre>
- * record   crc u32 | length u16 | type u8 | payload
- * </pre>
- */
+/// Finds the damage to a manifest that RocksDB does not report as corruption. RocksDB reports a
+/// missing manifest as an I/O error, and it loops forever on a record whose type belongs in a
+/// recycled log.
+///
+/// A manifest consists of 32 KiB blocks of records. Integers are little-endian:
+///
+/// ```
+/// record   crc u32 | length u16 | type u8 | payload
+/// ```
 final class Manifest {
   private static final int BLOCK_SIZE = 32 << 10;
   private static final int HEADER_SIZE = 7;
   private static final int LENGTH_OFFSET = 4;
   private static final int TYPE_OFFSET = 6;
 
-  /** The types up to this one are padding, a whole record and its three kinds of fragment. */
+  /// The types up to this one are padding, a whole record and its three kinds of fragment.
   private static final int LAST_ORDINARY_TYPE = 4;
 
   private Manifest() {}
 
-  /** Returns whether the manifest that {@code CURRENT} names is damaged. A torn tail is not. */
+  /// Returns whether the manifest that `CURRENT` names is damaged. A torn tail is not.
   static boolean isDamaged(Path directory) throws IOException {
     Path current = directory.resolve("CURRENT");
     if (Files.notExists(current)) {

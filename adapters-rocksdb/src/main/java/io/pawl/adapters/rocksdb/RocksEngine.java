@@ -24,15 +24,13 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** The {@code rocksdb} storage engine. */
+/// The `rocksdb` storage engine.
 public final class RocksEngine implements WriterRegistryStore.Engine {
   private static final String LOCK = "pawl.lock";
   private static final String LIBRARY_DIRECTORY_VARIABLE = "ROCKSDB_SHAREDLIB_DIR";
 
-  /**
-   * The files that list the SSTs. They need a checksum of their own: RocksDB mistakes a corrupted
-   * manifest tail for a torn write and silently reverts to an older state.
-   */
+  /// The files that list the SSTs. They need a checksum of their own: RocksDB mistakes a corrupted
+  /// manifest tail for a torn write and silently reverts to an older state.
   private static final String MANIFEST = "{CURRENT,MANIFEST-*}";
 
   private static final Pattern VERSION = Pattern.compile("rocksdb_version=(\\d+\\.\\d+\\.\\d+)\n");
@@ -66,7 +64,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
     }
   }
 
-  /** Loads the native library, which RocksDB first has to extract to the temporary directory. */
+  /// Loads the native library, which RocksDB first has to extract to the temporary directory.
   @Override
   public void check() {
     try {
@@ -105,11 +103,9 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
     throw failure;
   }
 
-  /**
-   * RocksDB reports a newer file format as corruption. To tell the two apart, this checks the
-   * version that each successful open records in a new OPTIONS file. A file that names no version
-   * is itself damaged.
-   */
+  /// RocksDB reports a newer file format as corruption. To tell the two apart, this checks the
+  /// version that each successful open records in a new OPTIONS file. A file that names no version
+  /// is itself damaged.
   private static boolean wasWrittenByAnotherVersion(Path directory) throws IOException {
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory, "OPTIONS-*")) {
       SortedSet<Path> files = Sets.newTreeSet(stream);
@@ -122,11 +118,8 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
     }
   }
 
-  /**
-   * Translates an exception. Only the status {@code Corruption} proves that the files are
-   * corrupted; after any other, they may be intact. {@code action} completes the sentence "RocksDB
-   * could not ...".
-   */
+  /// Translates an exception. Only the status `Corruption` proves that the files are corrupted;
+  /// after any other, they may be intact. `action` completes the sentence "RocksDB could not ...".
   static Fault fault(String action, RocksDBException e) {
     @Nullable Status status = e.getStatus();
     boolean corrupted = status != null && status.getCode() == Status.Code.Corruption;

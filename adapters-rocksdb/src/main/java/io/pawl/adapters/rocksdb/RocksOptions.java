@@ -14,11 +14,9 @@ import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.WriteOptions;
 
-/**
- * The RocksDB options and the native objects they own. The block cache and two write buffers total
- * about 40 MB, regardless of the size of the database. RocksDB verifies checksums on every read by
- * default.
- */
+/// The RocksDB options and the native objects they own. The block cache and two write buffers total
+/// about 40 MB, regardless of the size of the database. RocksDB verifies checksums on every read by
+/// default.
 final class RocksOptions implements AutoCloseable {
   private static final int KIB = 1 << 10;
   private static final int MIB = 1 << 20;
@@ -26,17 +24,17 @@ final class RocksOptions implements AutoCloseable {
   private static final int DEFAULT_SHARDS = -1;
   private static final boolean STRICT_CAPACITY_LIMIT = false;
 
-  /** Mostly for indexes and filters. The library caches its pages itself, once decrypted. */
+  /// Mostly for indexes and filters. The library caches its pages itself, once decrypted.
   private final Cache blockCache =
       new HyperClockCache(8 * MIB, AUTO_ENTRY_CHARGE, DEFAULT_SHARDS, STRICT_CAPACITY_LIMIT);
 
   private final Filter bloom = new BloomFilter();
   private final Options database;
 
-  /** A scan may read the entire database, and must not evict the blocks that lookups need. */
+  /// A scan may read the entire database, and must not evict the blocks that lookups need.
   private final ReadOptions scanOptions = new ReadOptions().setFillCache(false);
 
-  /** The replicated log already serves as the write-ahead log. */
+  /// The replicated log already serves as the write-ahead log.
   private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
 
   RocksOptions() {
@@ -98,7 +96,7 @@ final class RocksOptions implements AutoCloseable {
     return writeOptions;
   }
 
-  /** Must be called after the database is closed. */
+  /// Must be called after the database is closed.
   @Override
   public void close() {
     writeOptions.close();

@@ -26,12 +26,10 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.SstFileReader;
 import org.rocksdb.WriteBatch;
 
-/**
- * A store backed by RocksDB, suitable for data sets that do not fit in memory.
- *
- * <p>RocksDB flushes memtables oldest first and never splits a write batch between them. Even with
- * its write-ahead log disabled, a crash therefore loses only the most recent commits.
- */
+/// A store backed by RocksDB, suitable for data sets that do not fit in memory.
+///
+/// RocksDB flushes memtables oldest first and never splits a write batch between them. Even with
+/// its write-ahead log disabled, a crash therefore loses only the most recent commits.
 final class RocksStore implements WriterRegistryStore {
   private final RocksDB db;
   private final RocksOptions options;
@@ -39,10 +37,10 @@ final class RocksStore implements WriterRegistryStore {
   private final ShutdownMarker marker;
   private final ResourceStack resources;
 
-  /** Whether any operation has detected corruption. */
+  /// Whether any operation has detected corruption.
   private volatile boolean corrupted;
 
-  /** Takes ownership of {@code resources}, which must include the database and its options. */
+  /// Takes ownership of `resources`, which must include the database and its options.
   RocksStore(
       RocksDB db,
       RocksOptions options,
@@ -107,7 +105,7 @@ final class RocksStore implements WriterRegistryStore {
     }
   }
 
-  /** Opens each table file anew, which bypasses the block cache. */
+  /// Opens each table file anew, which bypasses the block cache.
   @Override
   public void verifyFiles(IntConsumer pace) {
     for (LiveFileMetaData table : db.getLiveFilesMetaData()) {
@@ -170,11 +168,9 @@ final class RocksStore implements WriterRegistryStore {
     }
   }
 
-  /**
-   * Stops using a store whose path now leads elsewhere. The log has the commits that were not
-   * flushed. If another store is at that path, closing would rewrite its manifest and delete its
-   * files, so the database then stays open and locked, but idle, until the process exits.
-   */
+  /// Stops using a store whose path now leads elsewhere. The log has the commits that were not
+  /// flushed. If another store is at that path, closing would rewrite its manifest and delete its
+  /// files, so the database then stays open and locked, but idle, until the process exits.
   private void abandon() throws RocksDBException {
     if (Files.notExists(marker.directory())) {
       resources.close();
@@ -188,7 +184,7 @@ final class RocksStore implements WriterRegistryStore {
     return record(RocksEngine.fault(action, e));
   }
 
-  /** Records corruption on disk, so that the next open reports it and the store is rebuilt. */
+  /// Records corruption on disk, so that the next open reports it and the store is rebuilt.
   private Fault record(Fault failure) {
     if (failure.sentinel() == StoreError.STORE_CORRUPTED) {
       corrupted = true;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A storage engine backed by RocksDB. Start with {@link io.pawl.adapters.rocksdb.RocksStore}. */
+/// A storage engine backed by RocksDB. Start with [io.pawl.adapters.rocksdb.RocksStore].
 @Internal
 @NullMarked
 package io.pawl.adapters.rocksdb;

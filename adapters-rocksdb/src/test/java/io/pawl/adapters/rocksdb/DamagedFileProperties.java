@@ -32,7 +32,7 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.AfterProperty;
 import net.jqwik.api.lifecycle.BeforeProperty;
 
-/** Damage to one file leaves a prefix of the commits, or is reported as corruption. */
+/// Damage to one file leaves a prefix of the commits, or is reported as corruption.
 final class DamagedFileProperties {
   private static final int COMMITS = 4;
   private static final int BLOCK_SIZE = 4096;
@@ -40,7 +40,7 @@ final class DamagedFileProperties {
 
   private Path home = Path.of("");
 
-  /** The rows after each number of commits. */
+  /// The rows after each number of commits.
   private final List<Map<Bytes, Bytes>> states = new ArrayList<>();
 
   enum Shutdown {
@@ -74,7 +74,7 @@ final class DamagedFileProperties {
     }
   }
 
-  /** Writes one SST per commit. A copy of the open store is what a crash would leave. */
+  /// Writes one SST per commit. A copy of the open store is what a crash would leave.
   @BeforeProperty
   void createStores() throws IOException {
     home = Files.createTempDirectory("pawl-rocksdb");
@@ -125,7 +125,7 @@ final class DamagedFileProperties {
     readUnlessCorrupted(directory).ifPresent(rows -> assertThat(rows).isIn(permitted));
   }
 
-  /** One bit turns the type of an ordinary record into that of a recycled log's. */
+  /// One bit turns the type of an ordinary record into that of a recycled log's.
   @Example
   void a_recyclable_record_in_the_manifest_does_not_hang() throws IOException {
     Path directory = copyOf(Shutdown.CRASH);

@@ -32,7 +32,7 @@ final class RocksEngineTest extends StoreContract {
     return new RocksEngine();
   }
 
-  /** The distinction matters because a member deletes a store that is reported as corrupted. */
+  /// The distinction matters because a member deletes a store that is reported as corrupted.
   @Test
   void files_from_another_rocksdb_version_are_unsupported_rather_than_corrupted(
       @TempDir Path directory) throws IOException {
@@ -52,7 +52,7 @@ final class RocksEngineTest extends StoreContract {
     assertOpeningFails(directory, StoreError.STORE_CORRUPTED);
   }
 
-  /** A link to itself cannot be opened even by root, which ignores permissions. */
+  /// A link to itself cannot be opened even by root, which ignores permissions.
   @ParameterizedTest
   @ValueSource(strings = {"CURRENT", "MANIFEST-*", "*.sst"})
   void a_file_that_cannot_be_opened_is_unavailable_rather_than_corrupted(

@@ -8,10 +8,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 
-/**
- * Works through a schedule until the time is up. A cluster that fails a check is reported and
- * abandoned, and the campaign continues with the next one. Runs in a {@link Sandbox}.
- */
+/// Works through a schedule until the time is up. A cluster that fails a check is reported and
+/// abandoned, and the campaign continues with the next one. Runs in a [Sandbox].
 final class Campaign {
   private final Options options;
   private final PrintStream out;

@@ -19,12 +19,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plants bugs for the checks of recovery, files and nonces. */
+/// Plants bugs for the checks of recovery, files and nonces.
 @EnabledOnOs(value = LINUX, disabledReason = "Needs namespaces and loop devices")
 final class CampaignControlsTest {
   private static final String ONE_CRASH = "1,steady-state,kill";
 
-  /** A member that has run before takes its own directory for a copy. */
+  /// A member that has run before takes its own directory for a copy.
   private static final Patch MISTAKEN_COPY =
       Patch.of(
           "DataDirectory",
@@ -106,7 +106,7 @@ final class CampaignControlsTest {
             "these files are deleted"));
   }
 
-  /** These mostly wait for the deadline, so they run at the same time. */
+  /// These mostly wait for the deadline, so they run at the same time.
   @ParameterizedTest
   @MethodSource("stalls")
   @Tag("controls")

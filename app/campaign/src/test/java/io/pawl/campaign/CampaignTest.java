@@ -13,9 +13,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the fault campaign. docs/design/testing.md describes its options. */
+/// Runs the fault campaign. docs/design/testing.md describes its options.
 final class CampaignTest {
-  /** The options of each run. By default, there is one run, with the system properties alone. */
+  /// The options of each run. By default, there is one run, with the system properties alone.
   static Stream<List<String>> runs() {
     return Splitter.on(';')
         .splitToStream(System.getProperty(Options.PREFIX + "runs", ""))

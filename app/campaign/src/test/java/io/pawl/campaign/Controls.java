@@ -11,18 +11,16 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Runs the real campaign on a build with a planted bug, which the matching oracle must report.
- *
- * @param directory receives the patched classes
- */
+/// Runs the real campaign on a build with a planted bug, which the matching oracle must report.
+///
+/// @param directory receives the patched classes
 record Controls(Path directory) {
-  /** Asserts that one round of a scenario fails with a message. */
+  /// Asserts that one round of a scenario fails with a message.
   void assertFails(Patch bug, String scenario, String message) throws IOException {
     assertFails(bug, 1, scenario, message);
   }
 
-  /** Like the other overload, with the schedule of a given seed. */
+  /// Like the other overload, with the schedule of a given seed.
   void assertFails(Patch bug, int seed, String scenario, String message) throws IOException {
     // The startup cache is shared, and must not be rebuilt with a bug.
     List<String> options =

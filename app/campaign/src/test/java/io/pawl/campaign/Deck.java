@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
 
-/** Deals choices in random order without replacement, so that even a short run sees them all. */
+/// Deals choices in random order without replacement, so that even a short run sees them all.
 final class Deck<T> {
   private final List<T> choices;
   private final Random random;
@@ -22,7 +22,7 @@ final class Deck<T> {
     return draw(choice -> true);
   }
 
-  /** Draws the next choice that is allowed. At least one must be. */
+  /// Draws the next choice that is allowed. At least one must be.
   T draw(Predicate<T> isAllowed) {
     if (remaining.stream().noneMatch(isAllowed)) {
       remaining.addAll(choices);

@@ -19,11 +19,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * Describes a cluster that has failed a check, and is still running.
- *
- * @param rounds the number of rounds that were started
- */
+/// Describes a cluster that has failed a check, and is still running.
+///
+/// @param rounds the number of rounds that were started
 record FailureReport(Options options, Plan plan, int rounds, Testbed cluster, Throwable failure) {
   private static final int LOG_LINES = 40;
   private static final int STACK_FRAMES = 12;
@@ -31,7 +29,7 @@ record FailureReport(Options options, Plan plan, int rounds, Testbed cluster, Th
   private static final Pattern RELEVANT_FRAME =
       Pattern.compile("io\\.pawl|org\\.apache\\.ratis\\.(?!thirdparty)");
 
-  /** Prints the report, and saves the members' complete logs and thread dumps. */
+  /// Prints the report, and saves the members' complete logs and thread dumps.
   void print(PrintStream out) throws IOException {
     Path saved =
         Path.of("target/campaign/seed-%s-cluster-%s".formatted(options.seed(), plan.number()));

@@ -17,55 +17,53 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
-/** What can go wrong with one member. */
+/// What can go wrong with one member.
 enum FaultKind {
-  /** SIGKILL. The page cache survives. */
+  /// SIGKILL. The page cache survives.
   KILL,
-  /** SIGSTOP, like a long garbage collection or a suspended virtual machine. */
+  /// SIGSTOP, like a long garbage collection or a suspended virtual machine.
   PAUSE,
-  /** All traffic between the member and the others stalls. */
+  /// All traffic between the member and the others stalls.
   PARTITION,
-  /** The connections that the others open stall, but the member's own ones work. */
+  /// The connections that the others open stall, but the member's own ones work.
   INBOUND_PARTITION,
-  /** The connections that the member opens stall, but the others' ones work. */
+  /// The connections that the member opens stall, but the others' ones work.
   OUTBOUND_PARTITION,
-  /** The member receives everything, but nothing that it sends arrives. */
+  /// The member receives everything, but nothing that it sends arrives.
   MUTE,
-  /** Every connection between the member and the others is reset. */
+  /// Every connection between the member and the others is reset.
   RESET,
-  /** The member's links take about as long as some timeout to carry a mebibyte. */
+  /// The member's links take about as long as some timeout to carry a mebibyte.
   SLOW_LINK,
-  /** Another program takes every free block. */
+  /// Another program takes every free block.
   FULL_DISK,
-  /** Writes and syncs block. */
+  /// Writes and syncs block.
   FROZEN_DISK,
-  /** Every write takes about as long as some timeout. */
+  /// Every write takes about as long as some timeout.
   SLOW_DISK,
-  /** Every write takes most of a second, which is still fast enough to serve requests. */
+  /// Every write takes most of a second, which is still fast enough to serve requests.
   BUSY_DISK,
-  /** All I/O fails while the process keeps running, until the machine reboots. */
+  /// All I/O fails while the process keeps running, until the machine reboots.
   FAILING_DISK,
-  /** The process dies, and everything that it has not synced is lost. */
+  /// The process dies, and everything that it has not synced is lost.
   POWER_CUT,
-  /** One file gets a flipped bit or a zeroed block, or is truncated or deleted. A kill follows. */
+  /// One file gets a flipped bit or a zeroed block, or is truncated or deleted. A kill follows.
   CORRUPTION,
   CLOCK_AHEAD,
   CLOCK_BEHIND;
 
-  /** The timeouts of an election, an entry, a relay, a proposal, a leader and a transfer. */
+  /// The timeouts of an election, an entry, a relay, a proposal, a leader and a transfer.
   private static final ImmutableList<Integer> TIMEOUT_MILLIS =
       ImmutableList.of(600, 1000, 2000, 3000, 4000, 8000);
 
-  /** Ends a fault. */
+  /// Ends a fault.
   interface Remedy {
     void apply();
   }
 
-  /**
-   * Injects this fault.
-   *
-   * @param inMinority whether a majority of the members is unaffected
-   */
+  /// Injects this fault.
+  ///
+  /// @param inMinority whether a majority of the members is unaffected
   Remedy inject(Machine member, Network network, boolean inMinority, Random random) {
     int index = member.index();
     return switch (this) {
@@ -98,22 +96,22 @@ enum FaultKind {
     };
   }
 
-  /** Whether the fault takes several delays, each as long as a timeout, to have its effect. */
+  /// Whether the fault takes several delays, each as long as a timeout, to have its effect.
   boolean isGradual() {
     return this == SLOW_LINK || this == SLOW_DISK;
   }
 
-  /** Whether the data survives only if the other members have a copy of it. */
+  /// Whether the data survives only if the other members have a copy of it.
   boolean destroysData() {
     return this == CORRUPTION;
   }
 
-  /** Whether a healthy majority must accept writes. One full disk stops them by design. */
+  /// Whether a healthy majority must accept writes. One full disk stops them by design.
   boolean isTolerated() {
     return this != FULL_DISK;
   }
 
-  /** The time that a majority agrees on is the cluster's time, so a TTL would rightly expire. */
+  /// The time that a majority agrees on is the cluster's time, so a TTL would rightly expire.
   private static Duration clockError(boolean inMinority) {
     return inMinority ? Workload.TTL.multipliedBy(2) : Workload.TTL.dividedBy(3);
   }
@@ -138,7 +136,7 @@ enum FaultKind {
     return disk::thaw;
   }
 
-  /** Returns between half of one of the timeouts, and one and a half times it. */
+  /// Returns between half of one of the timeouts, and one and a half times it.
   private static Duration nearTimeout(Random random) {
     return Duration.ofMillis(
         Math.round(pick(TIMEOUT_MILLIS, random) * random.nextDouble(0.5, 1.5)));
@@ -170,7 +168,7 @@ enum FaultKind {
     return failDisk(member);
   }
 
-  /** The member keeps running meanwhile, so its scrub may get there first. */
+  /// The member keeps running meanwhile, so its scrub may get there first.
   private static Remedy corrupt(Machine member, Random random) {
     List<Path> files = DataFiles.list(member.data());
     List<Path> segments = files.stream().filter(it -> it.toString().contains("/log_")).toList();

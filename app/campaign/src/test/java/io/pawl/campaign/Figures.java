@@ -14,19 +14,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The counts and recovery times that a campaign reports. */
+/// The counts and recovery times that a campaign reports.
 final class Figures {
   private static final Duration RECOVERY_GOAL = Duration.ofSeconds(10);
 
   private final List<Integer> sizes = new ArrayList<>();
   private final List<Result> results = new ArrayList<>();
 
-  /**
-   * A round that has passed all checks.
-   *
-   * @param failover how long a healthy majority took to accept a write, if it had to
-   * @param restarts how many processes exited by themselves
-   */
+  /// A round that has passed all checks.
+  ///
+  /// @param failover how long a healthy majority took to accept a write, if it had to
+  /// @param restarts how many processes exited by themselves
   record Result(
       Round round, Optional<Duration> failover, Recovery recovery, long operations, int restarts) {}
 

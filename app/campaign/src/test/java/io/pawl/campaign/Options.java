@@ -5,13 +5,11 @@ import java.time.Duration;
 import java.util.Properties;
 import java.util.function.BinaryOperator;
 
-/**
- * What to run. The campaign starts no round after either limit has been reached.
- *
- * @param firstCluster the number of the cluster to start at, for a replay
- */
+/// What to run. The campaign starts no round after either limit has been reached.
+///
+/// @param firstCluster the number of the cluster to start at, for a replay
 record Options(long seed, Scenario scenario, int firstCluster, Duration duration, int maxRounds) {
-  /** The prefix of the system properties that hold the options. */
+  /// The prefix of the system properties that hold the options.
   static final String PREFIX = "pawl.";
 
   static Options from(Properties properties) {
@@ -25,7 +23,7 @@ record Options(long seed, Scenario scenario, int firstCluster, Duration duration
         Integer.parseInt(option.apply("rounds", Integer.toString(Integer.MAX_VALUE))));
   }
 
-  /** Returns the command that repeats the first rounds of one cluster. */
+  /// Returns the command that repeats the first rounds of one cluster.
   String replayCommand(Plan plan, int rounds) {
     return "mvn verify -Pcampaign -Dpawl.seed=%s -Dpawl.scenario=%s -Dpawl.cluster=%s -Dpawl.rounds=%s"
         .formatted(seed, scenario, plan.number(), rounds);

@@ -16,16 +16,14 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** The faults of one round. */
+/// The faults of one round.
 final class Outage {
   private final Round round;
   private final List<Machine> members;
   private final Map<Machine, FaultKind> victims = new LinkedHashMap<>();
   private final Queue<FaultKind.Remedy> remedies = new ConcurrentLinkedQueue<>();
 
-  /**
-   * @param members all of them, starting with the leader
-   */
+  /// @param members all of them, starting with the leader
   Outage(Round round, List<Machine> members) {
     this.round = round;
     this.members = members;
@@ -34,7 +32,7 @@ final class Outage {
     }
   }
 
-  /** Injects all faults at once. */
+  /// Injects all faults at once.
   void begin(Network network) {
     Random random = new Random(Double.doubleToLongBits(round.aim()));
     Background.forEach(
@@ -43,12 +41,10 @@ final class Outage {
             remedies.add(victim.getValue().inject(victim.getKey(), network, isMinority(), random)));
   }
 
-  /**
-   * Lets the faults last for the round's duration. If the cluster must tolerate them, they also
-   * last until it accepts a write.
-   *
-   * @return how long that took, if it was required
-   */
+  /// Lets the faults last for the round's duration. If the cluster must tolerate them, they also
+  /// last until it accepts a write.
+  ///
+  /// @return how long that took, if it was required
   Optional<Duration> endure() {
     Stopwatch elapsed = Stopwatch.createStarted();
     Optional<Duration> failover = Optional.empty();
@@ -62,7 +58,7 @@ final class Outage {
     return failover;
   }
 
-  /** Ends all faults at once. */
+  /// Ends all faults at once.
   void end() {
     Background.forEach(List.copyOf(remedies), FaultKind.Remedy::apply);
   }

@@ -5,12 +5,10 @@ import com.google.common.base.Joiner;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * One step of a schedule: faults that strike during a transition, and then end.
- *
- * @param aim how far into the transition they strike, from 0 to 1
- * @param duration how long they last at least
- */
+/// One step of a schedule: faults that strike during a transition, and then end.
+///
+/// @param aim how far into the transition they strike, from 0 to 1
+/// @param duration how long they last at least
 record Round(TransitionKind transition, List<Fault> faults, double aim, Duration duration) {
 
   record Fault(FaultKind kind, Target target) {

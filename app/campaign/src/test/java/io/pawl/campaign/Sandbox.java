@@ -14,18 +14,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Runs a program in its own mount, network and PID namespaces, which requires root. However the
- * program ends, the kernel then kills its processes and releases its mounts, ports and files.
- */
+/// Runs a program in its own mount, network and PID namespaces, which requires root. However the
+/// program ends, the kernel then kills its processes and releases its mounts, ports and files.
 final class Sandbox {
-  /** A file system in memory that only the sandbox sees. libfaketime leaves files here too. */
+  /// A file system in memory that only the sandbox sees. libfaketime leaves files here too.
   static final Path DIRECTORY = Path.of("/dev/shm");
 
-  /**
-   * The first process in the sandbox. It thaws the disks after the program has ended, because a
-   * process that waits for a frozen disk cannot be killed.
-   */
+  /// The first process in the sandbox. It thaws the disks after the program has ended, because a
+  /// process that waits for a frozen disk cannot be killed.
   private static final String INIT =
       """
       mount -t tmpfs tmpfs %1$s && ip link set lo up || exit
@@ -39,14 +35,12 @@ final class Sandbox {
 
   private Sandbox() {}
 
-  /**
-   * Runs a {@link Campaign} with this JVM's class path and Pawl's system properties, copies its
-   * output, and returns its exit code.
-   *
-   * @param overlay classes that replace those under test, also in the processes that the program
-   *     starts
-   * @param overrides options such as {@code seed=1}, which take precedence over those properties
-   */
+  /// Runs a [Campaign] with this JVM's class path and Pawl's system properties, copies its output,
+  /// and returns its exit code.
+  ///
+  /// @param overlay classes that replace those under test, also in the processes that the program
+  ///   starts
+  /// @param overrides options such as `seed=1`, which take precedence over those properties
   static int run(List<Path> overlay, List<String> overrides, PrintStream out) throws IOException {
     List<String> command = new ArrayList<>();
     // In a session of its own, the first process survives a signal to the build's process group.
@@ -67,7 +61,7 @@ final class Sandbox {
     return process.onExit().join().exitValue();
   }
 
-  /** Makes the program in the sandbox exit when the JVM outside does, which closes its input. */
+  /// Makes the program in the sandbox exit when the JVM outside does, which closes its input.
   static void exitWithParent() {
     Background.run(
         "parent",

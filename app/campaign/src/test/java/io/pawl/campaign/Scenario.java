@@ -8,10 +8,8 @@ import com.google.common.base.Splitter;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Restricts the schedule to some cluster sizes, transitions, faults and targets, as in {@code
- * 3,election,full-disk,all}. A dimension that no word refers to is unrestricted.
- */
+/// Restricts the schedule to some cluster sizes, transitions, faults and targets, as in
+/// `3,election,full-disk,all`. A dimension that no word refers to is unrestricted.
 record Scenario(List<String> words) {
   private static final List<Integer> SIZES = List.of(1, 3, 5);
   private static final List<Target> TARGETS =
@@ -28,12 +26,12 @@ record Scenario(List<String> words) {
     return new Scenario(words);
   }
 
-  /** Returns the word for a size, a transition, a fault or a target. */
+  /// Returns the word for a size, a transition, a fault or a target.
   static String word(Object choice) {
     return CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.LOWER_HYPHEN, choice.toString());
   }
 
-  /** Returns the sizes, without 1 if nothing in this scenario can happen to a single member. */
+  /// Returns the sizes, without 1 if nothing in this scenario can happen to a single member.
   List<Integer> sizes() {
     boolean needsPeers =
         transitions().stream().allMatch(TransitionKind::needsPeers)
@@ -55,7 +53,7 @@ record Scenario(List<String> words) {
     return select(TARGETS);
   }
 
-  /** Whether a round may have a second fault, which it may not if the targets are restricted. */
+  /// Whether a round may have a second fault, which it may not if the targets are restricted.
   boolean allowsBystanders() {
     return targets().equals(TARGETS);
   }

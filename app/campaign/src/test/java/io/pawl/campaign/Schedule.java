@@ -9,9 +9,9 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** An endless sequence of plans, which depends only on the seed and the scenario. */
+/// An endless sequence of plans, which depends only on the seed and the scenario.
 final class Schedule {
-  /** Starting a cluster is expensive, so each one goes through many rounds. */
+  /// Starting a cluster is expensive, so each one goes through many rounds.
   private static final int ROUNDS_PER_CLUSTER = 10;
 
   private static final int MAX_FAULT_SECONDS = 8;
@@ -81,7 +81,7 @@ final class Schedule {
     return new Round(transition, chosen, random.nextDouble(), duration);
   }
 
-  /** A cluster has only one copy of its data before its first join. */
+  /// A cluster has only one copy of its data before its first join.
   private static boolean isSurvivable(FaultKind fault, TransitionKind transition) {
     return !fault.destroysData() || transition != TransitionKind.FIRST_JOIN;
   }

@@ -4,22 +4,20 @@ package io.pawl.campaign;
 import io.pawl.campaign.cluster.Machine;
 import java.util.List;
 
-/** The members that a fault strikes, by their roles at the start of the round. */
+/// The members that a fault strikes, by their roles at the start of the round.
 enum Target {
   LEADER,
-  /** The member that joins or catches up, if there is one. */
+  /// The member that joins or catches up, if there is one.
   FOLLOWER,
-  /** A different follower, which suffers the second fault of a round. */
+  /// A different follower, which suffers the second fault of a round.
   BYSTANDER,
-  /** The smallest majority, including the leader and the follower. */
+  /// The smallest majority, including the leader and the follower.
   MAJORITY,
   ALL;
 
-  /**
-   * Selects this target's members.
-   *
-   * @param members all of them, starting with the leader
-   */
+  /// Selects this target's members.
+  ///
+  /// @param members all of them, starting with the leader
   List<Machine> select(List<Machine> members) {
     return switch (this) {
       case LEADER -> members.subList(0, 1);

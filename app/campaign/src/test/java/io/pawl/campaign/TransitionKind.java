@@ -14,7 +14,7 @@ import io.pawl.campaign.transition.SteadyState;
 import io.pawl.campaign.transition.Transition;
 import java.util.List;
 
-/** What the cluster is doing when the faults strike. */
+/// What the cluster is doing when the faults strike.
 enum TransitionKind {
   STEADY_STATE,
   FIRST_JOIN,
@@ -29,16 +29,14 @@ enum TransitionKind {
     return this == FIRST_JOIN || this == ELECTION || this == SNAPSHOT_TRANSFER;
   }
 
-  /** Whether a cluster goes through this only once, at the start of its life. */
+  /// Whether a cluster goes through this only once, at the start of its life.
   boolean happensOnce() {
     return this == FIRST_JOIN;
   }
 
-  /**
-   * Returns a new transition of this kind, which has not begun.
-   *
-   * @param members all of them, starting with the leader
-   */
+  /// Returns a new transition of this kind, which has not begun.
+  ///
+  /// @param members all of them, starting with the leader
   Transition create(Testbed cluster, List<Machine> members) {
     return switch (this) {
       case STEADY_STATE -> new SteadyState();

@@ -31,9 +31,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Takes one cluster through the rounds of its plan, and checks it after each. */
+/// Takes one cluster through the rounds of its plan, and checks it after each.
 final class Trial {
-  /** For each workload on each member. */
+  /// For each workload on each member.
   private static final int OPERATIONS_AFTER_RECOVERY = 5;
 
   private final Testbed cluster;
@@ -43,14 +43,14 @@ final class Trial {
   private final Set<Machine> corrupted = new HashSet<>();
   private final LoggedNonces nonces = new LoggedNonces();
 
-  /** Starts the cluster. */
+  /// Starts the cluster.
   Trial(Plan plan, Testbed cluster, Figures figures) throws IOException {
     this.cluster = cluster;
     this.figures = figures;
     this.workloads = BankApplication.start(cluster);
   }
 
-  /** Runs a round under load, and returns how the cluster recovered. */
+  /// Runs a round under load, and returns how the cluster recovered.
   Recovery run(Round round) {
     List<Machine> members = cast(round);
     Transition transition = round.transition().create(cluster, members);
@@ -90,7 +90,7 @@ final class Trial {
     return recovery;
   }
 
-  /** Returns the members that take part in a round, starting with the leader. */
+  /// Returns the members that take part in a round, starting with the leader.
   private List<Machine> cast(Round round) {
     if (round.transition() == TransitionKind.FIRST_JOIN) {
       return List.of(cluster.leader(), cluster.nextMember());
@@ -114,10 +114,8 @@ final class Trial {
     cluster.members().forEach(member -> DataFiles.awaitNoLeftovers(member.data()));
   }
 
-  /**
-   * Clients tolerate an unavailable member, and stop as soon as all are ready. Without this step, a
-   * member that has restarted could pass every check without having served a request.
-   */
+  /// Clients tolerate an unavailable member, and stop as soon as all are ready. Without this step,
+  /// a member that has restarted could pass every check without having served a request.
   private static void awaitService(Workload workload, Machine member) {
     long goal = workload.operations() + OPERATIONS_AFTER_RECOVERY;
     Deadline.await(
@@ -128,7 +126,7 @@ final class Trial {
         });
   }
 
-  /** Only corruption loses synced data, so no other fault is a reason to rejoin under a new id. */
+  /// Only corruption loses synced data, so no other fault is a reason to rejoin under a new id.
   private void verifyIdentities() {
     for (Machine member : cluster.members()) {
       Attempt status = member.http().sendUntilServed("GET", "/v1/status", "");
@@ -137,7 +135,7 @@ final class Trial {
     }
   }
 
-  /** Stops the members, and checks what they have left on their disks. */
+  /// Stops the members, and checks what they have left on their disks.
   void finish() throws IOException {
     Background.forEach(cluster.members(), member -> member.service().stop());
     nonces.assertAnyFound();

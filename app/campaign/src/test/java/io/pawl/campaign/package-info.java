@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * The fault campaign. A seeded {@link io.pawl.campaign.Schedule} decides which faults strike which
- * members during which transitions. Start at {@link io.pawl.campaign.Trial}, which runs one round.
- */
+/// The fault campaign. A seeded [io.pawl.campaign.Schedule] decides which faults strike which
+/// members during which transitions. Start at [io.pawl.campaign.Trial], which runs one round.
 @NullMarked
 package io.pawl.campaign;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The {@code pawl} command. Start at {@link io.pawl.app.cli.Pawl}. */
+/// The `pawl` command. Start at [io.pawl.app.cli.Pawl].
 @NullMarked
 package io.pawl.app;
 

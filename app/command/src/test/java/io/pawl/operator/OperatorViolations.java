@@ -5,7 +5,7 @@ import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.ports.log.Applier;
 import org.bouncycastle.asn1.x500.X500Name;
 
-/** A client that knows an adapter, the state machine and Bouncy Castle. */
+/// A client that knows an adapter, the state machine and Bouncy Castle.
 interface OperatorViolations {
   OfflineLog adapter();
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Only a new major version may break the API of the last release (ADR 0102). */
+/// Only a new major version may break the API of the last release (ADR 0102).
 final class ApiCompatibilityTest {
   private static final Path LISTINGS = ROOT.resolve("docs/reference/java-api");
   private static final Pattern PROJECT_VERSION = Pattern.compile("<version>(.+)</version>");
@@ -97,7 +97,7 @@ final class ApiCompatibilityTest {
     return Integer.parseInt(version.substring(0, version.indexOf('.')));
   }
 
-  /** The name of the only directory among the listings. */
+  /// The name of the only directory among the listings.
   private static String lastRelease() throws IOException {
     return MoreFiles.listFiles(LISTINGS).stream()
         .filter(Files::isDirectory)
@@ -105,7 +105,7 @@ final class ApiCompatibilityTest {
         .collect(onlyElement());
   }
 
-  /** The root POM has no parent, so the first version in it is its own. */
+  /// The root POM has no parent, so the first version in it is its own.
   private static String projectVersion() {
     String pom = CoreSources.read(ROOT.resolve("pom.xml"));
     return PROJECT_VERSION.matcher(pom).results().findFirst().orElseThrow().group(1);

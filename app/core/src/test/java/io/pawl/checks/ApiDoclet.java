@@ -16,10 +16,8 @@ import jdk.javadoc.doclet.DocletEnvironment;
 import jdk.javadoc.doclet.StandardDoclet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Generates the usual pages, but fails if a comment links to a part of Pawl that has no page. The
- * standard doclet silently renders such a link as plain text.
- */
+/// Generates the usual pages, but fails if a comment links to a part of Pawl that has no page. The
+/// standard doclet silently renders such a link as plain text.
 public final class ApiDoclet extends StandardDoclet {
   @Override
   public boolean run(DocletEnvironment environment) {

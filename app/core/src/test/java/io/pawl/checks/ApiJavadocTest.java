@@ -22,10 +22,8 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Builds the Javadoc of the API alone, in {@code target/apidocs}. Maven's plugin selects types by
- * their paths, so it would need a second declaration of the API.
- */
+/// Builds the Javadoc of the API alone, in `target/apidocs`. Maven's plugin selects types by their
+/// paths, so it would need a second declaration of the API.
 final class ApiJavadocTest {
   private static final Path OUTPUT = Path.of("target", "apidocs");
 
@@ -64,7 +62,7 @@ final class ApiJavadocTest {
             "StateMachine is not API", "#helper is not API", "reference not found");
   }
 
-  /** Includes hidden supertypes, which get no page but have the comments of inherited members. */
+  /// Includes hidden supertypes, which get no page but have the comments of inherited members.
   private static List<Path> sourcesOfTheApi() {
     Stream<String> types =
         CORE.types().stream()

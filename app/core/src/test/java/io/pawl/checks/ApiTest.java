@@ -16,9 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Enforces docs/reference/java-api.md. {@link ApiViolationsTest} shows that the checks can fail.
- */
+/// Enforces docs/reference/java-api.md. [ApiViolationsTest] shows that the checks can fail.
 final class ApiTest {
   private static final String LISTINGS = "docs/reference/java-api/";
 
@@ -74,7 +72,7 @@ final class ApiTest {
     assertMatchesListing(CORE, audience, Path.of("target", "java-api"));
   }
 
-  /** Also writes the current listing to a directory, from which it can be copied. */
+  /// Also writes the current listing to a directory, from which it can be copied.
   static void assertMatchesListing(DeclaredApi api, Audience audience, Path output)
       throws IOException {
     String name = fileOf(audience);

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Proves that every check in {@link ApiTest} can fail. */
+/// Proves that every check in [ApiTest] can fail.
 final class ApiViolationsTest {
   private static final List<Class<?>> CORE_AND_LEAKY =
       Stream.concat(DeclaredApi.CANDIDATES.stream(), Stream.of(Leaky.class)).toList();

@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The production sources of Pawl's modules. */
+/// The production sources of Pawl's modules.
 final class CoreSources {
   static final Path ROOT = Path.of("..", "..");
 
-  /** A module of the root pom that is outside {@code app}, or below {@code app/core}. */
+  /// A module of the root pom that is outside `app`, or below `app/core`.
   private static final Pattern CORE_MODULE =
       Pattern.compile("<module>((?!app\\b).+|app/core/.+)</module>");
 
-  /** Each file by the name of its class, which may be a {@code package-info}. */
+  /// Each file by the name of its class, which may be a `package-info`.
   static final ImmutableSortedMap<String, Path> FILES =
       CORE_MODULE
           .matcher(read(ROOT.resolve("pom.xml")))
@@ -32,7 +32,7 @@ final class CoreSources {
 
   private CoreSources() {}
 
-  /** Loads a class without initializing it. */
+  /// Loads a class without initializing it.
   static Class<?> load(String name) {
     try {
       return Class.forName(name, false, CoreSources.class.getClassLoader());

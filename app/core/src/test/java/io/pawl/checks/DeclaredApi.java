@@ -17,9 +17,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The types that {@link Api} declares, with their nested types. */
+/// The types that [Api] declares, with their nested types.
 final class DeclaredApi {
-  /** The classes and packages that are not internal by name, so that they need a marker. */
+  /// The classes and packages that are not internal by name, so that they need a marker.
   static final List<Class<?>> CANDIDATES =
       CoreSources.FILES.keySet().stream()
           .filter(name -> !name.startsWith("io.pawl.core.internal."))
@@ -28,7 +28,7 @@ final class DeclaredApi {
 
   static final DeclaredApi CORE = new DeclaredApi(CANDIDATES);
 
-  /** The JDK, and annotations for static analysis, which a user can compile without. */
+  /// The JDK, and annotations for static analysis, which a user can compile without.
   private static final List<String> COMMON_PACKAGES =
       List.of("java.", "javax.", "org.jspecify.", "com.google.errorprone.annotations.");
 
@@ -38,7 +38,7 @@ final class DeclaredApi {
   private static final Pattern QUALIFIED_NAME =
       Pattern.compile("\\b(?:[a-z]\\w*\\.)+([A-Z][\\w$]*(?:\\.[A-Z]\\w*)*)");
 
-  /** In source code, a qualified name may be wrapped, and may end in a member or a wildcard. */
+  /// In source code, a qualified name may be wrapped, and may end in a member or a wildcard.
   private static final Pattern NAME_IN_SOURCE =
       Pattern.compile("\\bio\\s*\\.\\s*pawl(\\s*\\.\\s*[\\w*]+)+");
 
@@ -60,7 +60,7 @@ final class DeclaredApi {
     }
   }
 
-  /** Returns the packages of these types that are marked neither as API nor as internal. */
+  /// Returns the packages of these types that are marked neither as API nor as internal.
   static Stream<String> unmarkedPackagesOf(Collection<Class<?>> types) {
     return types.stream()
         .map(Class::getPackage)
@@ -81,7 +81,7 @@ final class DeclaredApi {
     return types().stream().filter(type -> audiences.get(type) == audience).toList();
   }
 
-  /** Describes each use of a type in a signature whose audience may not use that type. */
+  /// Describes each use of a type in a signature whose audience may not use that type.
   Stream<String> leaks(Audience audience) {
     return typesFor(audience).stream().flatMap(type -> leaksOf(type, audience));
   }
@@ -105,7 +105,7 @@ final class DeclaredApi {
         || availableTo(audience).map(Class::getName).anyMatch(className::equals);
   }
 
-  /** Returns the names of Pawl's that source code mentions, but that its audience may not use. */
+  /// Returns the names of Pawl's that source code mentions, but that its audience may not use.
   Stream<String> forbiddenNamesIn(String source, Audience audience) {
     return NAME_IN_SOURCE
         .matcher(source)
@@ -121,7 +121,7 @@ final class DeclaredApi {
         .flatMap(it -> typesFor(it).stream());
   }
 
-  /** Returns the signatures for an audience, in the form of its checked-in listing. */
+  /// Returns the signatures for an audience, in the form of its checked-in listing.
   String listing(Audience audience) {
     return typesFor(audience).stream().map(DeclaredApi::listingOf).collect(joining("\n"));
   }

@@ -9,11 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * The signatures of an API, as {@link DeclaredApi#listing} has written them.
- *
- * @param members by the package and the declaration of their type
- */
+/// The signatures of an API, as [DeclaredApi#listing] has written them.
+///
+/// @param members by the package and the declaration of their type
 record Listing(Map<String, List<String>> members) {
 
   static Listing parse(String text) {
@@ -25,10 +23,8 @@ record Listing(Map<String, List<String>> members) {
     return new Listing(members);
   }
 
-  /**
-   * Describes each change that may break code which was written or compiled for an earlier listing.
-   * This errs on the safe side: every signature that has changed counts as removed.
-   */
+  /// Describes each change that may break code which was written or compiled for an earlier
+  /// listing. This errs on the safe side: every signature that has changed counts as removed.
   List<String> incompatibilitiesWith(Listing earlier) {
     return earlier.members.keySet().stream()
         .flatMap(type -> incompatibilitiesOf(type, earlier))

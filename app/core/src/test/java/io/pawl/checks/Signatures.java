@@ -19,15 +19,15 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Renders what a type exposes to other packages, much as in Java and with qualified names. */
+/// Renders what a type exposes to other packages, much as in Java and with qualified names.
 final class Signatures {
-  /** The modifiers that matter to a user. Whatever is not protected is public. */
+  /// The modifiers that matter to a user. Whatever is not protected is public.
   private static final int MODIFIERS =
       Modifier.PROTECTED | Modifier.ABSTRACT | Modifier.STATIC | Modifier.FINAL;
 
   private Signatures() {}
 
-  /** Returns the declaration of a type, followed by its fields, constructors and methods. */
+  /// Returns the declaration of a type, followed by its fields, constructors and methods.
   static List<String> of(Class<?> type) {
     return Stream.of(
             Stream.of(declaration(type)),
@@ -50,7 +50,7 @@ final class Signatures {
     return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
   }
 
-  /** A user cannot name a package-private supertype, but can use the members inherited from it. */
+  /// A user cannot name a package-private supertype, but can use the members inherited from it.
   static Stream<Class<?>> withHiddenSupertypes(Class<?> type) {
     return Stream.concat(
         Stream.of(type),
@@ -68,7 +68,7 @@ final class Signatures {
         .map(renderer);
   }
 
-  /** Every class, or every enum, has these methods. */
+  /// Every class, or every enum, has these methods.
   private static boolean isImplicit(Method method) {
     return method.getName().matches("equals|hashCode|toString")
         || (method.getDeclaringClass().isEnum() && method.getName().matches("values|valueOf"));
@@ -92,9 +92,8 @@ final class Signatures {
             ""));
   }
 
-  /**
-   * A hidden supertype is shown only if it is generic, because inherited members use its arguments.
-   */
+  /// A hidden supertype is shown only if it is generic, because inherited members use its
+  /// arguments.
   private static boolean isShown(AnnotatedType supertype) {
     return !(supertype.getType() instanceof Class<?> plain) || isExposed(plain.getModifiers());
   }
@@ -166,7 +165,7 @@ final class Signatures {
     return Modifier.toString(modifiers & MODIFIERS);
   }
 
-  /** Returns nothing, not even the prefix and the suffix, if there are no items. */
+  /// Returns nothing, not even the prefix and the suffix, if there are no items.
   private static String list(String prefix, Stream<?> items, String suffix) {
     String joined = items.map(Objects::toString).collect(joining(", "));
     return joined.isEmpty() ? "" : prefix + joined + suffix;

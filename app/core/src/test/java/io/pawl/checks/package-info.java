@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Checks Pawl's declared API, and builds its Javadoc. Start with {@code ApiTest}. */
+/// Checks Pawl's declared API, and builds its Javadoc. Start with `ApiTest`.
 @NullMarked
 package io.pawl.checks;
 

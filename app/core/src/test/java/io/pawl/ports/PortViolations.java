@@ -7,9 +7,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * A port that names an adapter and a transport, does I/O, and has an error that no client knows.
- */
+/// A port that names an adapter and a transport, does I/O, and has an error that no client knows.
 public interface PortViolations {
   OfflineLog adapter();
 

@@ -19,10 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * What every known address reports. No single node can describe the cluster, because it may be
- * partitioned from the others, or belong to a cluster that has been replaced.
- */
+/// What every known address reports. No single node can describe the cluster, because it may be
+/// partitioned from the others, or belong to a cluster that has been replaced.
 public final class ClusterSurvey {
   private final List<NodeResponse> responses;
   private final List<SurveyedCluster> clusters;
@@ -39,21 +37,19 @@ public final class ClusterSurvey {
             .toList();
   }
 
-  /** Every URL that was asked. */
+  /// Every URL that was asked.
   public List<URI> urls() {
     return responses.stream().map(NodeResponse::url).toList();
   }
 
-  /** Every cluster that was found, in the order of the client's addresses. */
+  /// Every cluster that was found, in the order of the client's addresses.
   public List<SurveyedCluster> clusters() {
     return clusters;
   }
 
-  /**
-   * Returns the cluster of the node at the client's first address.
-   *
-   * @throws Fault why that node has not listed its members
-   */
+  /// Returns the cluster of the node at the client's first address.
+  ///
+  /// @throws Fault why that node has not listed its members
   public SurveyedCluster clusterAtFirstAddress() {
     NodeResponse first = responses.get(0);
     if (!first.listsMembers()) {
@@ -65,10 +61,8 @@ public final class ClusterSurvey {
     return clusters.get(0);
   }
 
-  /**
-   * The clusters between which an operator must choose, if there is more than one. The suspended
-   * members that a recovery without loss has left behind are not a side.
-   */
+  /// The clusters between which an operator must choose, if there is more than one. The suspended
+  /// members that a recovery without loss has left behind are not a side.
   public List<SurveyedCluster> sides() {
     return clusters.stream().filter(this::isSide).toList();
   }
@@ -77,21 +71,17 @@ public final class ClusterSurvey {
     return clusters.stream().noneMatch(cluster::isContinuedBy);
   }
 
-  /**
-   * Checks that the addresses agree about the cluster.
-   *
-   * @throws Fault {@code CLUSTER_SPLIT}
-   */
+  /// Checks that the addresses agree about the cluster.
+  ///
+  /// @throws Fault `CLUSTER_SPLIT`
   public void requireOneSide() {
     requireAtMostOne(sides());
   }
 
-  /**
-   * Returns the side that these URLs lead to. A former member's address, which another cluster may
-   * have taken over, therefore does not prevent that member's removal.
-   *
-   * @throws Fault {@code CLUSTER_SPLIT} if they lead to several
-   */
+  /// Returns the side that these URLs lead to. A former member's address, which another cluster may
+  /// have taken over, therefore does not prevent that member's removal.
+  ///
+  /// @throws Fault `CLUSTER_SPLIT` if they lead to several
   SurveyedCluster sideAt(List<URI> urls) {
     List<SurveyedCluster> addressed =
         sides().stream().filter(side -> !Collections.disjoint(side.urls(), urls)).toList();
@@ -105,7 +95,7 @@ public final class ClusterSurvey {
     }
   }
 
-  /** Says what is wrong at each address that the sides' lists of members do not account for. */
+  /// Says what is wrong at each address that the sides' lists of members do not account for.
   public List<String> problems() {
     Stream<String> failures =
         responses.stream()
@@ -135,7 +125,7 @@ public final class ClusterSurvey {
             .anyMatch(response::isFrom);
   }
 
-  /** Whether to ask again, because the nodes may be starting, or are electing a leader. */
+  /// Whether to ask again, because the nodes may be starting, or are electing a leader.
   boolean isTransient() {
     if (isInformative()) {
       return sides().size() == 1 && sides().get(0).list().isElecting();
@@ -143,7 +133,7 @@ public final class ClusterSurvey {
     return failures().stream().noneMatch(ClusterSurvey::isFinal);
   }
 
-  /** Why the survey says nothing about any cluster, if that is so. */
+  /// Why the survey says nothing about any cluster, if that is so.
   Optional<Fault> failure() {
     if (isInformative()) {
       return Optional.empty();

@@ -13,11 +13,8 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A placeholder {@link SSLContext} for plain HTTP. The JDK's HTTP client requires a context even
- * then, and the default one loads all public CAs, which would dominate the run time of a CLI
- * command.
- */
+/// A placeholder [SSLContext] for plain HTTP. The JDK's HTTP client requires a context even then,
+/// and the default one loads all public CAs, which would dominate the run time of a CLI command.
 final class DisabledSslContext extends SSLContextSpi {
   private DisabledSslContext() {}
 

@@ -10,12 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The endpoints of one cluster. Every response lists the current members, so a client keeps working
- * even after all of its original endpoints have been replaced, one at a time. Thread-safe.
- */
+/// The endpoints of one cluster. Every response lists the current members, so a client keeps
+/// working even after all of its original endpoints have been replaced, one at a time. Thread-safe.
 final class Endpoints {
-  /** The header with the cluster id and the members' URLs. */
+  /// The header with the cluster id and the members' URLs.
   static final String HEADER = "Pawl-Cluster";
 
   private static final Splitter SEPARATOR = Splitter.onPattern("[ ,]");
@@ -23,10 +21,10 @@ final class Endpoints {
   private final Connection connection;
   private List<URI> urls;
 
-  /** The member that the next request goes to. */
+  /// The member that the next request goes to.
   private URI current;
 
-  /** The last header value seen. It rarely changes, so it is parsed only when it does. */
+  /// The last header value seen. It rarely changes, so it is parsed only when it does.
   private @Nullable String lastHeader;
 
   Endpoints(Connection connection) {
@@ -35,7 +33,7 @@ final class Endpoints {
     this.current = urls.get(0);
   }
 
-  /** Returns the cluster that a response is from, if it says so. */
+  /// Returns the cluster that a response is from, if it says so.
   static Optional<ClusterId> clusterOf(HttpHeaders headers) {
     return headers
         .firstValue(HEADER)
@@ -50,14 +48,14 @@ final class Endpoints {
     return urls.size();
   }
 
-  /** Fails over to the next member, unless another thread already has. */
+  /// Fails over to the next member, unless another thread already has.
   synchronized void failOver(URI failed) {
     if (current.equals(failed)) {
       current = urls.get((urls.indexOf(failed) + 1) % urls.size());
     }
   }
 
-  /** Updates the endpoints from a response. Returns false if it came from a different cluster. */
+  /// Updates the endpoints from a response. Returns false if it came from a different cluster.
   synchronized boolean update(HttpHeaders headers) {
     String header = headers.firstValue(HEADER).orElse(lastHeader);
     if (header == null || header.equals(lastHeader)) {

@@ -22,13 +22,13 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Translates I/O failures into {@link Fault}s. */
+/// Translates I/O failures into [Fault]s.
 final class Failures {
   private static final int PROBE_TIMEOUT_MILLIS = 500;
 
   private Failures() {}
 
-  /** Classifies a request that got no response. The member may still have received it. */
+  /// Classifies a request that got no response. The member may still have received it.
   static Fault of(URI member, IOException failure, boolean isRead) {
     if (isRead && failure instanceof Responses.UnknownServerException) {
       return ClusterError.WRONG_DATABASE_KIND.fault(
@@ -65,23 +65,21 @@ final class Failures {
         failure);
   }
 
-  /** Like {@link #of}, for a node that has never responded, and so may require TLS. */
+  /// Like [#of], for a node that has never responded, and so may require TLS.
   static Fault ofFirstContact(URI member, IOException failure, boolean isRead) {
     return serverRequiresTls(member, failure)
         ? RequestError.TLS_REQUIRED.fault(failure, "%s requires TLS.", member)
         : of(member, failure, isRead);
   }
 
-  /** Restores the thread's interrupt status, and returns the fault for its abandoned request. */
+  /// Restores the thread's interrupt status, and returns the fault for its abandoned request.
   static Fault interrupted(InterruptedException cause) {
     Thread.currentThread().interrupt();
     return CoreError.OUTCOME_UNKNOWN.fault(cause, "The request was interrupted.");
   }
 
-  /**
-   * A proxy accepts a connection and then closes it if the node behind it is not listening. The JDK
-   * reports that like a rejected certificate, except for the message, which depends on timing.
-   */
+  /// A proxy accepts a connection and then closes it if the node behind it is not listening. The
+  /// JDK reports that like a rejected certificate, except for the message, which depends on timing.
   private static boolean wasClosedDuringHandshake(IOException failure) {
     return Throwables.getRootCause(failure) instanceof SSLHandshakeException handshake
         && String.valueOf(handshake.getMessage())
@@ -92,7 +90,7 @@ final class Failures {
     return Throwables.getCausalChain(failure).stream().filter(type::isInstance).findFirst();
   }
 
-  /** Returns whether retrying is futile until someone fixes the certificates or addresses. */
+  /// Returns whether retrying is futile until someone fixes the certificates or addresses.
   static boolean isPermanent(Fault failure) {
     return failure
         .sentinel()
@@ -100,10 +98,8 @@ final class Failures {
             OperatorError.TLS_FAILED, RequestError.TLS_REQUIRED, ClusterError.WRONG_DATABASE_KIND);
   }
 
-  /**
-   * Returns whether a plain HTTP request failed because the server requires TLS. Such a server just
-   * closes the connection, so this probes it with a handshake.
-   */
+  /// Returns whether a plain HTTP request failed because the server requires TLS. Such a server
+  /// just closes the connection, so this probes it with a handshake.
   private static boolean serverRequiresTls(URI server, IOException failure) {
     if (!server.getScheme().equals("http")
         || failure instanceof Responses.UnknownServerException

@@ -19,24 +19,22 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * The changes to the keys for which every member rewrites its files. Their requests can take
- * minutes. They are idempotent, so they need no idempotency key, and any member can take a retry.
- */
+/// The changes to the keys for which every member rewrites its files. Their requests can take
+/// minutes. They are idempotent, so they need no idempotency key, and any member can take a retry.
 record KeyChanges(HttpTransport transport) {
-  /** How long a rekey is retried at least, which allows for a member's restart. */
+  /// How long a rekey is retried at least, which allows for a member's restart.
   private static final Duration MIN_REKEY_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
-  /** An error may say that its request had no effect, but that request is only one step. */
+  /// An error may say that its request had no effect, but that request is only one step.
   private static final String UNFINISHED_REKEY =
       "Earlier steps of the rekey may have taken effect. Run it again to finish it.";
 
   private static final String UNFINISHED_REPLACEMENT =
       "The replacement has begun. Keep both KEKs, and run it again to finish it.";
 
-  /** The refusals that a restarting member or a full disk causes. */
+  /// The refusals that a restarting member or a full disk causes.
   private static final Set<Sentinel> REKEY_OBSTACLES =
       Set.of(
           CoreError.KEY_RING_FULL,
@@ -89,7 +87,7 @@ record KeyChanges(HttpTransport transport) {
     return transport.readWithoutFailover(type, Call.of("POST", "/v1/keys/" + target));
   }
 
-  /** The timeout starts with the first failure, because the first attempt may take much longer. */
+  /// The timeout starts with the first failure, because the first attempt may take much longer.
   private <T> T retry(Duration timeout, Set<Sentinel> obstacles, Supplier<T> request) {
     Stopwatch failing = Stopwatch.createUnstarted();
     while (true) {

@@ -4,7 +4,7 @@ package io.pawl.operator;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 
-/** The errors that the client detects itself. No node reports them. */
+/// The errors that the client detects itself. No node reports them.
 public enum OperatorError implements Sentinel {
   CLUSTER_SPLIT(
       Kind.CONFLICT,

@@ -10,11 +10,11 @@ import io.pawl.domain.fault.RequestError;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 
-/** Interprets the responses of a node. */
+/// Interprets the responses of a node.
 final class Responses {
   private Responses() {}
 
-  /** A response from a server that this client must not operate. */
+  /// A response from a server that this client must not operate.
   static final class UnknownServerException extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -25,10 +25,8 @@ final class Responses {
     }
   }
 
-  /**
-   * Returns a response only if it has the header that every node sends. A read precedes each
-   * change, so a command that is pointed at another server fails before it changes anything there.
-   */
+  /// Returns a response only if it has the header that every node sends. A read precedes each
+  /// change, so a command that is pointed at another server fails before it changes anything there.
   static HttpResponse<byte[]> requireFromNode(HttpResponse<byte[]> response)
       throws UnknownServerException {
     if (response.headers().firstValue(OperatorApi.APPLICATION_HEADER).isEmpty()) {
@@ -37,7 +35,7 @@ final class Responses {
     return response;
   }
 
-  /** Returns the body of a response with status 200, and throws the fault of any other. */
+  /// Returns the body of a response with status 200, and throws the fault of any other.
   static <T extends Record> T bodyOrThrow(Class<T> type, HttpResponse<byte[]> response) {
     if (response.statusCode() != 200) {
       throw faultOf(response);
@@ -45,7 +43,7 @@ final class Responses {
     return Json.readResponse(response.body(), type);
   }
 
-  /** Returns the fault that an error response describes, with the node's own remedy. */
+  /// Returns the fault that an error response describes, with the node's own remedy.
   static Fault faultOf(HttpResponse<byte[]> response) {
     Problem problem = Json.readResponse(response.body(), Problem.class);
     Fault fault = problem.toFault();

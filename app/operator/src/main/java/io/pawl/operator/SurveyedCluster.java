@@ -15,9 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One cluster, as all of its nodes that have responded to a survey describe it. */
+/// One cluster, as all of its nodes that have responded to a survey describe it.
 public final class SurveyedCluster {
-  /** Prefers a node that sees a quorum, and then a newer log, which has a newer configuration. */
+  /// Prefers a node that sees a quorum, and then a newer log, which has a newer configuration.
   private static final Comparator<NodeResponse> BEST_INFORMED_FIRST =
       Comparator.comparing(NodeResponse::listsMembers)
           .thenComparing(it -> it.list().leader().isPresent())
@@ -27,7 +27,7 @@ public final class SurveyedCluster {
   private final ClusterId id;
   private final List<NodeResponse> responses;
 
-  /** The members that any node has reached, by ID. */
+  /// The members that any node has reached, by ID.
   private final Map<String, MemberReport> reached = new LinkedHashMap<>();
 
   SurveyedCluster(ClusterId id, List<NodeResponse> responses) {
@@ -43,15 +43,13 @@ public final class SurveyedCluster {
     return id;
   }
 
-  /** The URLs at which this cluster has responded, starting with its best-informed node. */
+  /// The URLs at which this cluster has responded, starting with its best-informed node.
   public List<URI> urls() {
     return responses.stream().map(NodeResponse::url).toList();
   }
 
-  /**
-   * The members that the best-informed node lists. A member is down only if no node has reached it.
-   * The list is empty if every node has refused the request.
-   */
+  /// The members that the best-informed node lists. A member is down only if no node has reached
+  /// it. The list is empty if every node has refused the request.
   public MemberList list() {
     return new MemberList(
         responses.get(0).list().members().stream()
@@ -59,21 +57,19 @@ public final class SurveyedCluster {
             .toList());
   }
 
-  /** The status of every member that a node has reached, even if it is no longer listed. */
+  /// The status of every member that a node has reached, even if it is no longer listed.
   public List<MemberStatus> reachable() {
     return reached.values().stream().map(MemberReport::toStatus).toList();
   }
 
-  /**
-   * Whether any member takes part in Raft. That includes one that has refused the survey, because
-   * only a running member names its cluster in a refusal.
-   */
+  /// Whether any member takes part in Raft. That includes one that has refused the survey, because
+  /// only a running member names its cluster in a refusal.
   private boolean isRunning() {
     return responses.stream().anyMatch(it -> it.failure().isPresent())
         || reachable().stream().anyMatch(it -> !it.isSuspended());
   }
 
-  /** Whether only suspended members are left here, and another cluster continues the database. */
+  /// Whether only suspended members are left here, and another cluster continues the database.
   boolean isContinuedBy(SurveyedCluster other) {
     return !isRunning()
         && id.database().equals(other.id.database())

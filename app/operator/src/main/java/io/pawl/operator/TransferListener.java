@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.operator;
 
-/** Follows the transfer of a file. It is called on the thread that has started the transfer. */
+/// Follows the transfer of a file. It is called on the thread that has started the transfer.
 @FunctionalInterface
 public interface TransferListener {
   void transferred(long bytes, long totalBytes);

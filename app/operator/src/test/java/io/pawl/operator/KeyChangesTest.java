@@ -33,7 +33,7 @@ final class KeyChangesTest {
     }
   }
 
-  /** That release would rewrap the keys and report success, but keep them. */
+  /// That release would rewrap the keys and report success, but keep them.
   @Test
   void a_member_of_pawl_6_is_not_asked_for_its_own_replacement_of_the_kek() {
     ScriptedMember.Script pawl6 =
@@ -53,7 +53,7 @@ final class KeyChangesTest {
     }
   }
 
-  /** An earlier release takes other steps, so this one cannot say what has been erased. */
+  /// An earlier release takes other steps, so this one cannot say what has been erased.
   @Test
   void no_erasure_is_requested_from_a_cluster_of_an_earlier_release() {
     try (ScriptedMember member =

@@ -114,7 +114,7 @@ final class OperatorClientTest {
         .isFalse();
   }
 
-  /** Surveys a member that cycles through the given responses. */
+  /// Surveys a member that cycles through the given responses.
   private static MemberApi.MemberList afterElection(Duration timeout, String... surveys) {
     Iterator<String> responses = Iterators.cycle(surveys);
     try (ScriptedMember member =

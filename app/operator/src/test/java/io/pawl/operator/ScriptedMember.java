@@ -22,7 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A fake member that records each request and responds according to a script. */
+/// A fake member that records each request and responds according to a script.
 final class ScriptedMember implements AutoCloseable {
   private static final long REVISION = 17;
 
@@ -33,13 +33,13 @@ final class ScriptedMember implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
-  /** False to play a server that has the same routes, but is not a node. */
+  /// False to play a server that has the same routes, but is not a node.
   volatile boolean identifiesItself = true;
 
-  /** The response to {@code /v1/status}. */
+  /// The response to `/v1/status`.
   volatile String status = "{}";
 
-  /** Handles every request except {@code /v1/status} and {@code /v1/revision}. */
+  /// Handles every request except `/v1/status` and `/v1/revision`.
   interface Script {
     void respond(HttpExchange request) throws IOException;
   }
@@ -64,7 +64,7 @@ final class ScriptedMember implements AutoCloseable {
     }
   }
 
-  /** Loading the JDK's HTTP classes can take longer than a client waits for its first attempt. */
+  /// Loading the JDK's HTTP classes can take longer than a client waits for its first attempt.
   private void warmUp() {
     HttpRequest request = HttpRequest.newBuilder(URI.create(address + "/v1/status")).build();
     HttpClient.newHttpClient().sendAsync(request, BodyHandlers.ofByteArray()).join();
@@ -118,7 +118,7 @@ final class ScriptedMember implements AutoCloseable {
     return address;
   }
 
-  /** Returns the method, target and body of each request received. */
+  /// Returns the method, target and body of each request received.
   List<String> requests() {
     return requests;
   }

@@ -24,25 +24,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/**
- * What the members agree on before they start: the cluster's id, its key, and who they are. None of
- * that ever changes. All members run on one machine, and have their files in one directory:
- *
- * <pre>
- * cluster                  id 16 | key 32 | for each member: port u16 | CRC-32C u32
- * member-1/log             its Raft log, its vote and its snapshots
- * member-1/store-rocksdb   its rows, in a directory named after its engine
- * </pre>
- *
- * <p>The registry protects writers whose disks are restored or cloned, but not itself. Never
- * restore or clone the members' directories, because the copy would grant the same epochs again.
- */
+/// What the members agree on before they start: the cluster's id, its key, and who they are. None
+/// of that ever changes. All members run on one machine, and have their files in one directory:
+///
+/// ```
+/// cluster                  id 16 | key 32 | for each member: port u16 | CRC-32C u32
+/// member-1/log             its Raft log, its vote and its snapshots
+/// member-1/store-rocksdb   its rows, in a directory named after its engine
+/// ```
+///
+/// The registry protects writers whose disks are restored or cloned, but not itself. Never restore
+/// or clone the members' directories, because the copy would grant the same epochs again.
 public record Cluster(Path home, ClusterId id, ClusterKey key, List<Member> members) {
   private static final int SIZE = 3;
   private static final Range<Integer> PORTS = Range.closed(1, 0xFFFF);
   private static final String FILE = "cluster";
 
-  /** Creates a cluster with a new key, in a new directory. Each member needs a loopback port. */
+  /// Creates a cluster with a new key, in a new directory. Each member needs a loopback port.
   @CanIgnoreReturnValue
   public static Cluster create(Path home, List<Integer> ports) throws IOException {
     if (ports.size() != SIZE || Set.copyOf(ports).size() != SIZE || !PORTS.containsAll(ports)) {
@@ -63,7 +61,7 @@ public record Cluster(Path home, ClusterId id, ClusterKey key, List<Member> memb
     return cluster;
   }
 
-  /** Opens an existing cluster. It never creates one, because the path may just be wrong. */
+  /// Opens an existing cluster. It never creates one, because the path may just be wrong.
   public static Cluster open(Path home) throws IOException {
     if (!Files.exists(home.resolve(FILE))) {
       throw INPUT_MALFORMED.fault("No cluster has been created in %s.", home);

@@ -14,12 +14,10 @@ import io.pawl.ports.log.LogMac;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * The cluster's only key. Writers encrypt under it, and members authenticate their log and their
- * snapshots with HMAC-SHA-256, under a subkey that {@link MacEnvelope} derives from it.
- */
+/// The cluster's only key. Writers encrypt under it, and members authenticate their log and their
+/// snapshots with HMAC-SHA-256, under a subkey that [MacEnvelope] derives from it.
 public final class ClusterKey implements LogMac {
-  /** The registry's rows are indexed by key id and slot. This application has just this key. */
+  /// The registry's rows are indexed by key id and slot. This application has just this key.
   public static final DekId ID = new DekId(1);
 
   private final SecretKey aes;
@@ -33,7 +31,7 @@ public final class ClusterKey implements LogMac {
     }
   }
 
-  /** The key for a {@link Writer}, which must register with this cluster and no other. */
+  /// The key for a [Writer], which must register with this cluster and no other.
   public SecretKey aes() {
     return aes;
   }

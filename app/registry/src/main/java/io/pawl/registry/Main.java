@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/** Creates a cluster, or runs its three members and one writer in this process. */
+/// Creates a cluster, or runs its three members and one writer in this process.
 final class Main {
   private static final String USAGE =
       """

@@ -28,22 +28,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Lets {@link WriterRegistry} decide each registration that the log has committed, and stores the
- * outcome. Every member has an applier, and all of them receive the same entries in the same order.
- * They therefore store the same rows, whatever their engines.
- *
- * <pre>
- * "!applied"                  the cluster's id, and the position of the last applied entry
- * "!encryption|writers|..."   one row for each slot, as {@link StoredRowCodec} encodes it
- * </pre>
- *
- * <p>An entry's rows and its position go into one atomic commit, which is not synced. A crash may
- * lose the latest commits, but the position that survives tells the log what to deliver again.
- *
- * <p>Nothing here catches an exception. If the store fails, the log halts this member, because a
- * member that skipped a registration could later grant the same epoch again.
- */
+/// Lets [WriterRegistry] decide each registration that the log has committed, and stores the
+/// outcome. Every member has an applier, and all of them receive the same entries in the same
+/// order. They therefore store the same rows, whatever their engines.
+///
+/// ```
+/// "!applied"                  the cluster's id, and the position of the last applied entry
+/// "!encryption|writers|..."   one row for each slot, as StoredRowCodec encodes it
+/// ```
+///
+/// An entry's rows and its position go into one atomic commit, which is not synced. A crash may
+/// lose the latest commits, but the position that survives tells the log what to deliver again.
+///
+/// Nothing here catches an exception. If the store fails, the log halts this member, because a
+/// member that skipped a registration could later grant the same epoch again.
 final class RegistryApplier implements Applier {
   static final Bytes APPLIED = Bytes.utf8("!applied");
 
@@ -75,12 +73,10 @@ final class RegistryApplier implements Applier {
     return List.copyOf(results);
   }
 
-  /**
-   * Decides one registration.
-   *
-   * @param decided the rows that this entry has decided so far. Concurrent registrations can share
-   *     an entry, and each must see those before it
-   */
+  /// Decides one registration.
+  ///
+  /// @param decided the rows that this entry has decided so far. Concurrent registrations can share
+  ///   an entry, and each must see those before it
   private Result register(Registration request, long index, Map<WriterKey, WriterRow> decided) {
     if (!request.dek().equals(ClusterKey.ID)) {
       // One encryption key has at most 65,536 slots, so a snapshot always fits into one commit.
@@ -104,7 +100,7 @@ final class RegistryApplier implements Applier {
     store.commit(changes);
   }
 
-  /** Reads a slot's row from this member's store. */
+  /// Reads a slot's row from this member's store.
   Optional<WriterRow> find(WriterKey key) {
     Bytes encoded = StoredRowCodec.encodeKey(key);
     return store.get(encoded).map(row -> StoredRowCodec.decode(encoded, row).orElseThrow().row());
@@ -115,7 +111,7 @@ final class RegistryApplier implements Applier {
     return store.get(APPLIED).map(row -> decodeApplied(cluster, row)).orElse(AppliedEntry.NONE);
   }
 
-  /** Refuses the position of another cluster, whose rows would lack this one's registrations. */
+  /// Refuses the position of another cluster, whose rows would lack this one's registrations.
   static AppliedEntry decodeApplied(ClusterId cluster, Bytes row) {
     return Rows.parse(
         row,

@@ -48,18 +48,16 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One running member of the registry. It connects the log to an applier, and the applier to a
- * store, and it lets writers register. Thread-safe.
- *
- * <pre>
- *           propose            apply                    commit
- * register ---------> Ratis ---------> RegistryApplier --------> RocksDB or MVStore
- * </pre>
- *
- * <p>The log and its snapshots are the source of truth, and the store is only their outcome. A
- * member can therefore start on any engine, and the log fills in whatever that store lacks.
- */
+/// One running member of the registry. It connects the log to an applier, and the applier to a
+/// store, and it lets writers register. Thread-safe.
+///
+/// ```
+///           propose            apply                    commit
+/// register ---------> Ratis ---------> RegistryApplier --------> RocksDB or MVStore
+/// ```
+///
+/// The log and its snapshots are the source of truth, and the store is only their outcome. A member
+/// can therefore start on any engine, and the log fills in whatever that store lacks.
 public final class RegistryMember implements Writer.Registry, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RegistryMember.class);
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -69,7 +67,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
   private final RegistryApplier applier;
   private final ResourceStack resources;
 
-  /** Completes with the reason if the log cannot continue. */
+  /// Completes with the reason if the log cannot continue.
   private final CompletableFuture<Fault> halted;
 
   private volatile boolean isClosed;
@@ -85,7 +83,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
     this.halted = halted;
   }
 
-  /** Starts a member from its files. It can serve once a majority of the members is running. */
+  /// Starts a member from its files. It can serve once a majority of the members is running.
   public static RegistryMember start(Cluster cluster, Member self, Engine engine)
       throws IOException {
     ResourceStack resources = new ResourceStack();
@@ -124,7 +122,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
     }
   }
 
-  /** Opens a member's store. If the engine does not trust its files, starts with an empty store. */
+  /// Opens a member's store. If the engine does not trust its files, starts with an empty store.
   private static WriterRegistryStore openStore(Engine engine, Path member) throws IOException {
     Path directory = member.resolve("store-" + engine.name());
     DurableFile.createDirectories(directory);
@@ -141,12 +139,10 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
     }
   }
 
-  /**
-   * Appends a registration to the log, and waits until the registry has decided it.
-   *
-   * <p>If the response is lost, nobody here knows whether the registration was committed, so it is
-   * proposed again. That is safe, because the registry recognizes a retry by its incarnation.
-   */
+  /// Appends a registration to the log, and waits until the registry has decided it.
+  ///
+  /// If the response is lost, nobody here knows whether the registration was committed, so it is
+  /// proposed again. That is safe, because the registry recognizes a retry by its incarnation.
   @Override
   public RegistrationOutcome register(Registration registration) {
     // The log wants an id that is the same in every retry, which is what an incarnation is.
@@ -166,18 +162,18 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
     };
   }
 
-  /** Reads a slot's row from this member's store, once that has every committed registration. */
+  /// Reads a slot's row from this member's store, once that has every committed registration.
   public Optional<WriterRow> find(WriterKey key) {
     retry(log::readBarrier, isCurrent -> isCurrent);
     return applier.find(key);
   }
 
-  /** Replaces the log with a snapshot. The log also does so by itself when it has grown large. */
+  /// Replaces the log with a snapshot. The log also does so by itself when it has grown large.
   void compact() {
     log.compact();
   }
 
-  /** Repeats a request to the log until it succeeds, for example through an election. */
+  /// Repeats a request to the log until it succeeds, for example through an election.
   @CanIgnoreReturnValue
   private <T> T retry(Supplier<CompletableFuture<T>> request, Predicate<T> hasSucceeded) {
     Stopwatch waiting = Stopwatch.createStarted();
@@ -198,7 +194,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
         "Check that two of the three members are running, and try again.");
   }
 
-  /** The log cannot continue, for example because the applier has thrown. */
+  /// The log cannot continue, for example because the applier has thrown.
   private void halt(Member self, Fault reason) {
     LOG.error("{} has halted. {}", self.id(), reason.getMessage());
     try {
@@ -208,7 +204,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
     }
   }
 
-  /** The usual remedies assume the library, whose members can be repaired, replaced and moved. */
+  /// The usual remedies assume the library, whose members can be repaired, replaced and moved.
   private static Fault withOwnRemedy(Fault fault, Member self) {
     String remedy =
         switch (fault.sentinel()) {
@@ -223,7 +219,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
     return Faults.withRemedy(fault, remedy);
   }
 
-  /** Stops the log, and then closes the store. */
+  /// Stops the log, and then closes the store.
   @Override
   public synchronized void close() {
     isClosed = true;

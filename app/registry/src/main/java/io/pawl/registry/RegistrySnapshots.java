@@ -29,19 +29,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
-/**
- * Copies all rows of a store to a file, and back. Such a snapshot lets the log delete its old
- * entries, and brings up to date a member that has missed them.
- *
- * <p>The file holds the keys and the rows, each with a length prefix, under one MAC. It is the same
- * for every engine, which is why a member can switch engines. The rows are no secret, and a full
- * registry takes about 4 MB, so the file is neither encrypted nor streamed.
- */
+/// Copies all rows of a store to a file, and back. Such a snapshot lets the log delete its old
+/// entries, and brings up to date a member that has missed them.
+///
+/// The file holds the keys and the rows, each with a length prefix, under one MAC. It is the same
+/// for every engine, which is why a member can switch engines. The rows are no secret, and a full
+/// registry takes about 4 MB, so the file is neither encrypted nor streamed.
 final class RegistrySnapshots implements Snapshots {
-  /** No log entry has this context, so an entry's MAC is never valid for a snapshot. */
+  /// No log entry has this context, so an entry's MAC is never valid for a snapshot.
   private static final byte[] CONTEXT = Bytes.utf8("pawl.registry.snapshot").toArray();
 
-  /** No more is read of a file. A longer one is not a snapshot, and fails its authentication. */
+  /// No more is read of a file. A longer one is not a snapshot, and fails its authentication.
   private static final int MAX_FILE_BYTES = 8 << 20;
 
   private final ClusterId cluster;
@@ -76,7 +74,7 @@ final class RegistrySnapshots implements Snapshots {
     return lastApplied(rows).position();
   }
 
-  /** The registry never deletes a row, so a snapshot overwrites all rows of an earlier state. */
+  /// The registry never deletes a row, so a snapshot overwrites all rows of an earlier state.
   @Override
   public void readSnapshot(Path file) {
     store.commit(Maps.transformValues(authenticRows(file), Optional::of));

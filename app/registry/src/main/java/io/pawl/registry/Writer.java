@@ -30,22 +30,21 @@ import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
-/**
- * A process that encrypts with AES-GCM, under a key that it shares with other writers. AES-GCM is
- * broken if a nonce is used twice with one key, so each part of the nonce rules out one repetition:
- *
- * <pre>
- * slot      a hash of the writer's name    has one owner, whom the registry records
- * epoch     granted by the registry        differs between the starts of one writer
- * counter   kept in memory                 differs between the messages of one start
- * </pre>
- *
- * <p>A writer keeps its last epoch in a file, but cannot trust that file, which may have been
- * restored from a backup or cloned with its machine. So it only proposes an epoch, and encrypts
- * nothing until the registry has granted one.
- *
- * <p>The domain calls a writer a <em>node</em>, because in the library every node is one.
- */
+/// A process that encrypts with AES-GCM, under a key that it shares with other writers. AES-GCM is
+/// broken if a nonce is used twice with one key, so each part of the nonce rules out one
+/// repetition:
+///
+/// ```
+/// slot      a hash of the writer's name    has one owner, whom the registry records
+/// epoch     granted by the registry        differs between the starts of one writer
+/// counter   kept in memory                 differs between the messages of one start
+/// ```
+///
+/// A writer keeps its last epoch in a file, but cannot trust that file, which may have been
+/// restored from a backup or cloned with its machine. So it only proposes an epoch, and encrypts
+/// nothing until the registry has granted one.
+///
+/// The domain calls a writer a *node*, because in the library every node is one.
 public final class Writer {
   private static final int TAG_BITS = 128;
 
@@ -53,12 +52,12 @@ public final class Writer {
   private final Registration granted;
   private long counter;
 
-  /** Grants each epoch of a slot to at most one process. {@link RegistryMember} implements it. */
+  /// Grants each epoch of a slot to at most one process. [RegistryMember] implements it.
   public interface Registry {
     RegistrationOutcome register(Registration registration);
   }
 
-  /** An encrypted message. The ciphertext ends with AES-GCM's tag. */
+  /// An encrypted message. The ciphertext ends with AES-GCM's tag.
   public record Message(Nonce nonce, Bytes ciphertext) {}
 
   private Writer(SecretKey key, Registration granted) {
@@ -66,13 +65,11 @@ public final class Writer {
     this.granted = granted;
   }
 
-  /**
-   * Starts a writer, once the registry has granted it an epoch.
-   *
-   * @param epochFile holds the writer's last epoch. A new writer has no such file yet
-   * @throws io.pawl.domain.fault.Fault if another writer has this one's slot, no epoch is left, or
-   *     the registry is unavailable
-   */
+  /// Starts a writer, once the registry has granted it an epoch.
+  ///
+  /// @param epochFile holds the writer's last epoch. A new writer has no such file yet
+  /// @throws io.pawl.domain.fault.Fault if another writer has this one's slot, no epoch is left, or
+  ///   the registry is unavailable
   public static Writer start(NodeName name, Path epochFile, SecretKey key, Registry registry)
       throws IOException {
     LocalEpoch last = readEpoch(epochFile);
@@ -97,7 +94,7 @@ public final class Writer {
     }
   }
 
-  /** Encrypts a message with the next nonce of this writer's epoch. */
+  /// Encrypts a message with the next nonce of this writer's epoch.
   public synchronized Message encrypt(Bytes plaintext) {
     Nonce nonce = new Nonce(granted.node().slot(), granted.epoch(), ++counter);
     try {
@@ -116,7 +113,7 @@ public final class Writer {
     return new LocalEpoch(last.value() + 1);
   }
 
-  /** A missing or garbled file counts as epoch 0. If that is too low, the registry says so. */
+  /// A missing or garbled file counts as epoch 0. If that is too low, the registry says so.
   private static LocalEpoch readEpoch(Path file) throws IOException {
     try {
       return new LocalEpoch(Integer.parseInt(Files.readString(file, ISO_8859_1).strip()));

@@ -21,15 +21,15 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/** Values that the tests share. */
+/// Values that the tests share.
 final class Fixtures {
   static final ClusterId CLUSTER = new ClusterId(1, 2);
   static final ClusterKey KEY = new ClusterKey(CLUSTER, new byte[32]);
 
-  /** The hash of this name has the same low 16 bits as that of "alpha". */
+  /// The hash of this name has the same low 16 bits as that of "alpha".
   static final String IN_THE_SLOT_OF_ALPHA = "beta-40308";
 
-  /** Lies above the ports of the other modules' tests, and below those that the system assigns. */
+  /// Lies above the ports of the other modules' tests, and below those that the system assigns.
   private static final AtomicInteger NEXT_PORT =
       new AtomicInteger(ThreadLocalRandom.current().nextInt(32_000, 32_700));
 

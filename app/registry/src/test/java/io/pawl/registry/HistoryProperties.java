@@ -41,33 +41,31 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 
-/**
- * Runs random histories through real writers, real appliers and both real engines. Every outcome
- * must be the one that a simple model predicts, and no nonce may occur twice.
- *
- * <p>The appliers cannot tell who calls their port, so this test delivers the entries itself. That
- * is much faster than an election, and lets jqwik repeat a history exactly while it shrinks it.
- * {@link RegistryMemberTest} covers Ratis.
- */
+/// Runs random histories through real writers, real appliers and both real engines. Every outcome
+/// must be the one that a simple model predicts, and no nonce may occur twice.
+///
+/// The appliers cannot tell who calls their port, so this test delivers the entries itself. That is
+/// much faster than an election, and lets jqwik repeat a history exactly while it shrinks it.
+/// [RegistryMemberTest] covers Ratis.
 final class HistoryProperties {
 
-  /** jqwik shrinks an event toward the first one. */
+  /// jqwik shrinks an event toward the first one.
   enum Event {
-    /** The writer starts or restarts, and encrypts. */
+    /// The writer starts or restarts, and encrypts.
     START,
-    /** The writer starts, but each registration is committed twice, as after a lost response. */
+    /// The writer starts, but each registration is committed twice, as after a lost response.
     RETRY,
-    /** The writer's disk is copied, and both the original and the copy start. */
+    /// The writer's disk is copied, and both the original and the copy start.
     CLONE,
-    /** The writer's disk returns to its last backup, or to being empty, and the writer starts. */
+    /// The writer's disk returns to its last backup, or to being empty, and the writer starts.
     RESTORE,
-    /** The writer's disk is copied, for a later restore. */
+    /// The writer's disk is copied, for a later restore.
     BACK_UP,
-    /** The members reopen their stores, and receive the whole log again. */
+    /// The members reopen their stores, and receive the whole log again.
     RESTART_MEMBERS,
-    /** The members lose their stores in a crash, and the log rebuilds them. */
+    /// The members lose their stores in a crash, and the log rebuilds them.
     CRASH_MEMBERS,
-    /** Each member moves to the other engine, by way of a snapshot. */
+    /// Each member moves to the other engine, by way of a snapshot.
     SWAP_ENGINES
   }
 
@@ -99,7 +97,7 @@ final class HistoryProperties {
         .ofMaxSize(25);
   }
 
-  /** What the registry should do, with neither a store nor the domain's dispatch. */
+  /// What the registry should do, with neither a store nor the domain's dispatch.
   private static final class Model {
     private final Map<NodeSlot, Registration> latestGrants = new HashMap<>();
 
@@ -119,7 +117,7 @@ final class HistoryProperties {
     }
   }
 
-  /** The writers' disks, a log, and one member on each engine. */
+  /// The writers' disks, a log, and one member on each engine.
   private static final class World implements AutoCloseable {
     private final Path home = Files.createTempDirectory("pawl-registry");
     private final List<Replica> members =
@@ -179,7 +177,7 @@ final class HistoryProperties {
       return register(request);
     }
 
-    /** Commits an entry, and checks what each member makes of it. */
+    /// Commits an entry, and checks what each member makes of it.
     private RegistrationOutcome register(Registration request) {
       Applier.Entry entry = Fixtures.entry(log.size() + 1, new Register(request));
       log.add(entry);
@@ -218,7 +216,7 @@ final class HistoryProperties {
     }
   }
 
-  /** A member without its Raft log: a store, and the two classes that write to it. */
+  /// A member without its Raft log: a store, and the two classes that write to it.
   private static final class Replica {
     private Engine engine;
     private Path directory;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The entries and snapshots that {@link HistoryProperties} does not generate. */
+/// The entries and snapshots that [HistoryProperties] does not generate.
 final class RegistryApplierTest {
 
   private final Path snapshot;

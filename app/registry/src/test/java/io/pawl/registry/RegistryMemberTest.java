@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Examples on real Ratis, over loopback, with both real engines. */
+/// Examples on real Ratis, over loopback, with both real engines.
 @Execution(ExecutionMode.CONCURRENT)
 final class RegistryMemberTest {
   private static final Engine ROCKSDB = new RocksEngine();
@@ -101,7 +101,7 @@ final class RegistryMemberTest {
             member -> assertThat(member.find(ALPHA.rowKey())).contains(WriterRow.first(ALPHA)));
   }
 
-  /** Ends its process as {@code kill -9} would, once both members have applied a registration. */
+  /// Ends its process as `kill -9` would, once both members have applied a registration.
   static final class RegisterAndCrash {
     private RegisterAndCrash() {}
 
@@ -241,7 +241,7 @@ final class RegistryMemberTest {
     return cluster.directoryOf(cluster.members().get(member - 1)).resolve(name);
   }
 
-  /** Returns the files of the members' logs that hold a registration. */
+  /// Returns the files of the members' logs that hold a registration.
   private List<Path> segmentsWith(Registration registration) throws IOException {
     String encoded =
         new String(registration.writeTo(new ByteWriter()).toBytes().toArray(), ISO_8859_1);

@@ -20,7 +20,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a writer does with its file and its nonces, against the domain's dispatch. */
+/// What a writer does with its file and its nonces, against the domain's dispatch.
 final class WriterTest {
 
   private final Path epochFile;

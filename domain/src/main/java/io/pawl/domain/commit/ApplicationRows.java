@@ -11,34 +11,30 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.regex.Pattern;
 
-/**
- * The rows of all of an application's tables. To the state machine, a table is only a prefix of
- * keys, so it treats every row alike, whether or not the running release knows its table.
- *
- * <pre>
- * "!rows"                       u64, the number of these rows
- * "!table:" table "|" key       revision u64 | value
- * </pre>
- *
- * <p>The revision is that of the commit which wrote the row. A row is plaintext to the state
- * machine. Whatever stores or transmits it, such as the store or a snapshot, encrypts it.
- */
+/// The rows of all of an application's tables. To the state machine, a table is only a prefix of
+/// keys, so it treats every row alike, whether or not the running release knows its table.
+///
+/// ```
+/// "!rows"                       u64, the number of these rows
+/// "!table:" table "|" key       revision u64 | value
+/// ```
+///
+/// The revision is that of the commit which wrote the row. A row is plaintext to the state machine.
+/// Whatever stores or transmits it, such as the store or a snapshot, encrypts it.
 public final class ApplicationRows {
   public static final Bytes PREFIX = Bytes.utf8("!table:");
   public static final Bytes COUNT = Bytes.utf8("!rows");
 
-  /** The keys of all tables. In ASCII, the semicolon follows the colon. */
+  /// The keys of all tables. In ASCII, the semicolon follows the colon.
   public static final Range<Bytes> ALL = Range.closedOpen(PREFIX, Bytes.utf8("!table;"));
 
   private static final Pattern TABLE_NAME = Pattern.compile("[a-z0-9-]{1,32}");
 
   private ApplicationRows() {}
 
-  /**
-   * Returns the prefix of a table's keys.
-   *
-   * @throws IllegalArgumentException if the name is invalid
-   */
+  /// Returns the prefix of a table's keys.
+  ///
+  /// @throws IllegalArgumentException if the name is invalid
   public static Bytes prefixOf(String table) {
     checkArgument(
         TABLE_NAME.matcher(table).matches(),
@@ -47,7 +43,7 @@ public final class ApplicationRows {
     return PREFIX.concat(Bytes.utf8(table + "|"));
   }
 
-  /** Returns the keys of a table. In ASCII, the closing brace follows the vertical bar. */
+  /// Returns the keys of a table. In ASCII, the closing brace follows the vertical bar.
   public static Range<Bytes> rangeOf(String table) {
     return Range.closedOpen(prefixOf(table), PREFIX.concat(Bytes.utf8(table + "}")));
   }
@@ -56,7 +52,7 @@ public final class ApplicationRows {
     return key.startsWith(PREFIX);
   }
 
-  /** Returns the stored form of a value that a revision has written. */
+  /// Returns the stored form of a value that a revision has written.
   public static Bytes encode(long revision, Bytes value) {
     return new ByteWriter(Long.BYTES + value.length()).u64(revision).bytes(value).toBytes();
   }
@@ -74,14 +70,12 @@ public final class ApplicationRows {
         });
   }
 
-  /** The number of rows in all tables. */
+  /// The number of rows in all tables.
   public static long count(State state) {
     return state.counter(COUNT);
   }
 
-  /**
-   * Describes a row for tools. The result may be logged, so it has neither the key nor the value.
-   */
+  /// Describes a row for tools. The result may be logged, so it has neither the key nor the value.
   public static String describe(Bytes key, Bytes row) {
     return "%s bytes in table %s, from revision %s"
         .formatted(valueOf(row).length(), tableOf(key), revisionOf(row));

@@ -10,27 +10,25 @@ import io.pawl.domain.registry.NodeId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
-/**
- * A transaction's request for a turn, which it makes once it keeps losing to others.
- *
- * <p>A claim changes no row, and the {@link Commit} rule ignores it. It goes through the log only
- * so that all members see the claims in the same order. Each member then holds back those of its
- * own transactions that would conflict with an earlier claim. A claim that is lost or ignored
- * therefore affects only fairness.
- *
- * <pre>
- * 25 claim      version u8 = 2 | id u64 | node u64 | turn_millis u32 | reads | writes
- * </pre>
- *
- * @param id a random number, which the transaction's commit repeats to end the turn
- * @param node the {@link NodeId#bits id} of the node on which the transaction runs
- * @param turnMillis how long others wait for that commit, once the turn has begun
- * @param reads what the transaction's last run has read
- * @param writes what that run has written
- */
+/// A transaction's request for a turn, which it makes once it keeps losing to others.
+///
+/// A claim changes no row, and the [Commit] rule ignores it. It goes through the log only so that
+/// all members see the claims in the same order. Each member then holds back those of its own
+/// transactions that would conflict with an earlier claim. A claim that is lost or ignored
+/// therefore affects only fairness.
+///
+/// ```
+/// 25 claim      version u8 = 2 | id u64 | node u64 | turn_millis u32 | reads | writes
+/// ```
+///
+/// @param id a random number, which the transaction's commit repeats to end the turn
+/// @param node the [id][NodeId#bits] of the node on which the transaction runs
+/// @param turnMillis how long others wait for that commit, once the turn has begun
+/// @param reads what the transaction's last run has read
+/// @param writes what that run has written
 public record Claim(long id, long node, long turnMillis, Footprint reads, Footprint writes)
     implements Confidential {
-  /** Whether this transaction writes something that another reads, or the other way around. */
+  /// Whether this transaction writes something that another reads, or the other way around.
   public boolean conflictsWith(Footprint otherReads, Footprint otherWrites) {
     return writes.intersects(otherReads) || reads.intersects(otherWrites);
   }
@@ -57,7 +55,7 @@ public record Claim(long id, long node, long turnMillis, Footprint reads, Footpr
         Footprint.read(in));
   }
 
-  /** The transaction may be removing rows to end a shortage. */
+  /// The transaction may be removing rows to end a shortage.
   @Override
   public Priority priority() {
     return Priority.REMOVAL;

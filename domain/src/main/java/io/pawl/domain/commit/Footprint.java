@@ -14,45 +14,41 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The keys that a function has read or written. A footprint that is kept or sent must first be cut
- * down to {@link #MAX_BYTES}, by {@linkplain #widened adding} keys or by {@linkplain #narrowed
- * dropping} some.
- *
- * <pre>
- * footprint     range_count u32 | ranges, each: from_len u32 | from | to_len u32 | to
- * </pre>
- *
- * @param ranges ascending and disjoint. Each includes its lower bound, and excludes its upper bound
- */
+/// The keys that a function has read or written. A footprint that is kept or sent must first be cut
+/// down to [#MAX_BYTES], by [adding][#widened] keys or by [dropping][#narrowed] some.
+///
+/// ```
+/// footprint     range_count u32 | ranges, each: from_len u32 | from | to_len u32 | to
+/// ```
+///
+/// @param ranges ascending and disjoint. Each includes its lower bound, and excludes its upper
+///   bound
 public record Footprint(List<Range<Bytes>> ranges) {
-  /** Enough for about 20 separate lookups or scans with short keys. */
+  /// Enough for about 20 separate lookups or scans with short keys.
   public static final int MAX_BYTES = 4096;
 
-  /** What each range counts toward {@link #MAX_BYTES}, in addition to its bounds. */
+  /// What each range counts toward [#MAX_BYTES], in addition to its bounds.
   private static final int OVERHEAD_BYTES = 128;
 
   public Footprint {
     ranges = List.copyOf(ranges);
   }
 
-  /** Returns exactly the keys in these ranges, which may overlap and come in any order. */
+  /// Returns exactly the keys in these ranges, which may overlap and come in any order.
   public static Footprint of(Stream<Range<Bytes>> ranges) {
     RangeSet<Bytes> keys = TreeRangeSet.create();
     ranges.forEach(keys::add);
     return new Footprint(List.copyOf(keys.asRanges()));
   }
 
-  /** Returns the range that contains only this key. */
+  /// Returns the range that contains only this key.
   public static Range<Bytes> rangeOf(Bytes key) {
     return Range.closedOpen(key, Rows.successor(key));
   }
 
-  /**
-   * Returns a footprint that fits, and includes all of these keys. If necessary, it covers each
-   * table from its first key to its last. If there are too many tables, it covers those between
-   * too.
-   */
+  /// Returns a footprint that fits, and includes all of these keys. If necessary, it covers each
+  /// table from its first key to its last. If there are too many tables, it covers those between
+  /// too.
   public Footprint widened() {
     if (fits()) {
       return this;
@@ -64,7 +60,7 @@ public record Footprint(List<Range<Bytes>> ranges) {
     return tables.fits() ? tables : of(ranges.stream().reduce(Range::span).stream());
   }
 
-  /** Returns this footprint if it fits, and otherwise its first range that overlaps the other. */
+  /// Returns this footprint if it fits, and otherwise its first range that overlaps the other.
   public Footprint narrowed(Footprint other) {
     return fits() ? this : of(firstOverlapWith(other).stream());
   }
@@ -81,15 +77,14 @@ public record Footprint(List<Range<Bytes>> ranges) {
     return firstOverlapWith(other).isPresent();
   }
 
-  /** Returns the first range of the keys that are in both footprints. */
+  /// Returns the first range of the keys that are in both footprints.
   public Optional<Range<Bytes>> firstCommonRange(Footprint other) {
     return firstOverlapWith(other)
         .flatMap(own -> other.firstOverlapWith(this).map(own::intersection));
   }
 
-  /**
-   * Returns the first of these ranges that overlaps one of the other's, in a single pass over both.
-   */
+  /// Returns the first of these ranges that overlaps one of the other's, in a single pass over
+  /// both.
   private Optional<Range<Bytes>> firstOverlapWith(Footprint other) {
     int own = 0;
     int theirs = 0;

@@ -13,30 +13,26 @@ import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/**
- * Something that a transaction has observed, and that must still be true when it commits.
- *
- * <p>A row's <em>version</em> is the revision that wrote it. Every commit has a revision of its
- * own, so a row gets a new version even if it is given the same value, or is removed and created
- * again. Only the {@link ApplicationRows} have versions, so a read cannot reach any other row.
- *
- * <pre>
- * read          row 1     key_len u32 | key | exists u8 | [version u64]
- *               range 2   from_len u32 | from | to_len u32 | to | size u32 | digest 32
- * digest        SHA-256 of the rows in order, each: key_len u32 | key | version u64
- * </pre>
- */
+/// Something that a transaction has observed, and that must still be true when it commits.
+///
+/// A row's *version* is the revision that wrote it. Every commit has a revision of its own, so a
+/// row gets a new version even if it is given the same value, or is removed and created again. Only
+/// the [ApplicationRows] have versions, so a read cannot reach any other row.
+///
+/// ```
+/// read          row 1     key_len u32 | key | exists u8 | [version u64]
+///               range 2   from_len u32 | from | to_len u32 | to | size u32 | digest 32
+/// digest        SHA-256 of the rows in order, each: key_len u32 | key | version u64
+/// ```
 public sealed interface Read {
-  /** Whether repeating this read on {@code rows} would give the same result. */
+  /// Whether repeating this read on `rows` would give the same result.
   boolean holdsIn(OrderedBytes rows);
 
   void writeTo(ByteWriter out);
 
-  /**
-   * The lookup of one row.
-   *
-   * @param version empty if the row did not exist
-   */
+  /// The lookup of one row.
+  ///
+  /// @param version empty if the row did not exist
   record Row(Bytes key, Optional<Long> version) implements Read {
     public Row {
       checkArgument(ApplicationRows.includes(key), "Only an application's rows can be read.");
@@ -57,14 +53,12 @@ public sealed interface Read {
     }
   }
 
-  /**
-   * A scan of the keys from {@code from} up to, but excluding, {@code to}. Its digest changes if a
-   * row in that range is replaced, removed or added.
-   *
-   * @param size the total length of the keys and rows that the scan returned. The check stops as
-   *     soon as it has read more bytes than this, so its cost does not depend on how many rows have
-   *     been added since
-   */
+  /// A scan of the keys from `from` up to, but excluding, `to`. Its digest changes if a row in that
+  /// range is replaced, removed or added.
+  ///
+  /// @param size the total length of the keys and rows that the scan returned. The check stops as
+  ///   soon as it has read more bytes than this, so its cost does not depend on how many rows have
+  ///   been added since
   record Range(Bytes from, Bytes to, long size, Bytes digest) implements Read {
     private static final int DIGEST_LENGTH = 32;
 
@@ -74,14 +68,14 @@ public sealed interface Read {
           "Only an application's rows can be scanned.");
     }
 
-    /** What the check of a range needs to know about one of its rows. */
+    /// What the check of a range needs to know about one of its rows.
     public record Stamp(long version, int length) {
       public static Stamp of(Bytes row) {
         return new Stamp(ApplicationRows.revisionOf(row), row.length());
       }
     }
 
-    /** Describes a range, given all of its rows. */
+    /// Describes a range, given all of its rows.
     public static Range of(Bytes from, Bytes to, SortedMap<Bytes, Stamp> rows) {
       Summary summary = new Summary();
       rows.forEach(summary::add);

@@ -17,43 +17,37 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 
-/**
- * A {@link Commit} or a {@link Claim}, encrypted by the member that proposes it. This ciphertext is
- * what the network carries and the log stores, and its nonce is the one that the writer registry
- * protects.
- *
- * <pre>
- *  the proposer      seals the command under the active raft key, with a nonce of its own epoch
- *  the leader        opens it to check it, and appends the ciphertext in an entry with a MAC
- *  every member      verifies that MAC, opens the command, and applies it
- * </pre>
- *
- * <p>The replica's {@code PendingRun} takes the first step, and its {@code RaftCipher} the other
- * two.
- *
- * <p>The associated data is the request id. Someone without the key can therefore neither forge a
- * command, nor make one take effect twice by proposing it again under another id.
- *
- * <pre>
- * 27 sealed     version u8 = 2 | envelope
- * </pre>
- */
+/// A [Commit] or a [Claim], encrypted by the member that proposes it. This ciphertext is what the
+/// network carries and the log stores, and its nonce is the one that the writer registry protects.
+///
+/// ```
+///  the proposer      seals the command under the active raft key, with a nonce of its own epoch
+///  the leader        opens it to check it, and appends the ciphertext in an entry with a MAC
+///  every member      verifies that MAC, opens the command, and applies it
+/// ```
+///
+/// The replica's `PendingRun` takes the first step, and its `RaftCipher` the other two.
+///
+/// The associated data is the request id. Someone without the key can therefore neither forge a
+/// command, nor make one take effect twice by proposing it again under another id.
+///
+/// ```
+/// 27 sealed     version u8 = 2 | envelope
+/// ```
 public record SealedCommand(Bytes envelope) implements Command {
   public SealedCommand {
     Envelope.key(envelope).orElseThrow();
   }
 
-  /** Encrypts a command, so that it opens only as the command of this request. */
+  /// Encrypts a command, so that it opens only as the command of this request.
   public static Proposal seal(RequestId id, Confidential command, Sealer sealer) {
     byte[] envelope = sealer.seal(command.encode().toArray(), contextOf(id));
     return new Proposal(id, new SealedCommand(Bytes.wrap(envelope)));
   }
 
-  /**
-   * Returns the encoding of the command inside.
-   *
-   * @throws Fault {@code INTEGRITY} if it is forged, or was sealed for another request
-   */
+  /// Returns the encoding of the command inside.
+  ///
+  /// @throws Fault `INTEGRITY` if it is forged, or was sealed for another request
   public Bytes open(RequestId id, Opener opener) {
     return Bytes.wrap(opener.open(envelope.toArray(), contextOf(id)));
   }
@@ -62,12 +56,12 @@ public record SealedCommand(Bytes envelope) implements Command {
     return id.writeTo(new ByteWriter()).toBytes().toArray();
   }
 
-  /** The key that the envelope names. It is authentic only once the command has been opened. */
+  /// The key that the envelope names. It is authentic only once the command has been opened.
   public DekId key() {
     return Envelope.key(envelope).orElseThrow();
   }
 
-  /** The state machine has no keys, so the log opens each command before it delivers it. */
+  /// The state machine has no keys, so the log opens each command before it delivers it.
   @Override
   public StoredResult decide(CommandTransaction tx) {
     throw new IllegalStateException("A sealed command must be opened before it is applied.");

@@ -19,16 +19,14 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.util.List;
 
-/**
- * Every command that the log can carry.
- *
- * <p>The first byte of a command is its {@link Opcode}, which selects the decoder. The decoded
- * command then {@linkplain Command#decide decides} its own effect on the state. The switch has no
- * default branch, so an opcode without a decoder does not compile.
- *
- * <p>Decoding is strict. If a member skipped bytes that it did not understand, its state could
- * diverge from that of the others.
- */
+/// Every command that the log can carry.
+///
+/// The first byte of a command is its [Opcode], which selects the decoder. The decoded command then
+/// [decides][Command#decide] its own effect on the state. The switch has no default branch, so an
+/// opcode without a decoder does not compile.
+///
+/// Decoding is strict. If a member skipped bytes that it did not understand, its state could
+/// diverge from that of the others.
 public final class Commands {
   private Commands() {}
 
@@ -58,12 +56,12 @@ public final class Commands {
     };
   }
 
-  /** The inverse of {@link Command#encode}. */
+  /// The inverse of [Command#encode].
   public static Decoded<Command> decode(Bytes command) {
     return Decoded.parse(command, CoreError.ENTRY_MALFORMED, Commands::read);
   }
 
-  /** The inverse of {@link Proposal#encode}. */
+  /// The inverse of [Proposal#encode].
   public static Decoded<List<Proposal>> decodeEntry(Bytes entry) {
     return Decoded.parse(
         entry, CoreError.ENTRY_MALFORMED, in -> in.listToEnd(Commands::readProposal));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.fault;
 
-/** The errors of a node's lifecycle and of cluster administration. */
+/// The errors of a node's lifecycle and of cluster administration.
 public enum ClusterError implements Sentinel {
   HISTORY_DIVERGED(
       Kind.CORRUPT,

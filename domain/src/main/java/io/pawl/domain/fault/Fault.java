@@ -4,11 +4,9 @@ package io.pawl.domain.fault;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An exception with a {@link Sentinel}, for failures outside the caller's control, such as a full
- * disk or damaged data. Inside Pawl, a refused command is a result. It becomes a fault where it
- * reaches a caller who expects a value.
- */
+/// An exception with a [Sentinel], for failures outside the caller's control, such as a full disk
+/// or damaged data. Inside Pawl, a refused command is a result. It becomes a fault where it reaches
+/// a caller who expects a value.
 public final class Fault extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -32,10 +30,8 @@ public final class Fault extends RuntimeException {
     this.remedy = remedy;
   }
 
-  /**
-   * Ends the detail with a period if necessary, to separate it from the remedy that follows. A
-   * detail that quotes another system's message may lack one.
-   */
+  /// Ends the detail with a period if necessary, to separate it from the remedy that follows. A
+  /// detail that quotes another system's message may lack one.
   private static String asSentence(Sentinel sentinel, String detail) {
     String text = detail.isEmpty() ? sentinel.description() : detail;
     return text.endsWith(".") || text.endsWith("?") || text.endsWith("!") ? text : text + ".";
@@ -51,16 +47,14 @@ public final class Fault extends RuntimeException {
     return sentinel;
   }
 
-  /**
-   * What failed, or empty if there is nothing more specific to say than the sentinel's {@linkplain
-   * Sentinel#description meaning}. The message consists of the sentinel's name, this detail and the
-   * remedy. It adds a period to a detail that does not end a sentence.
-   */
+  /// What failed, or empty if there is nothing more specific to say than the sentinel's
+  /// [meaning][Sentinel#description]. The message consists of the sentinel's name, this detail and
+  /// the remedy. It adds a period to a detail that does not end a sentence.
   public String detail() {
     return detail;
   }
 
-  /** What to do next. This is usually the sentinel's remedy. */
+  /// What to do next. This is usually the sentinel's remedy.
   public String remedy() {
     return remedy;
   }

@@ -3,12 +3,12 @@ package io.pawl.domain.fault;
 
 import io.pawl.domain.visibility.Internal;
 
-/** The operations on a {@link Fault} that are not part of the API. */
+/// The operations on a [Fault] that are not part of the API.
 @Internal
 public final class Faults {
   private Faults() {}
 
-  /** Returns a copy of a fault, for a situation in which its usual remedy would be wrong. */
+  /// Returns a copy of a fault, for a situation in which its usual remedy would be wrong.
   public static Fault withRemedy(Fault fault, String remedy) {
     Fault copy = new Fault(fault.sentinel(), fault.detail(), remedy, fault.getCause());
     copy.setStackTrace(fault.getStackTrace());

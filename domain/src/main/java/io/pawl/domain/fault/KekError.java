@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.fault;
 
-/** The errors of a key encryption key. */
+/// The errors of a key encryption key.
 public enum KekError implements Sentinel {
   KEK_REQUIRED(
       Kind.ENVIRONMENT,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.fault;
 
-/** The errors of the replicated log, its snapshots and its membership. */
+/// The errors of the replicated log, its snapshots and its membership.
 public enum LogError implements Sentinel {
   OVERLOADED(
       Kind.OVERLOADED, "The node is overloaded.", "The request had no effect. Retry shortly."),

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.fault;
 
-/**
- * The errors of requests between nodes, of their connections, and of the files that a node reads.
- */
+/// The errors of requests between nodes, of their connections, and of the files that a node reads.
 public enum RequestError implements Sentinel {
   TLS_REQUIRED(
       Kind.ENVIRONMENT,

@@ -7,17 +7,14 @@ import java.io.Serializable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A named error, with a description and a <em>remedy</em>, which tells the user what to do. Each
- * part of Pawl declares its own in an enum, such as {@code CoreError}, so sentinels can be compared
- * with {@code ==}.
- */
+/// A named error, with a description and a *remedy*, which tells the user what to do. Each part of
+/// Pawl declares its own in an enum, such as `CoreError`, so sentinels can be compared with `==`.
 @Immutable
 public interface Sentinel extends Serializable {
   @Immutable
   record Definition(Kind kind, String description, String remedy) {}
 
-  /** Identifies the error in responses, logs and documentation. It is unique, and never changes. */
+  /// Identifies the error in responses, logs and documentation. It is unique, and never changes.
   String name();
 
   Definition definition();
@@ -34,7 +31,7 @@ public interface Sentinel extends Serializable {
     return definition().remedy();
   }
 
-  /** Returns an exception for this error, with the given {@linkplain Fault#detail() detail}. */
+  /// Returns an exception for this error, with the given [detail][Fault#detail()].
   default Fault fault(String detail) {
     return new Fault(this, detail);
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Every error that a node can report, for resolving a name that another process has sent. */
+/// Every error that a node can report, for resolving a name that another process has sent.
 @Internal
 public final class Sentinels {
   public static final List<Sentinel> ALL =
@@ -22,7 +22,7 @@ public final class Sentinels {
           .flatMap(Stream::of)
           .toList();
 
-  /** Building this index fails if two errors share a name. */
+  /// Building this index fails if two errors share a name.
   private static final ImmutableMap<String, Sentinel> BY_NAME =
       Maps.uniqueIndex(ALL, Sentinel::name);
 

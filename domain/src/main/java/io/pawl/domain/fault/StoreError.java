@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.fault;
 
-/** The errors of a store and its disk. */
+/// The errors of a store and its disk.
 public enum StoreError implements Sentinel {
   STORE_UNSUPPORTED(
       Kind.ENVIRONMENT,

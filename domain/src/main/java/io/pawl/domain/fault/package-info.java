@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Named errors and their remedies. Start at {@link io.pawl.domain.fault.Sentinel}. */
+/// Named errors and their remedies. Start at [io.pawl.domain.fault.Sentinel].
 @Api(Audience.APPLICATIONS)
 @NullMarked
 package io.pawl.domain.fault;

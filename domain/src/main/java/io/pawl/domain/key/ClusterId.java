@@ -9,28 +9,22 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.HexFormat;
 
-/**
- * A 128-bit cluster id. Keys and snapshots are bound to it, so that those of one cluster are
- * rejected by another. Its first half is the {@link DatabaseId}.
- */
+/// A 128-bit cluster id. Keys and snapshots are bound to it, so that those of one cluster are
+/// rejected by another. Its first half is the [DatabaseId].
 public record ClusterId(long high, long low) {
   private static final int HALF = 16;
 
-  /**
-   * Returns the cluster id of a new database that this node initializes. The first half is {@code
-   * random}, and the second is a hash of {@code random} and the node's name. {@link
-   * #isInitializedBy} can therefore check a node's claim to be the first member.
-   */
+  /// Returns the cluster id of a new database that this node initializes. The first half is
+  /// `random`, and the second is a hash of `random` and the node's name. [#isInitializedBy] can
+  /// therefore check a node's claim to be the first member.
   public static ClusterId initializedBy(String node, long random) {
     return new ClusterId(
         random,
         Hashing.sha256().newHasher().putLong(random).putString(node, UTF_8).hash().asLong());
   }
 
-  /**
-   * Returns the id of the cluster that continues this one's database after a recovery on a node.
-   * Its second half consists of {@code random}, and of a hash that includes the node's name.
-   */
+  /// Returns the id of the cluster that continues this one's database after a recovery on a node.
+  /// Its second half consists of `random`, and of a hash that includes the node's name.
   public ClusterId recoveredBy(String node, int random) {
     long hash =
         Hashing.sha256()
@@ -43,16 +37,14 @@ public record ClusterId(long high, long low) {
     return new ClusterId(high, (long) random << Integer.SIZE | hash >>> Integer.SIZE);
   }
 
-  /**
-   * Returns the id of a cluster that a node restores or recovers from this one, with a possible
-   * loss of writes. Its database is a {@linkplain DatabaseId#successor successor} of this one's.
-   */
+  /// Returns the id of a cluster that a node restores or recovers from this one, with a possible
+  /// loss of writes. Its database is a [successor][DatabaseId#successor] of this one's.
   public ClusterId succeededBy(String node, long random) {
     DatabaseId successor = database().successor((int) (random >>> Integer.SIZE));
     return new ClusterId(successor.value(), low).recoveredBy(node, (int) random);
   }
 
-  /** Returns whether a node has initialized or recovered this cluster. */
+  /// Returns whether a node has initialized or recovered this cluster.
   public boolean isInitializedBy(String node) {
     return equals(initializedBy(node, high))
         || equals(recoveredBy(node, (int) (low >>> Integer.SIZE)));
@@ -62,7 +54,7 @@ public record ClusterId(long high, long low) {
     return new DatabaseId(high);
   }
 
-  /** Parses the output of {@link #toString}. */
+  /// Parses the output of [#toString].
   public static ClusterId parse(String hex) {
     checkArgument(hex.matches("\\p{XDigit}{32}"), "Invalid cluster id '%s'.", hex);
     return new ClusterId(

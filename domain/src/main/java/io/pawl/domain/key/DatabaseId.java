@@ -6,15 +6,13 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.hash.Hashing;
 import java.util.HexFormat;
 
-/**
- * The random ID with which an operator tells a node which database to open or join.
- *
- * <p>A database can outlive its cluster: a recovery that loses nothing starts a new cluster for the
- * same database. The ID is therefore the first half of each of those clusters' {@link ClusterId}s.
- */
+/// The random ID with which an operator tells a node which database to open or join.
+///
+/// A database can outlive its cluster: a recovery that loses nothing starts a new cluster for the
+/// same database. The ID is therefore the first half of each of those clusters' [ClusterId]s.
 public record DatabaseId(long value) {
 
-  /** Parses the output of {@link #toString}. */
+  /// Parses the output of [#toString].
   public static DatabaseId parse(String hex) {
     checkArgument(
         !hex.matches("\\p{XDigit}{32}"),
@@ -25,17 +23,15 @@ public record DatabaseId(long value) {
     return new DatabaseId(HexFormat.fromHexDigitsToLong(hex));
   }
 
-  /**
-   * Returns an ID for a database that is restored, or recovered by force, from this one. It
-   * consists of {@code random}, and of a hash that includes this ID. This database's members can
-   * therefore recognize their successor by its ID alone.
-   */
+  /// Returns an ID for a database that is restored, or recovered by force, from this one. It
+  /// consists of `random`, and of a hash that includes this ID. This database's members can
+  /// therefore recognize their successor by its ID alone.
   public DatabaseId successor(int random) {
     long hash = Hashing.sha256().newHasher().putLong(value).putInt(random).hash().asLong();
     return new DatabaseId((long) random << Integer.SIZE | hash >>> Integer.SIZE);
   }
 
-  /** Returns whether this is a direct {@link #successor} of another database. */
+  /// Returns whether this is a direct [#successor] of another database.
   public boolean succeeds(DatabaseId other) {
     return equals(other.successor((int) (value >>> Integer.SIZE)));
   }

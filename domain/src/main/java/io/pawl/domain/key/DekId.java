@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.wire.ByteReader;
 
-/** The public id of a data encryption key, from 1 to 2^32 - 1. Id 0 is reserved. */
+/// The public id of a data encryption key, from 1 to 2^32 - 1. Id 0 is reserved.
 public record DekId(long value) implements Comparable<DekId> {
   public static final long MAX = 0xFFFF_FFFFL;
 

@@ -6,14 +6,12 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The KEK that wraps a key ring, and those that wrapped it before.
- *
- * @param former the KEKs that have been replaced, newest first. None can become current again
- * @param unreleased how many of them, from the start of the list, a member's files may still need
- */
+/// The KEK that wraps a key ring, and those that wrapped it before.
+///
+/// @param former the KEKs that have been replaced, newest first. None can become current again
+/// @param unreleased how many of them, from the start of the list, a member's files may still need
 public record KekHistory(KekId current, List<KekId> former, int unreleased) {
-  /** Older KEKs are forgotten. */
+  /// Older KEKs are forgotten.
   public static final int MAX_FORMER = 64;
 
   public KekHistory {
@@ -27,19 +25,17 @@ public record KekHistory(KekId current, List<KekId> former, int unreleased) {
     return new KekHistory(first, List.of(), 0);
   }
 
-  /** The former KEKs that must be kept, because a member's files may still need them. */
+  /// The former KEKs that must be kept, because a member's files may still need them.
   public List<KekId> stillNeeded() {
     return former.subList(0, unreleased);
   }
 
-  /** The former KEKs that only earlier backups need. */
+  /// The former KEKs that only earlier backups need.
   public List<KekId> released() {
     return former.subList(unreleased, former.size());
   }
 
-  /**
-   * Makes another KEK current. Has no effect if that KEK is current already, or is a former one.
-   */
+  /// Makes another KEK current. Has no effect if that KEK is current already, or is a former one.
   public KekHistory replacedBy(KekId next) {
     if (next.equals(current) || former.contains(next)) {
       return this;
@@ -49,7 +45,7 @@ public record KekHistory(KekId current, List<KekId> former, int unreleased) {
     return new KekHistory(next, extended, Math.min(unreleased + 1, MAX_FORMER));
   }
 
-  /** This history once no member's files need a former KEK. */
+  /// This history once no member's files need a former KEK.
   public KekHistory withAllReleased() {
     return new KekHistory(current, former, 0);
   }

@@ -7,7 +7,7 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.HexFormat;
 
-/** The public fingerprint of a key encryption key (KEK), which is written as eight hex digits. */
+/// The public fingerprint of a key encryption key (KEK), which is written as eight hex digits.
 public record KekId(int value) {
 
   public static KekId parse(String text) {

@@ -15,15 +15,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * A cluster's data encryption keys, all wrapped with the same key encryption key (KEK). For each
- * {@link Purpose}, the ring holds one active key and the older keys that have not been retired. A
- * key keeps its id and purpose until it is retired. Only replacing the KEK changes its wrapped
- * bytes.
- *
- * @param keys in id order
- * @param kek which KEK that is
- */
+/// A cluster's data encryption keys, all wrapped with the same key encryption key (KEK). For each
+/// [Purpose], the ring holds one active key and the older keys that have not been retired. A key
+/// keeps its id and purpose until it is retired. Only replacing the KEK changes its wrapped bytes.
+///
+/// @param keys in id order
+/// @param kek which KEK that is
 public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys, KekHistory kek) {
   public static final int MAX_KEYS = 4096;
 
@@ -42,12 +39,12 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys,
         "An active key is missing or has the wrong purpose.");
   }
 
-  /** Reads the ring from the replicated state. Empty before the bootstrap. */
+  /// Reads the ring from the replicated state. Empty before the bootstrap.
   public static Optional<KeyRing> storedIn(State state) {
     return state.get(KeyRingCodec.KEY).map(row -> KeyRingCodec.decode(row).orElseThrow());
   }
 
-  /** The ring that a bootstrap creates. */
+  /// The ring that a bootstrap creates.
   public static KeyRing initial(RingKey storage, RingKey raft, KekHistory kek) {
     return new KeyRing(storage.id(), raft.id(), sorted(List.of(storage, raft)), kek);
   }
@@ -64,7 +61,7 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys,
     return new KeyRing(activeStorage, activeRaft, keys, history);
   }
 
-  /** The KEK that wraps every key. */
+  /// The KEK that wraps every key.
   public KekId currentKek() {
     return kek.current();
   }
@@ -73,15 +70,13 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys,
     return find(id, keys);
   }
 
-  /**
-   * Whether writers may register under a key. Only raft keys use registered nonces. What a storage
-   * key encrypts has a nonce that is derived from its content.
-   */
+  /// Whether writers may register under a key. Only raft keys use registered nonces. What a storage
+  /// key encrypts has a nonce that is derived from its content.
   public boolean acceptsWriters(DekId id) {
     return hasPurpose(Purpose.RAFT, id, keys);
   }
 
-  /** The key that encrypts new data for this purpose. */
+  /// The key that encrypts new data for this purpose.
   public RingKey active(Purpose purpose) {
     return find(activeId(purpose)).orElseThrow();
   }
@@ -94,12 +89,12 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys,
     return keys.size() == MAX_KEYS;
   }
 
-  /** Finds a key with the same id or the same wrapped bytes as the proposed one. */
+  /// Finds a key with the same id or the same wrapped bytes as the proposed one.
   public Optional<RingKey> conflictWith(RingKey proposed) {
     return find(proposed.id()).or(() -> keys.stream().filter(proposed::conflictsWith).findFirst());
   }
 
-  /** Returns this ring with the key added and active for its purpose. */
+  /// Returns this ring with the key added and active for its purpose.
   public KeyRing rotatedTo(RingKey added) {
     List<RingKey> extended = new ArrayList<>(keys);
     extended.add(added);
@@ -111,16 +106,14 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys,
         kek);
   }
 
-  /** Returns this ring without a key, which must not be active. */
+  /// Returns this ring without a key, which must not be active.
   public KeyRing without(DekId id) {
     return withKeys(keys.stream().filter(key -> !key.id().equals(id)).toList());
   }
 
-  /**
-   * Returns this ring with its keys wrapped by a new KEK.
-   *
-   * @param wrapped in key order, without duplicates
-   */
+  /// Returns this ring with its keys wrapped by a new KEK.
+  ///
+  /// @param wrapped in key order, without duplicates
   public KeyRing rewrapped(List<WrappedDek> wrapped) {
     checkArgument(
         wrapped.size() == keys.size(),
@@ -156,7 +149,7 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys,
     return index < 0 ? Optional.empty() : Optional.of(keys.get(index));
   }
 
-  /** Summarizes the ring, which may hold thousands of keys. */
+  /// Summarizes the ring, which may hold thousands of keys.
   @Override
   public String toString() {
     return "%s keys, active %s for storage and %s for raft"

@@ -7,17 +7,15 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 
-/**
- * Encodes the key ring as a single row, which does not exist before the bootstrap.
- *
- * <pre>
- * key    "!encryption|keyring" 19
- * value  version u8 = 3 | active_storage u32 | active_raft u32 | count u32 (2..4096)
- *          | count keys in id order, each:
- *            id u32 | purpose u8 | created_at_ms u64 | revision u64 | wrapped_len u32 (1..4096) | wrapped
- *          | kek_id u32 | unreleased u8 | count u8 | count former KEKs, each: kek_id u32
- * </pre>
- */
+/// Encodes the key ring as a single row, which does not exist before the bootstrap.
+///
+/// ```
+/// key    "!encryption|keyring" 19
+/// value  version u8 = 3 | active_storage u32 | active_raft u32 | count u32 (2..4096)
+///          | count keys in id order, each:
+///            id u32 | purpose u8 | created_at_ms u64 | revision u64 | wrapped_len u32 (1..4096) | wrapped
+///          | kek_id u32 | unreleased u8 | count u8 | count former KEKs, each: kek_id u32
+/// ```
 public final class KeyRingCodec {
   public static final Bytes KEY = Bytes.utf8("!encryption|keyring");
 
@@ -52,7 +50,7 @@ public final class KeyRingCodec {
     return Decoded.parse(value, CoreError.STORED_VALUE_MALFORMED, KeyRingCodec::read);
   }
 
-  /** Reads only the id of the active raft key from an encoded ring. */
+  /// Reads only the id of the active raft key from an encoded ring.
   public static DekId activeRaft(Bytes value) {
     return Decoded.parse(
             value.prefix(1 + 2 * Integer.BYTES),

@@ -3,11 +3,11 @@ package io.pawl.domain.key;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-/** What a key protects. A key has exactly one purpose. */
+/// What a key protects. A key has exactly one purpose.
 public enum Purpose {
-  /** Stores, snapshots and backups. */
+  /// Stores, snapshots and backups.
   STORAGE(1),
-  /** The log: it encrypts commits and claims, and authenticates entries. */
+  /// The log: it encrypts commits and claims, and authenticates entries.
   RAFT(2);
 
   private final int code;
@@ -20,7 +20,7 @@ public enum Purpose {
     return code;
   }
 
-  /** Decodes a purpose from a log entry or a row. */
+  /// Decodes a purpose from a log entry or a row.
   public static Purpose ofCode(int code) {
     checkArgument(code == 1 || code == 2, "Unknown key purpose %s.", code);
     return code == 1 ? STORAGE : RAFT;

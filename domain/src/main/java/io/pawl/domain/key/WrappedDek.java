@@ -7,7 +7,7 @@ import io.pawl.domain.visibility.Api;
 import io.pawl.domain.visibility.Audience;
 import io.pawl.domain.wire.Bytes;
 
-/** A data encryption key (DEK), encrypted under the key encryption key (KEK). */
+/// A data encryption key (DEK), encrypted under the key encryption key (KEK).
 @Api(Audience.ADAPTERS)
 public record WrappedDek(Bytes bytes) {
   public static final int MAX_LENGTH = 4096;

@@ -5,7 +5,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
-/** The opcode and the format version with which commands start. */
+/// The opcode and the format version with which commands start.
 public final class CommandHeader {
   private static final int FORMAT = 2;
 
@@ -15,7 +15,7 @@ public final class CommandHeader {
     return out.u8(opcode.code()).u8(FORMAT);
   }
 
-  /** Reads the format version, which follows the opcode. */
+  /// Reads the format version, which follows the opcode.
   public static ByteReader requireCurrentFormat(ByteReader in) {
     int version = in.u8("version");
     in.require(

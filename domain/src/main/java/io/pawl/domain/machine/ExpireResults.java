@@ -7,28 +7,24 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.Optional;
 
-/**
- * Stops accepting old request ids, and removes a batch of the results that are no longer needed.
- * The state machine has no clock, so the leader chooses the revisions. A wrong choice can get a
- * request refused, but never applied twice.
- *
- * <pre>
- * 1f expire    refuse_before u64 | remove_before u64
- * </pre>
- *
- * @param refuseBefore the oldest revision that a request id may name from now on
- * @param removeBefore results are removed if their ids name a revision before this one. An earlier
- *     log entry must already have stopped accepting those ids. Otherwise, such a result could be
- *     stored in the same entry as this command, where the removal's scan would miss it
- */
+/// Stops accepting old request ids, and removes a batch of the results that are no longer needed.
+/// The state machine has no clock, so the leader chooses the revisions. A wrong choice can get a
+/// request refused, but never applied twice.
+///
+/// ```
+/// 1f expire    refuse_before u64 | remove_before u64
+/// ```
+///
+/// @param refuseBefore the oldest revision that a request id may name from now on
+/// @param removeBefore results are removed if their ids name a revision before this one. An earlier
+///   log entry must already have stopped accepting those ids. Otherwise, such a result could be
+///   stored in the same entry as this command, where the removal's scan would miss it
 public record ExpireResults(long refuseBefore, long removeBefore) implements Command {
-  /**
-   * The most results that one command removes. It is small, because reads and writes wait while a
-   * batch is applied.
-   *
-   * <p>The command is proposed only if it has a full batch to expire. It stores a result of its
-   * own, so an idle cluster would otherwise never stop writing.
-   */
+  /// The most results that one command removes. It is small, because reads and writes wait while a
+  /// batch is applied.
+  ///
+  /// The command is proposed only if it has a full batch to expire. It stores a result of its own,
+  /// so an idle cluster would otherwise never stop writing.
   private static final int BATCH_SIZE = 250;
 
   public ExpireResults {
@@ -37,10 +33,8 @@ public record ExpireResults(long refuseBefore, long removeBefore) implements Com
         "Only the results of refused ids can be removed.");
   }
 
-  /**
-   * Returns the next step toward dropping the results before a revision, or empty if too few are
-   * left to be worth an entry. Scans the store.
-   */
+  /// Returns the next step toward dropping the results before a revision, or empty if too few are
+  /// left to be worth an entry. Scans the store.
   public static Optional<ExpireResults> next(State state, long before) {
     long oldest = ResultTable.oldestRetained(state);
     ExpireResults step = new ExpireResults(Math.max(before, oldest), oldest);

@@ -5,10 +5,10 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.Comparator;
 
-/** The term and index of an entry in the replicated log. */
+/// The term and index of an entry in the replicated log.
 public record LogPosition(long term, long index) {
 
-  /** Orders logs by their last entry, as Raft does in an election: by term, and then by index. */
+  /// Orders logs by their last entry, as Raft does in an election: by term, and then by index.
   public static final Comparator<LogPosition> BY_RECENCY =
       Comparator.comparingLong(LogPosition::term).thenComparingLong(LogPosition::index);
 
@@ -20,7 +20,7 @@ public record LogPosition(long term, long index) {
     return index > other.index;
   }
 
-  /** Returns {@code TERM/INDEX}, the form in which operators compare logs. */
+  /// Returns `TERM/INDEX`, the form in which operators compare logs.
   public String toShortString() {
     return term + "/" + index;
   }

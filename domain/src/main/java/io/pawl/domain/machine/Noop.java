@@ -4,13 +4,11 @@ package io.pawl.domain.machine;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
-/**
- * Changes nothing. A member proposes it when it needs an entry at the end of the log.
- *
- * <pre>
- * 09 noop      version u8 = 2
- * </pre>
- */
+/// Changes nothing. A member proposes it when it needs an entry at the end of the log.
+///
+/// ```
+/// 09 noop      version u8 = 2
+/// ```
 public record Noop() implements Command {
   @Override
   public StoredResult decide(CommandTransaction tx) {

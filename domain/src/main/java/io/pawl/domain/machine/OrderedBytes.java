@@ -7,7 +7,7 @@ import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/** A read-only ordered map of bytes. Keys are compared as unsigned bytes. */
+/// A read-only ordered map of bytes. Keys are compared as unsigned bytes.
 @Api(Audience.ADAPTERS)
 public interface OrderedBytes {
 
@@ -26,18 +26,13 @@ public interface OrderedBytes {
 
   Optional<Bytes> get(Bytes key);
 
-  /**
-   * Visits the rows in order, until the visitor returns false. The first key is {@code from} or, if
-   * that does not exist, the next higher one. The scan reads a consistent snapshot and does not see
-   * later commits.
-   */
+  /// Visits the rows in order, until the visitor returns false. The first key is `from` or, if that
+  /// does not exist, the next higher one. The scan reads a consistent snapshot and does not see
+  /// later commits.
   void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor);
 
-  /**
-   * Like {@link #scan}, but ends before the key {@code to}. In a command's transaction, it also
-   * sees the writes of the current log entry, so a command can safely base its decision on the
-   * result.
-   */
+  /// Like [#scan], but ends before the key `to`. In a command's transaction, it also sees the
+  /// writes of the current log entry, so a command can safely base its decision on the result.
   default void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
     scan(from, (key, row) -> key.compareTo(to) < 0 && visitor.test(key, row));
   }

@@ -7,20 +7,16 @@ import io.pawl.domain.wire.Bytes;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * A command as it is submitted to the log.
- *
- * @param id the same in every attempt, so that the command takes effect at most once
- */
+/// A command as it is submitted to the log.
+///
+/// @param id the same in every attempt, so that the command takes effect at most once
 public record Proposal(RequestId id, Command command) {
 
-  /**
-   * Encodes a log entry. Concurrent proposals are batched into one entry.
-   *
-   * <pre>
-   * for each proposal: seen u64 | digest 16 | length u32 | command
-   * </pre>
-   */
+  /// Encodes a log entry. Concurrent proposals are batched into one entry.
+  ///
+  /// ```
+  /// for each proposal: seen u64 | digest 16 | length u32 | command
+  /// ```
   public static Bytes encode(List<Proposal> proposals) {
     ByteWriter out = new ByteWriter();
     for (Proposal proposal : proposals) {
@@ -29,7 +25,7 @@ public record Proposal(RequestId id, Command command) {
     return out.toBytes();
   }
 
-  /** Reads one proposal of an entry. */
+  /// Reads one proposal of an entry.
   public static Proposal read(ByteReader in, Function<Bytes, Command> decodeCommand) {
     RequestId id = RequestId.read(in);
     return new Proposal(id, decodeCommand.apply(in.blob("command")));

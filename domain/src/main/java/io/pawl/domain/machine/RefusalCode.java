@@ -7,10 +7,8 @@ import io.pawl.domain.fault.Sentinel;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The reasons for which a command can be refused. The state stores a code and some numbers, so
- * never add, remove or reorder the numbers of a code. A message can be reworded at any time.
- */
+/// The reasons for which a command can be refused. The state stores a code and some numbers, so
+/// never add, remove or reorder the numbers of a code. A message can be reworded at any time.
 public enum RefusalCode {
   WRITER_KEY_UNKNOWN(
       20,
@@ -110,9 +108,7 @@ public enum RefusalCode {
   private final String template;
   private final ImmutableList<String> labels;
 
-  /**
-   * @param template refers to a number as {@code {label}} or {@code {label:hex}}
-   */
+  /// @param template refers to a number as `{label}` or `{label:hex}`
   RefusalCode(int code, Sentinel sentinel, String template, String... labels) {
     this.code = code;
     this.sentinel = sentinel;
@@ -127,7 +123,7 @@ public enum RefusalCode {
         .orElseThrow(() -> new IllegalArgumentException("Unknown refusal code " + code + "."));
   }
 
-  /** The number under which a refusal is stored. */
+  /// The number under which a refusal is stored.
   public int code() {
     return code;
   }

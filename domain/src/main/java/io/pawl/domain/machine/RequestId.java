@@ -6,21 +6,19 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
-/**
- * Identifies a request across its retries.
- *
- * @param seenRevision a revision that the caller had seen before its first attempt, from which the
- *     state machine can tell whether it still retains the result
- * @param high the first half of 128 bits that no other request has
- * @param low the second half
- */
+/// Identifies a request across its retries.
+///
+/// @param seenRevision a revision that the caller had seen before its first attempt, from which the
+///   state machine can tell whether it still retains the result
+/// @param high the first half of 128 bits that no other request has
+/// @param low the second half
 public record RequestId(long seenRevision, long high, long low) {
 
   public RequestId {
     checkArgument(seenRevision >= 0, "Negative revision %s.", seenRevision);
   }
 
-  /** Creates an id that names no revision, for an applier that retains no results. */
+  /// Creates an id that names no revision, for an applier that retains no results.
   public RequestId(long high, long low) {
     this(0, high, low);
   }

@@ -8,15 +8,13 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 
-/** The result of a request: done, refused or unknown. */
+/// The result of a request: done, refused or unknown.
 public sealed interface Result {
 
-  /**
-   * The request took effect.
-   *
-   * @param revision the revision at which it took effect
-   * @param writer present if the command was a registration
-   */
+  /// The request took effect.
+  ///
+  /// @param revision the revision at which it took effect
+  /// @param writer present if the command was a registration
   record Done(long revision, Optional<RegisteredWriter> writer) implements Result, StoredResult {
     public Done(long revision) {
       this(revision, Optional.empty());
@@ -37,28 +35,22 @@ public sealed interface Result {
     }
   }
 
-  /**
-   * What the writer registry has accepted.
-   *
-   * @param kind the outcome, as the first byte of the {@link StoredResult}
-   * @param row the writer's row in the registry
-   */
+  /// What the writer registry has accepted.
+  ///
+  /// @param kind the outcome, as the first byte of the [StoredResult]
+  /// @param row the writer's row in the registry
   record RegisteredWriter(int kind, Bytes row) {}
 
-  /** The request changed nothing. The detail is a human-readable message, and is never stored. */
+  /// The request changed nothing. The detail is a human-readable message, and is never stored.
   record Refused(Sentinel sentinel, String detail) implements Result {}
 
-  /**
-   * The request may or may not take effect, because the leader changed or its response was lost. It
-   * is safe to retry with the same id, on any member.
-   */
+  /// The request may or may not take effect, because the leader changed or its response was lost.
+  /// It is safe to retry with the same id, on any member.
   record Unknown() implements Result {}
 
-  /**
-   * Returns this result if it is {@link Done}.
-   *
-   * @throws Fault if the request was refused, or its outcome is unknown
-   */
+  /// Returns this result if it is [Done].
+  ///
+  /// @throws Fault if the request was refused, or its outcome is unknown
   default Done orThrow() {
     if (this instanceof Done done) {
       return done;

@@ -7,27 +7,23 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
-/**
- * A read-only view of the replicated state, which is an ordered map of bytes. As thread-safe as the
- * rows that it shows.
- *
- * <p>Three rows belong to the state machine itself:
- *
- * <pre>
- * "!applied"          term u64 | index u64 | digest u64 | [lineage u64], of the last applied entry
- * "!cluster-version"  u16; absent while it is 1
- * "!revision"         u64, the current revision
- * </pre>
- */
+/// A read-only view of the replicated state, which is an ordered map of bytes. As thread-safe as
+/// the rows that it shows.
+///
+/// Three rows belong to the state machine itself:
+///
+/// ```
+/// "!applied"          term u64 | index u64 | digest u64 | [lineage u64], of the last applied entry
+/// "!cluster-version"  u16; absent while it is 1
+/// "!revision"         u64, the current revision
+/// ```
 public sealed class State implements OrderedBytes permits CommandTransaction {
 
-  /**
-   * The key of the row that records the last applied entry. It sorts before all other keys. A store
-   * without this row is considered empty.
-   */
+  /// The key of the row that records the last applied entry. It sorts before all other keys. A
+  /// store without this row is considered empty.
   public static final Bytes APPLIED = Bytes.utf8("!applied");
 
-  /** The key of the row that {@link #readClusterVersion} decodes. */
+  /// The key of the row that [#readClusterVersion] decodes.
   public static final Bytes CLUSTER_VERSION = Bytes.utf8("!cluster-version");
 
   public static final Bytes REVISION = Bytes.utf8("!revision");
@@ -38,22 +34,22 @@ public sealed class State implements OrderedBytes permits CommandTransaction {
     this.rows = rows;
   }
 
-  /** The current revision, which increases by one for each stored result and jumps on a restore. */
+  /// The current revision, which increases by one for each stored result and jumps on a restore.
   public long revision() {
     return counter(REVISION);
   }
 
-  /** The version that decides which commands are accepted, and by which rules. */
+  /// The version that decides which commands are accepted, and by which rules.
   public ClusterVersion clusterVersion() {
     return get(CLUSTER_VERSION).map(State::readClusterVersion).orElse(ClusterVersion.INITIAL);
   }
 
-  /** Decodes the {@link #CLUSTER_VERSION} row. */
+  /// Decodes the [#CLUSTER_VERSION] row.
   public static ClusterVersion readClusterVersion(Bytes row) {
     return Rows.parse(row, ClusterVersion::read);
   }
 
-  /** The position of the last applied entry, or (0, 0) if there is none. */
+  /// The position of the last applied entry, or (0, 0) if there is none.
   public LogPosition applied() {
     return lastApplied().position();
   }
@@ -62,13 +58,13 @@ public sealed class State implements OrderedBytes permits CommandTransaction {
     return get(APPLIED).map(State::readLastApplied).orElse(AppliedEntry.NONE);
   }
 
-  /** Decodes the position at the start of the {@link #APPLIED} row, and ignores the rest. */
+  /// Decodes the position at the start of the [#APPLIED] row, and ignores the rest.
   public static LogPosition readApplied(Bytes row) {
     return Rows.parse(
         row.prefix(2 * Long.BYTES), in -> new LogPosition(in.u64("term"), in.u64("index")));
   }
 
-  /** Decodes the {@link #APPLIED} row. */
+  /// Decodes the [#APPLIED] row.
   public static AppliedEntry readLastApplied(Bytes row) {
     return Rows.parse(
         row,
@@ -82,7 +78,7 @@ public sealed class State implements OrderedBytes permits CommandTransaction {
         });
   }
 
-  /** The {@link StateDigest} as of the last applied entry. */
+  /// The [StateDigest] as of the last applied entry.
   public long digest() {
     return lastApplied().digest();
   }
@@ -102,12 +98,12 @@ public sealed class State implements OrderedBytes permits CommandTransaction {
     return rows.get(key);
   }
 
-  /** Reads and decodes a row. */
+  /// Reads and decodes a row.
   public <T> Optional<T> get(Bytes key, Function<ByteReader, T> parser) {
     return get(key).map(row -> Rows.parse(row, parser));
   }
 
-  /** Reads a row that holds one number. A missing row counts as 0. */
+  /// Reads a row that holds one number. A missing row counts as 0.
   public long counter(Bytes key) {
     return get(key).map(Rows::number).orElse(0L);
   }

@@ -7,19 +7,17 @@ import io.pawl.domain.wire.Bytes;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A running hash of every write to the state, equal on members that have applied the same entries.
- * It detects accidental divergence, and is no defense against an attacker.
- *
- * <p>It is a hash of plaintext, against which a guess of a value could be tested. Members therefore
- * exchange only a MAC of it.
- */
+/// A running hash of every write to the state, equal on members that have applied the same entries.
+/// It detects accidental divergence, and is no defense against an attacker.
+///
+/// It is a hash of plaintext, against which a guess of a value could be tested. Members therefore
+/// exchange only a MAC of it.
 final class StateDigest {
   private static final HashFunction HASH = Hashing.farmHashFingerprint64();
 
   private StateDigest() {}
 
-  /** Extends the digest with the writes of one entry. */
+  /// Extends the digest with the writes of one entry.
   static long after(long before, LogPosition entry, Map<Bytes, Optional<Bytes>> changes) {
     long sum = 0;
     for (Map.Entry<Bytes, Optional<Bytes>> change : changes.entrySet()) {

@@ -5,16 +5,14 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.List;
 
-/**
- * Raises the cluster version, unless it is that high already.
- *
- * <pre>
- * 16 upgrade   version u8 = 2 | cluster_version u16 | members, each: id_len u16 | id
- * </pre>
- *
- * @param members the ids of the members that support the target. The state does not know the
- *     membership, so it is the leader that checks them, before it appends the command
- */
+/// Raises the cluster version, unless it is that high already.
+///
+/// ```
+/// 16 upgrade   version u8 = 2 | cluster_version u16 | members, each: id_len u16 | id
+/// ```
+///
+/// @param members the ids of the members that support the target. The state does not know the
+///   membership, so it is the leader that checks them, before it appends the command
 public record Upgrade(ClusterVersion target, List<String> members) implements Command {
   public Upgrade {
     members = List.copyOf(members);

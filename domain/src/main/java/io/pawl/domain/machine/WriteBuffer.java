@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/** Uncommitted writes on top of other rows. Every read but {@link #scan} sees them. */
+/// Uncommitted writes on top of other rows. Every read but [#scan] sees them.
 final class WriteBuffer implements OrderedBytes {
   private final OrderedBytes base;
   private final Map<Bytes, Optional<Bytes>> writes = new LinkedHashMap<>();
@@ -20,17 +20,17 @@ final class WriteBuffer implements OrderedBytes {
     this.base = base;
   }
 
-  /** An empty value deletes its key. */
+  /// An empty value deletes its key.
   Map<Bytes, Optional<Bytes>> writes() {
     return Collections.unmodifiableMap(writes);
   }
 
-  /** The refusal for these writes, if their total exceeds the {@link WriteLimits}. */
+  /// The refusal for these writes, if their total exceeds the [WriteLimits].
   Optional<Refusal> excess() {
     return WriteLimits.checkTotal(writes.size(), size);
   }
 
-  /** Like {@link #excess}, for the writes of both buffers. A key that both write counts twice. */
+  /// Like [#excess], for the writes of both buffers. A key that both write counts twice.
   Optional<Refusal> excessWith(WriteBuffer other) {
     return WriteLimits.checkTotal(writes.size() + other.writes.size(), size + other.size);
   }
@@ -75,7 +75,7 @@ final class WriteBuffer implements OrderedBytes {
     merge.visitWritesBefore(to);
   }
 
-  /** Interleaves written rows with those of a scan. Its methods return whether to continue. */
+  /// Interleaves written rows with those of a scan. Its methods return whether to continue.
   private static final class Merge {
     final NavigableMap<Bytes, Bytes> unvisited = new TreeMap<>();
     private final BiPredicate<Bytes, Bytes> visitor;

@@ -3,10 +3,8 @@ package io.pawl.domain.registry;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-/**
- * The part of a nonce that distinguishes the processes of one node under one key. It ranges from 0
- * to 0xFFFF. Every process registers a new epoch before it encrypts.
- */
+/// The part of a nonce that distinguishes the processes of one node under one key. It ranges from 0
+/// to 0xFFFF. Every process registers a new epoch before it encrypts.
 public record LocalEpoch(int value) {
   public static final int MAX = 0xFFFF;
 
@@ -19,7 +17,7 @@ public record LocalEpoch(int value) {
     return value > other.value;
   }
 
-  /** The number of epochs after this one. */
+  /// The number of epochs after this one.
   public int remaining() {
     return MAX - value;
   }

@@ -5,11 +5,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import java.nio.ByteBuffer;
 
-/**
- * A nonzero 64-bit hash of a node's name. Its low 16 bits are the node's slot. If two names share a
- * slot, the registry refuses the second. In the library, its writer then falls back to {@linkplain
- * NodeName#afterCollisions another name}.
- */
+/// A nonzero 64-bit hash of a node's name. Its low 16 bits are the node's slot. If two names share
+/// a slot, the registry refuses the second. In the library, its writer then falls back to [another
+/// name][NodeName#afterCollisions].
 public record NodeId(long bits) {
   private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
@@ -26,7 +24,7 @@ public record NodeId(long bits) {
     return ofUtf8(name.utf8());
   }
 
-  /** FNV-1a. A hash of 0 becomes 1. */
+  /// FNV-1a. A hash of 0 becomes 1.
   static NodeId ofUtf8(ByteBuffer utf8) {
     long hash = FNV_OFFSET_BASIS;
     while (utf8.hasRemaining()) {

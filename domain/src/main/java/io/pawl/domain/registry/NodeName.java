@@ -7,15 +7,13 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 
-/**
- * The name that an operator gives to a node. It must be well-formed Unicode, because UTF-8 encodes
- * every lone surrogate as a question mark, which could give two names the same id.
- *
- * <p>In the library, a writer also has 31 fallback names, such as {@code alpha#1}, for use after a
- * slot collision.
- */
+/// The name that an operator gives to a node. It must be well-formed Unicode, because UTF-8 encodes
+/// every lone surrogate as a question mark, which could give two names the same id.
+///
+/// In the library, a writer also has 31 fallback names, such as `alpha#1`, for use after a slot
+/// collision.
 public record NodeName(String value) {
-  /** The number of names per writer, including its fallback names. */
+  /// The number of names per writer, including its fallback names.
   public static final int MAX_NAMES = 32;
 
   public NodeName {
@@ -23,13 +21,11 @@ public record NodeName(String value) {
     checkArgument(isUnicode(value), "A node name must be well-formed Unicode.");
   }
 
-  /**
-   * The name to use after the given number of slot collisions: {@code alpha}, then {@code alpha#1},
-   * {@code alpha#2}, {@code alpha#4} and so on.
-   *
-   * <p>The suffix doubles because FNV preserves patterns: if {@code alpha#1} collides with {@code
-   * pod-1}, then {@code alpha#2} to {@code alpha#99} collide with {@code pod-2} to {@code pod-99}.
-   */
+  /// The name to use after the given number of slot collisions: `alpha`, then `alpha#1`, `alpha#2`,
+  /// `alpha#4` and so on.
+  ///
+  /// The suffix doubles because FNV preserves patterns: if `alpha#1` collides with `pod-1`, then
+  /// `alpha#2` to `alpha#99` collide with `pod-2` to `pod-99`.
   public NodeName afterCollisions(int collisions) {
     checkArgument(
         collisions >= 0 && collisions < MAX_NAMES,

@@ -3,7 +3,7 @@ package io.pawl.domain.registry;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-/** The low 16 bits of a node's id, and the first two bytes of its nonces. */
+/// The low 16 bits of a node's id, and the first two bytes of its nonces.
 public record NodeSlot(int value) implements Comparable<NodeSlot> {
   public static final int MAX = 0xFFFF;
 

@@ -13,17 +13,15 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.Optional;
 
-/**
- * The command with which a writer registers an epoch, before it encrypts anything under a key.
- *
- * <p>{@link #decide} is how the library's state machine applies it: it reads the writer's row, lets
- * the {@link WriterRegistry} decide, and writes the row back. The application in {@code
- * app/registry} has no state machine, and takes those steps in its applier.
- *
- * <pre>
- * 03 register   version u8 = 2 | writer
- * </pre>
- */
+/// The command with which a writer registers an epoch, before it encrypts anything under a key.
+///
+/// [#decide] is how the library's state machine applies it: it reads the writer's row, lets the
+/// [WriterRegistry] decide, and writes the row back. The application in `app/registry` has no state
+/// machine, and takes those steps in its applier.
+///
+/// ```
+/// 03 register   version u8 = 2 | writer
+/// ```
 public record Register(Registration registration) implements Command {
   @Override
   public StoredResult decide(CommandTransaction tx) {

@@ -5,14 +5,12 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
-/**
- * A process's request to use an epoch under a data encryption key (DEK). In the log, it is encoded
- * as:
- *
- * <pre>
- * writer        dek_id u32 | node_id u64 | epoch u16 | incarnation 16
- * </pre>
- */
+/// A process's request to use an epoch under a data encryption key (DEK). In the log, it is encoded
+/// as:
+///
+/// ```
+/// writer        dek_id u32 | node_id u64 | epoch u16 | incarnation 16
+/// ```
 public record Registration(DekId dek, NodeId node, LocalEpoch epoch, Incarnation incarnation) {
 
   public WriterKey rowKey() {

@@ -20,7 +20,7 @@ import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Turns the outcome of a registration into the result that its writer receives, and back. */
+/// Turns the outcome of a registration into the result that its writer receives, and back.
 public final class RegistrationResults {
   // The first byte of a StoredResult, in which 1 and 2 stand for the results of other commands.
   private static final int INSERTED = 3;
@@ -29,11 +29,9 @@ public final class RegistrationResults {
 
   private RegistrationResults() {}
 
-  /**
-   * Returns {@code Done} if the writer may use its epoch, and a refusal otherwise.
-   *
-   * @param revision when the registration was decided
-   */
+  /// Returns `Done` if the writer may use its epoch, and a refusal otherwise.
+  ///
+  /// @param revision when the registration was decided
   public static StoredResult of(
       long revision, Registration registration, RegistrationOutcome outcome) {
     return switch (outcome) {
@@ -53,7 +51,7 @@ public final class RegistrationResults {
     return new Result.Done(revision, Optional.of(new Result.RegisteredWriter(kind, row)));
   }
 
-  /** A refusal has a code and numbers, from which each member formats the error message. */
+  /// A refusal has a code and numbers, from which each member formats the error message.
   private static Refusal refusal(Registration registration, Denied outcome) {
     return Refusal.of(
         outcome.code(),
@@ -64,18 +62,16 @@ public final class RegistrationResults {
         outcome.row().lastEpoch().value());
   }
 
-  /** Refuses a registration under a key that has no writers. */
+  /// Refuses a registration under a key that has no writers.
   public static Refusal unknownKey(Registration registration) {
     return Refusal.of(
         RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), registration.dek().value());
   }
 
-  /**
-   * The inverse of {@link #of}, for the result of a {@link Register}.
-   *
-   * @param currentRow reads the slot's row, which a refusal does not carry
-   * @throws io.pawl.domain.fault.Fault if the result is not a decision of the registry's dispatch
-   */
+  /// The inverse of [#of], for the result of a [Register].
+  ///
+  /// @param currentRow reads the slot's row, which a refusal does not carry
+  /// @throws io.pawl.domain.fault.Fault if the result is not a decision of the registry's dispatch
   public static RegistrationOutcome outcomeOf(Result result, Supplier<WriterRow> currentRow) {
     return switch (result) {
       case Refused refused when refused.sentinel() == EPOCH_ROLLBACK ->

@@ -3,7 +3,7 @@ package io.pawl.domain.registry;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-/** A registry row together with its key, whose slot must be that of the row's owner. */
+/// A registry row together with its key, whose slot must be that of the row's owner.
 public record StoredRow(WriterKey key, WriterRow row) {
 
   public StoredRow {

@@ -8,19 +8,17 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 
-/**
- * Encodes the rows of the writer registry.
- *
- * <pre>
- * key    "!encryption|writers|" 20 | dek_id u32 | '|' | slot u16                         27 bytes
- * value  node_id u64 | first_seen u16 | last_seen u16 | incarnation 16                   28 bytes
- * </pre>
- *
- * Encoded keys sort in {@link WriterKey} order. A value of another length is an error, and is never
- * treated as a missing row.
- */
+/// Encodes the rows of the writer registry.
+///
+/// ```
+/// key    "!encryption|writers|" 20 | dek_id u32 | '|' | slot u16                         27 bytes
+/// value  node_id u64 | first_seen u16 | last_seen u16 | incarnation 16                   28 bytes
+/// ```
+///
+/// Encoded keys sort in [WriterKey] order. A value of another length is an error, and is never
+/// treated as a missing row.
 public final class StoredRowCodec {
-  /** The key prefix of all registry rows. */
+  /// The key prefix of all registry rows.
   public static final Bytes NAMESPACE = Bytes.utf8("!encryption|writers|");
 
   private static final int SEPARATOR = '|';
@@ -31,7 +29,7 @@ public final class StoredRowCodec {
     return dekPrefix(key.dek()).concat(new ByteWriter().u16(key.slot().value()).toBytes());
   }
 
-  /** The key prefix of the rows under one DEK. */
+  /// The key prefix of the rows under one DEK.
   public static Bytes dekPrefix(DekId dek) {
     return new ByteWriter().bytes(NAMESPACE).u32(dek.value()).u8(SEPARATOR).toBytes();
   }
@@ -58,7 +56,7 @@ public final class StoredRowCodec {
     return row.incarnation().writeTo(out).toBytes();
   }
 
-  /** Decodes a key and its row, and checks that the owner's slot matches the key. */
+  /// Decodes a key and its row, and checks that the owner's slot matches the key.
   public static Decoded<StoredRow> decode(Bytes key, Bytes value) {
     return Decoded.parse(
         value,

@@ -4,7 +4,7 @@ package io.pawl.domain.registry;
 import io.pawl.domain.key.DekId;
 import java.util.Comparator;
 
-/** Identifies a registry row. There is one row per DEK and slot, ordered by DEK first. */
+/// Identifies a registry row. There is one row per DEK and slot, ordered by DEK first.
 public record WriterKey(DekId dek, NodeSlot slot) implements Comparable<WriterKey> {
   private static final Comparator<WriterKey> ORDER =
       Comparator.comparing(WriterKey::dek).thenComparing(WriterKey::slot);

@@ -9,28 +9,23 @@ import io.pawl.domain.registry.RegistrationOutcome.Replayed;
 import io.pawl.domain.registry.RegistrationOutcome.SlotCollision;
 import java.util.Optional;
 
-/**
- * The registry dispatch: decides whether a writer may use an epoch under a key.
- *
- * <p>A nonce is {@code slot | epoch | counter}. Under one key, a slot never changes owner and each
- * of its epochs is granted to one process, which never repeats a counter. So no nonce is reused,
- * unless the registry itself is rolled back or cloned.
- *
- * <p>A registration also carries an <em>incarnation</em>, a random number that the process has
- * chosen. It tells a process that retries its registration from a clone that requests the same
- * epoch.
- *
- * <p>The decision is a pure function, so every member reaches the same outcome.
- */
+/// The registry dispatch: decides whether a writer may use an epoch under a key.
+///
+/// A nonce is `slot | epoch | counter`. Under one key, a slot never changes owner and each of its
+/// epochs is granted to one process, which never repeats a counter. So no nonce is reused, unless
+/// the registry itself is rolled back or cloned.
+///
+/// A registration also carries an *incarnation*, a random number that the process has chosen. It
+/// tells a process that retries its registration from a clone that requests the same epoch.
+///
+/// The decision is a pure function, so every member reaches the same outcome.
 public final class WriterRegistry {
   private WriterRegistry() {}
 
-  /**
-   * Classifies a registration. Ownership is checked before epochs, because the epochs of different
-   * nodes are not comparable.
-   *
-   * @param stored the row for the registration's key and slot, if there is one
-   */
+  /// Classifies a registration. Ownership is checked before epochs, because the epochs of different
+  /// nodes are not comparable.
+  ///
+  /// @param stored the row for the registration's key and slot, if there is one
   public static RegistrationOutcome decide(Optional<WriterRow> stored, Registration registration) {
     if (stored.isEmpty()) {
       return new Inserted(WriterRow.first(registration));

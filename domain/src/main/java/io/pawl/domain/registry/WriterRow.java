@@ -3,10 +3,8 @@ package io.pawl.domain.registry;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-/**
- * The registry's record for one key and slot: the node that owns the slot, the first and latest
- * epochs that it registered, and the incarnation that registered the latest.
- */
+/// The registry's record for one key and slot: the node that owns the slot, the first and latest
+/// epochs that it registered, and the incarnation that registered the latest.
 public record WriterRow(
     NodeId owner, LocalEpoch firstEpoch, LocalEpoch lastEpoch, Incarnation incarnation) {
 
@@ -18,7 +16,7 @@ public record WriterRow(
         lastEpoch);
   }
 
-  /** The row of a slot after its first registration. */
+  /// The row of a slot after its first registration.
   public static WriterRow first(Registration registration) {
     return new WriterRow(
         registration.node(),
@@ -27,7 +25,7 @@ public record WriterRow(
         registration.incarnation());
   }
 
-  /** This row after its owner has registered a higher epoch. */
+  /// This row after its owner has registered a higher epoch.
   public WriterRow advancedBy(Registration registration) {
     return new WriterRow(owner, firstEpoch, registration.epoch(), registration.incarnation());
   }

@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * The writer registry, which grants each epoch under a key to one process.
- *
- * <p>Start at {@link io.pawl.domain.registry.WriterRegistry}, which is the dispatch. In {@code
- * app/registry}, the applier calls it directly. In the library, the command {@link
- * io.pawl.domain.registry.Register} calls it, and {@link io.pawl.domain.registry.WriterTable}
- * stores the rows.
- */
+/// The writer registry, which grants each epoch under a key to one process.
+///
+/// Start at [io.pawl.domain.registry.WriterRegistry], which is the dispatch. In `app/registry`, the
+/// applier calls it directly. In the library, the command [io.pawl.domain.registry.Register] calls
+/// it, and [io.pawl.domain.registry.WriterTable] stores the rows.
 @Internal
 @NullMarked
 package io.pawl.domain.registry;

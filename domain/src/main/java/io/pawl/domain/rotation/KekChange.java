@@ -23,19 +23,15 @@ import io.pawl.domain.wire.ByteWriter;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The first and the last step of replacing the KEK. {@link KeyChangeCodec} describes the encoding.
- */
+/// The first and the last step of replacing the KEK. [KeyChangeCodec] describes the encoding.
 public sealed interface KekChange extends Command {
 
-  /**
-   * Replaces the wrapped bytes of every key, and records the KEK that has wrapped them. The keys
-   * themselves and all registrations are unchanged.
-   *
-   * @param from the id of the old KEK, as the members are configured with it. That can differ from
-   *     the recorded id, because a key service's id changes with its URL
-   * @param keys every key in the ring, in id order
-   */
+  /// Replaces the wrapped bytes of every key, and records the KEK that has wrapped them. The keys
+  /// themselves and all registrations are unchanged.
+  ///
+  /// @param from the id of the old KEK, as the members are configured with it. That can differ from
+  ///   the recorded id, because a key service's id changes with its URL
+  /// @param keys every key in the ring, in id order
   record Replace(KekId from, KekId to, List<WrappedKey> keys) implements KekChange {
     public Replace {
       keys = List.copyOf(keys);
@@ -89,12 +85,10 @@ public sealed interface KekChange extends Command {
     }
   }
 
-  /**
-   * Records that no member needs a former KEK. The proposer must first have every member erase its
-   * old files, because a command cannot read them.
-   *
-   * @param current the ring's KEK before that erasure began
-   */
+  /// Records that no member needs a former KEK. The proposer must first have every member erase its
+  /// old files, because a command cannot read them.
+  ///
+  /// @param current the ring's KEK before that erasure began
   record Release(KekId current) implements KekChange {
     @Override
     public StoredResult decide(CommandTransaction tx) {

@@ -30,21 +30,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Adds or removes keys of the key ring. {@link KeyChangeCodec} describes the encoding. */
+/// Adds or removes keys of the key ring. [KeyChangeCodec] describes the encoding.
 public sealed interface KeyChange extends Command {
-  /** The raft key that this command would add, with 0 as a placeholder for its revision. */
+  /// The raft key that this command would add, with 0 as a placeholder for its revision.
   default Optional<RingKey> addedRaftKey() {
     return Optional.empty();
   }
 
-  /**
-   * Adds the initial storage and Raft keys.
-   *
-   * @param cohort the writers to register under the raft key. Members leave it empty, and register
-   *     when they first encrypt
-   * @param clusterVersion the version at which a new cluster starts. A restore ignores it
-   * @param kek the KEK that has wrapped both keys
-   */
+  /// Adds the initial storage and Raft keys.
+  ///
+  /// @param cohort the writers to register under the raft key. Members leave it empty, and register
+  ///   when they first encrypt
+  /// @param clusterVersion the version at which a new cluster starts. A restore ignores it
+  /// @param kek the KEK that has wrapped both keys
   record Bootstrap(
       CreatedAt createdAt,
       WrappedKey storage,
@@ -116,7 +114,7 @@ public sealed interface KeyChange extends Command {
       return added(raft, Purpose.RAFT);
     }
 
-    /** Like {@link #addedRaftKey}, for the storage key. */
+    /// Like [#addedRaftKey], for the storage key.
     public Optional<RingKey> addedStorageKey() {
       return added(storage, Purpose.STORAGE);
     }
@@ -128,13 +126,11 @@ public sealed interface KeyChange extends Command {
     }
   }
 
-  /**
-   * Adds a key, and activates it for its purpose.
-   *
-   * @param proposer registers the member that generated a raft key. Empty for a storage key, which
-   *     has no writers
-   * @param kek the ring's KEK when the key was wrapped
-   */
+  /// Adds a key, and activates it for its purpose.
+  ///
+  /// @param proposer registers the member that generated a raft key. Empty for a storage key, which
+  ///   has no writers
+  /// @param kek the ring's KEK when the key was wrapped
   record Rotate(
       CreatedAt createdAt,
       Purpose purpose,
@@ -142,7 +138,7 @@ public sealed interface KeyChange extends Command {
       Optional<Registration> proposer,
       KekId kek)
       implements KeyChange {
-    /** The original design has other kinds, such as one that turns encryption on. */
+    /// The original design has other kinds, such as one that turns encryption on.
     private static final int KIND = 1;
 
     public Rotate {
@@ -206,7 +202,7 @@ public sealed interface KeyChange extends Command {
     }
   }
 
-  /** Rotates only if {@code replacing} is still active, so two leaders cannot both replace it. */
+  /// Rotates only if `replacing` is still active, so two leaders cannot both replace it.
   record AutoRotate(DekId replacing, Rotate rotation) implements KeyChange {
     @Override
     public StoredResult decide(CommandTransaction tx) {
@@ -234,11 +230,9 @@ public sealed interface KeyChange extends Command {
     }
   }
 
-  /**
-   * Sets how old an active key may become before the leader replaces it.
-   *
-   * @param period in milliseconds; 0 turns the schedule off
-   */
+  /// Sets how old an active key may become before the leader replaces it.
+  ///
+  /// @param period in milliseconds; 0 turns the schedule off
   record ScheduleRotation(long period) implements KeyChange {
     public static final long MIN_PERIOD = TimeUnit.HOURS.toMillis(1);
 
@@ -263,14 +257,10 @@ public sealed interface KeyChange extends Command {
     }
   }
 
-  /**
-   * Removes a key from the ring for good, unless it is active. The proposer must first check that
-   * no member's log or snapshot needs the key, because a command cannot read those files.
-   */
+  /// Removes a key from the ring for good, unless it is active. The proposer must first check that
+  /// no member's log or snapshot needs the key, because a command cannot read those files.
   record Retire(DekId key) implements KeyChange {
-    /**
-     * Idempotent. The key's writers stay in the registry, as a record of the nonces it has used.
-     */
+    /// Idempotent. The key's writers stay in the registry, as a record of the nonces it has used.
     @Override
     public StoredResult decide(CommandTransaction tx) {
       Optional<KeyRing> ring = KeyRing.storedIn(tx).filter(it -> it.find(key).isPresent());
@@ -300,9 +290,7 @@ public sealed interface KeyChange extends Command {
     }
   }
 
-  /**
-   * Registers a command's writers, and refuses any that are not under the raft key that it adds.
-   */
+  /// Registers a command's writers, and refuses any that are not under the raft key that it adds.
   private static StoredResult register(
       CommandTransaction tx, DekId added, List<Registration> writers) {
     for (Registration writer : writers) {

@@ -11,24 +11,21 @@ import io.pawl.domain.registry.Registration;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
-/**
- * Encodes the fields that the commands of the key ring share. {@link Registration} encodes a
- * writer.
- *
- * <pre>
- * 04 bootstrap  version u8 = 2 | created_at_ms u64 | dek_id u32 | len u32 | wrapped   for storage
- *                 | dek_id u32 | len u32 | wrapped                                    for raft
- *                 | count u32 | writers | kek_id u32 | cluster_version u16
- * 05 rotate     version u8 = 2 | created_at_ms u64 | kind u8 = 1 | dek_id u32 | purpose u8
- *                 | len u32 | wrapped | writer, only for a raft key | kek_id u32
- * 13 retire     version u8 = 2 | dek_id u32
- * 14 schedule   version u8 = 2 | period_ms u64
- * 15 automatic  version u8 = 2 | dek_id u32 of the key to replace | rotate, with its opcode
- * 23 replace    version u8 = 2 | kek_id u32 of the old KEK | kek_id u32
- *                 | count u32 | each: dek_id u32 | len u32 | wrapped
- * 24 release    version u8 = 2 | kek_id u32
- * </pre>
- */
+/// Encodes the fields that the commands of the key ring share. [Registration] encodes a writer.
+///
+/// ```
+/// 04 bootstrap  version u8 = 2 | created_at_ms u64 | dek_id u32 | len u32 | wrapped   for storage
+///                 | dek_id u32 | len u32 | wrapped                                    for raft
+///                 | count u32 | writers | kek_id u32 | cluster_version u16
+/// 05 rotate     version u8 = 2 | created_at_ms u64 | kind u8 = 1 | dek_id u32 | purpose u8
+///                 | len u32 | wrapped | writer, only for a raft key | kek_id u32
+/// 13 retire     version u8 = 2 | dek_id u32
+/// 14 schedule   version u8 = 2 | period_ms u64
+/// 15 automatic  version u8 = 2 | dek_id u32 of the key to replace | rotate, with its opcode
+/// 23 replace    version u8 = 2 | kek_id u32 of the old KEK | kek_id u32
+///                 | count u32 | each: dek_id u32 | len u32 | wrapped
+/// 24 release    version u8 = 2 | kek_id u32
+/// ```
 final class KeyChangeCodec {
   private KeyChangeCodec() {}
 

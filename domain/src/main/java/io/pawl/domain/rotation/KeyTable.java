@@ -12,34 +12,29 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 
-/**
- * The cluster's wrapped keys, in one row that {@link KeyRingCodec} encodes, and their lifecycle.
- *
- * <pre>
- * "!retired|" dek_id u32         u64, the revision that retired the key
- * "!rotation-period"             u64, in milliseconds
- * </pre>
- */
+/// The cluster's wrapped keys, in one row that [KeyRingCodec] encodes, and their lifecycle.
+///
+/// ```
+/// "!retired|" dek_id u32         u64, the revision that retired the key
+/// "!rotation-period"             u64, in milliseconds
+/// ```
 public final class KeyTable {
   public static final Bytes RETIRED = Bytes.utf8("!retired|");
   public static final Bytes ROTATION_PERIOD = Bytes.utf8("!rotation-period");
 
   private KeyTable() {}
 
-  /** Looks up a key, whether or not it is active. */
+  /// Looks up a key, whether or not it is active.
   public static Optional<RingKey> get(State state, DekId id) {
     return KeyRing.storedIn(state).flatMap(ring -> ring.find(id));
   }
 
-  /**
-   * The key that seals new commands. Cheaper than {@link KeyRing#storedIn}, which decodes every
-   * key.
-   */
+  /// The key that seals new commands. Cheaper than [KeyRing#storedIn], which decodes every key.
   public static Optional<DekId> activeRaftKey(State state) {
     return state.get(KeyRingCodec.KEY).map(KeyRingCodec::activeRaft);
   }
 
-  /** Whether an id is unavailable for new keys. */
+  /// Whether an id is unavailable for new keys.
   public static boolean isTaken(State state, DekId id) {
     return isRetired(state, id) || get(state, id).isPresent();
   }
@@ -48,7 +43,7 @@ public final class KeyTable {
     return state.get(retirementRow(id)).isPresent();
   }
 
-  /** How old an active key may become, in milliseconds. 0 if there is no schedule. */
+  /// How old an active key may become, in milliseconds. 0 if there is no schedule.
   public static long rotationPeriod(State state) {
     return state.counter(ROTATION_PERIOD);
   }

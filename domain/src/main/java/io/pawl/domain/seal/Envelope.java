@@ -9,33 +9,31 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.nio.ByteBuffer;
 
-/**
- * A ciphertext, together with the key id, salt and nonce that are needed to decrypt it.
- *
- * <pre>
- * 02 | flag u8 = 0 | key_id u32 | salt 12 | nonce 12 | ciphertext | tag 16
- * </pre>
- *
- * From the salt onward, this is a standard XAES-256-GCM message. The associated data is {@code 02 |
- * flag | key_id | purpose u8 | cluster_id 16 | context}, where the caller supplies the context.
- */
+/// A ciphertext, together with the key id, salt and nonce that are needed to decrypt it.
+///
+/// ```
+/// 02 | flag u8 = 0 | key_id u32 | salt 12 | nonce 12 | ciphertext | tag 16
+/// ```
+///
+/// From the salt onward, this is a standard XAES-256-GCM message. The associated data is `02 | flag
+/// | key_id | purpose u8 | cluster_id 16 | context`, where the caller supplies the context.
 public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   private static final int VERSION = 2;
   private static final int NO_FLAG = 0;
   private static final int PREFIX_LENGTH = 6;
 
-  /** The length of everything before the ciphertext. */
+  /// The length of everything before the ciphertext.
   public static final int HEADER_LENGTH = PREFIX_LENGTH + Salt.LENGTH + Nonce.LENGTH;
 
-  /** The number of bytes that an envelope adds to its plaintext. */
+  /// The number of bytes that an envelope adds to its plaintext.
   public static final int OVERHEAD = HEADER_LENGTH + XaesGcm.TAG_LENGTH;
 
-  /** The length of the envelope for a plaintext of this length. */
+  /// The length of the envelope for a plaintext of this length.
   public static int lengthOf(int plaintextLength) {
     return Math.addExact(plaintextLength, OVERHEAD);
   }
 
-  /** The part before the salt. */
+  /// The part before the salt.
   static byte[] prefix(DekId dek) {
     return ByteBuffer.allocate(PREFIX_LENGTH)
         .put((byte) VERSION)
@@ -54,14 +52,14 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
         .array();
   }
 
-  /** Reads the key id from the header, without authenticating the envelope. */
+  /// Reads the key id from the header, without authenticating the envelope.
   public static Decoded<DekId> key(Bytes envelope) {
     int length = envelope.length();
     return Decoded.parse(
         envelope.prefix(PREFIX_LENGTH), CoreError.ENVELOPE_MALFORMED, in -> readKey(in, length));
   }
 
-  /** Parses an envelope without authenticating it. */
+  /// Parses an envelope without authenticating it.
   public static Decoded<Envelope> decode(Bytes envelope) {
     return Decoded.parse(
         envelope,

@@ -8,21 +8,19 @@ import io.pawl.domain.key.RingKey;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 
-/**
- * Binds a wrapped key to its cluster, id and purpose. Unwrapping fails if any of them differs.
- *
- * <pre>
- * "pawl.kek.v1" 11 | cluster_id 16 | dek_id u32 | purpose u8
- * </pre>
- */
+/// Binds a wrapped key to its cluster, id and purpose. Unwrapping fails if any of them differs.
+///
+/// ```
+/// "pawl.kek.v1" 11 | cluster_id 16 | dek_id u32 | purpose u8
+/// ```
 public record KeyBinding(ClusterId cluster, DekId id, Purpose purpose) implements OpaqueBinding {
-  /** For a throwaway key that tests a KEK. No cluster has this id. */
+  /// For a throwaway key that tests a KEK. No cluster has this id.
   public static final KeyBinding PROBE =
       new KeyBinding(new ClusterId(0, 0), new DekId(1), Purpose.STORAGE);
 
   private static final Bytes LABEL = Bytes.utf8("pawl.kek.v1");
 
-  /** The binding of a key in a cluster's ring. */
+  /// The binding of a key in a cluster's ring.
   public static KeyBinding of(RingKey key, ClusterId cluster) {
     return new KeyBinding(cluster, key.id(), key.purpose());
   }

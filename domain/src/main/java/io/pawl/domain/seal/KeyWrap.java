@@ -18,47 +18,43 @@ import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * Wraps DEKs under an in-memory KEK, with AES-256-GCM.
- *
- * <pre>
- * nonce 12 | ciphertext 32 | tag 16
- * </pre>
- *
- * The associated data is the {@link OpaqueBinding}.
- */
+/// Wraps DEKs under an in-memory KEK, with AES-256-GCM.
+///
+/// ```
+/// nonce 12 | ciphertext 32 | tag 16
+/// ```
+///
+/// The associated data is the [OpaqueBinding].
 @Api(Audience.ADAPTERS)
 public final class KeyWrap {
   public static final int NONCE_LENGTH = XaesGcm.NONCE_LENGTH;
   public static final int LENGTH = NONCE_LENGTH + SecretBytes.LENGTH + XaesGcm.TAG_LENGTH;
 
-  /**
-   * The block that is encrypted to compute a KEK's id. Publishing part of the result is safe,
-   * because wrapping never passes this block to AES: GCM's inputs are all zeros, or end in a
-   * counter below 5.
-   */
+  /// The block that is encrypted to compute a KEK's id. Publishing part of the result is safe,
+  /// because wrapping never passes this block to AES: GCM's inputs are all zeros, or end in a
+  /// counter below 5.
   private static final byte[] ID = "pawl.id.of.a.kek".getBytes(StandardCharsets.US_ASCII);
 
   private KeyWrap() {}
 
-  /** A key check value: eight hex digits that identify a KEK without revealing it. */
+  /// A key check value: eight hex digits that identify a KEK without revealing it.
   public static String id(SecretBytes kek) {
     return withKey(kek, key -> id(XaesGcm.newAes(), key));
   }
 
-  /** The key check value of a KEK in a hardware token, computed with an AES-ECB cipher. */
+  /// The key check value of a KEK in a hardware token, computed with an AES-ECB cipher.
   public static String id(Cipher aes, SecretKey kek) throws GeneralSecurityException {
     aes.init(Cipher.ENCRYPT_MODE, kek);
     return HexFormat.of().formatHex(aes.doFinal(ID), 0, 4);
   }
 
-  /** Wraps a DEK. The caller must pass a new random nonce for each call. */
+  /// Wraps a DEK. The caller must pass a new random nonce for each call.
   public static WrappedDek wrap(
       SecretBytes kek, OpaqueBinding binding, SecretBytes dek, Bytes nonce) {
     return withKey(kek, key -> wrap(XaesGcm.newGcm(), key, binding, dek, nonce));
   }
 
-  /** Wraps a DEK under a KEK in a hardware token, with that token's AES-GCM cipher. */
+  /// Wraps a DEK under a KEK in a hardware token, with that token's AES-GCM cipher.
   public static WrappedDek wrap(
       Cipher gcm, SecretKey kek, OpaqueBinding binding, SecretBytes dek, Bytes nonce)
       throws GeneralSecurityException {
@@ -77,17 +73,15 @@ public final class KeyWrap {
     }
   }
 
-  /**
-   * Returns the DEK, which the caller must close. Empty if the KEK or the binding is wrong or the
-   * bytes are corrupt; these cases are indistinguishable.
-   */
+  /// Returns the DEK, which the caller must close. Empty if the KEK or the binding is wrong or the
+  /// bytes are corrupt; these cases are indistinguishable.
   public static Optional<SecretBytes> unwrap(
       SecretBytes kek, OpaqueBinding binding, WrappedDek wrapped) {
     checkState(!kek.isClosed(), "The KEK is closed.");
     return withKey(kek, key -> unwrap(XaesGcm.newGcm(), key, binding, wrapped));
   }
 
-  /** Unwraps a DEK under a KEK in a hardware token, with that token's AES-GCM cipher. */
+  /// Unwraps a DEK under a KEK in a hardware token, with that token's AES-GCM cipher.
   public static Optional<SecretBytes> unwrap(
       Cipher gcm, SecretKey kek, OpaqueBinding binding, WrappedDek wrapped)
       throws GeneralSecurityException {
@@ -107,7 +101,7 @@ public final class KeyWrap {
     }
   }
 
-  /** An operation of a cipher under a key. */
+  /// An operation of a cipher under a key.
   @FunctionalInterface
   public interface KeyOperation<T> {
     T run(SecretKey kek) throws GeneralSecurityException;

@@ -18,35 +18,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Holds a cluster's unwrapped keys, in memory only. Thread-safe, and lookups take no lock. */
+/// Holds a cluster's unwrapped keys, in memory only. Thread-safe, and lookups take no lock.
 public final class Keystore implements AutoCloseable {
   private final ClusterId cluster;
   private final Map<DekId, Dek> keys = new ConcurrentSkipListMap<>();
   private volatile boolean closed;
 
-  /**
-   * An unwrapped key and its binding.
-   *
-   * @param macs by label. They are dropped together with the key
-   */
+  /// An unwrapped key and its binding.
+  ///
+  /// @param macs by label. They are dropped together with the key
   record Dek(KeyBinding binding, SecretBytes secret, Map<Bytes, HashFunction> macs) {
     Dek(KeyBinding binding, SecretBytes secret) {
       this(binding, secret, new ConcurrentSkipListMap<>());
     }
 
-    /**
-     * Returns a copy of the key, which the caller must zero.
-     *
-     * @throws Fault {@code KEY_UNKNOWN} if the key has been removed since it was looked up
-     */
+    /// Returns a copy of the key, which the caller must zero.
+    ///
+    /// @throws Fault `KEY_UNKNOWN` if the key has been removed since it was looked up
     byte[] toArray() {
       return secret.toArrayUnlessClosed().orElseThrow(() -> notLoaded(binding.id()));
     }
 
-    /**
-     * Returns HMAC-SHA-256 under a subkey, which HKDF-Extract derives from this key and a label.
-     * Each use of a MAC has a label of its own, so that a tag is valid for only one of them.
-     */
+    /// Returns HMAC-SHA-256 under a subkey, which HKDF-Extract derives from this key and a label.
+    /// Each use of a MAC has a label of its own, so that a tag is valid for only one of them.
     HashFunction deriveMac(Bytes label) {
       byte[] key = toArray();
       byte[] subkey = Hashing.hmacSha256(label.toArray()).hashBytes(key).asBytes();
@@ -58,7 +52,7 @@ public final class Keystore implements AutoCloseable {
       }
     }
 
-    /** Like {@link #deriveMac}, for a constant label. Deriving costs more than a short MAC does. */
+    /// Like [#deriveMac], for a constant label. Deriving costs more than a short MAC does.
     HashFunction mac(Bytes label) {
       return macs.computeIfAbsent(label, this::deriveMac);
     }
@@ -76,12 +70,10 @@ public final class Keystore implements AutoCloseable {
     return keys.containsKey(id);
   }
 
-  /**
-   * Looks up a key.
-   *
-   * @throws Fault {@code KEY_UNKNOWN} if it has not been added, or {@code NODE_NOT_READY} if the
-   *     keystore is closed. A repair closes it while calls are in progress, and they are retried
-   */
+  /// Looks up a key.
+  ///
+  /// @throws Fault `KEY_UNKNOWN` if it has not been added, or `NODE_NOT_READY` if the keystore is
+  ///   closed. A repair closes it while calls are in progress, and they are retried
   Dek get(DekId id) {
     if (closed) {
       throw ClusterError.NODE_NOT_READY.fault("This member has stopped.");
@@ -93,19 +85,17 @@ public final class Keystore implements AutoCloseable {
     return CoreError.KEY_UNKNOWN.fault("Key %s is not loaded.", id);
   }
 
-  /** Returns a copy of a key, which the caller must close. Empty if it has not been added. */
+  /// Returns a copy of a key, which the caller must close. Empty if it has not been added.
   public Optional<SecretBytes> copyOf(KeyBinding binding) {
     return Optional.ofNullable(keys.get(binding.id()))
         .filter(key -> key.binding().equals(binding))
         .flatMap(key -> key.secret().copyUnlessClosed());
   }
 
-  /**
-   * Adds a copy of the key. Adding the same key again has no effect.
-   *
-   * @throws Fault {@code KEY_CONFLICT} if the id or the key material is already in use with a
-   *     different binding or key
-   */
+  /// Adds a copy of the key. Adding the same key again has no effect.
+  ///
+  /// @throws Fault `KEY_CONFLICT` if the id or the key material is already in use with a different
+  ///   binding or key
   public synchronized void add(KeyBinding binding, SecretBytes dek) {
     checkState(!closed, "The keystore is closed.");
     for (Dek existing : keys.values()) {
@@ -125,12 +115,12 @@ public final class Keystore implements AutoCloseable {
     return ImmutableSet.copyOf(keys.keySet());
   }
 
-  /** Zeroes and forgets a key, if it has been added. */
+  /// Zeroes and forgets a key, if it has been added.
   public synchronized void remove(DekId id) {
     Optional.ofNullable(keys.remove(id)).ifPresent(key -> key.secret().close());
   }
 
-  /** Zeroes all keys. Later attempts to encrypt or decrypt fail. */
+  /// Zeroes all keys. Later attempts to encrypt or decrypt fail.
   @Override
   public synchronized void close() {
     closed = true;

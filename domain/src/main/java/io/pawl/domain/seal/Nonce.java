@@ -9,22 +9,20 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 
-/**
- * The 12 bytes that must never repeat under one data encryption key (DEK).
- *
- * <pre>
- * slot u16 | epoch u16 | write_count u64
- * </pre>
- *
- * In the library, constructing a nonce does not allow encrypting with it. A {@link Sealer}, which
- * does the encryption, only takes nonces from a {@link NonceSequence}, and that requires an epoch
- * which the writer registry has granted.
- *
- * @param slot identifies the writer. It is a hash of the writer's name
- * @param epoch distinguishes the processes that have used the slot
- * @param counter the {@code write_count}, which numbers the messages that the process encrypts. It
- *     is unsigned, and exists only in memory
- */
+/// The 12 bytes that must never repeat under one data encryption key (DEK).
+///
+/// ```
+/// slot u16 | epoch u16 | write_count u64
+/// ```
+///
+/// In the library, constructing a nonce does not allow encrypting with it. A [Sealer], which does
+/// the encryption, only takes nonces from a [NonceSequence], and that requires an epoch which the
+/// writer registry has granted.
+///
+/// @param slot identifies the writer. It is a hash of the writer's name
+/// @param epoch distinguishes the processes that have used the slot
+/// @param counter the `write_count`, which numbers the messages that the process encrypts. It is
+///   unsigned, and exists only in memory
 public record Nonce(NodeSlot slot, LocalEpoch epoch, long counter) {
   static final int LENGTH = XaesGcm.NONCE_LENGTH;
 

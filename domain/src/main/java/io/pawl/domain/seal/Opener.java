@@ -10,7 +10,7 @@ import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 
-/** Authenticates and decrypts envelopes. Thread-safe. */
+/// Authenticates and decrypts envelopes. Thread-safe.
 public final class Opener {
   private final Keystore keys;
 
@@ -18,13 +18,11 @@ public final class Opener {
     this.keys = keys;
   }
 
-  /**
-   * Returns the plaintext of an envelope.
-   *
-   * @param context the context that it was sealed with
-   * @throws Fault {@code INTEGRITY} if authentication fails, {@code KEY_UNKNOWN} if the keystore
-   *     lacks its key, or {@code ENVELOPE_MALFORMED} if it is malformed
-   */
+  /// Returns the plaintext of an envelope.
+  ///
+  /// @param context the context that it was sealed with
+  /// @throws Fault `INTEGRITY` if authentication fails, `KEY_UNKNOWN` if the keystore lacks its
+  ///   key, or `ENVELOPE_MALFORMED` if it is malformed
   public byte[] open(byte[] envelope, byte[] context) {
     Envelope parts = Envelope.decode(Bytes.copyOf(envelope)).orElseThrow();
     Dek dek = keys.get(parts.dek());

@@ -10,11 +10,9 @@ import io.pawl.domain.registry.WriterKey;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Exchanges each committed registration for its nonces, at most once. The registry accepts a retry
- * of a registration. Without this check, a process could obtain a second sequence for the same
- * epoch, which would repeat the nonces of the first. Thread-safe.
- */
+/// Exchanges each committed registration for its nonces, at most once. The registry accepts a retry
+/// of a registration. Without this check, a process could obtain a second sequence for the same
+/// epoch, which would repeat the nonces of the first. Thread-safe.
 public final class Receipts {
   private final ClusterId cluster;
   private final Map<WriterKey, LocalEpoch> last = new TreeMap<>();
@@ -23,12 +21,10 @@ public final class Receipts {
     this.cluster = cluster;
   }
 
-  /**
-   * Returns the nonce sequence of a committed registration.
-   *
-   * @param revision the revision that committed it
-   * @throws IllegalArgumentException if this epoch or a later one has already been redeemed
-   */
+  /// Returns the nonce sequence of a committed registration.
+  ///
+  /// @param revision the revision that committed it
+  /// @throws IllegalArgumentException if this epoch or a later one has already been redeemed
   public synchronized NonceSequence redeem(Registration registration, long revision) {
     checkArgument(revision > 0, "Invalid revision %s for a registration.", revision);
     LocalEpoch latest = last.get(registration.rowKey());

@@ -6,14 +6,12 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.nio.ByteBuffer;
 
-/**
- * The 12 pseudorandom bytes in an envelope. The encryption key is derived from the DEK and the
- * salt, so a repeated nonce is harmless if the salts differ.
- */
+/// The 12 pseudorandom bytes in an envelope. The encryption key is derived from the DEK and the
+/// salt, so a repeated nonce is harmless if the salts differ.
 public record Salt(long high, int low) {
   static final int LENGTH = Long.BYTES + Integer.BYTES;
 
-  /** Returns the salt that consists of the first 12 bytes of the array. */
+  /// Returns the salt that consists of the first 12 bytes of the array.
   static Salt fromPrefix(byte[] bytes) {
     ByteBuffer buffer = ByteBuffer.wrap(bytes);
     return new Salt(buffer.getLong(), buffer.getInt());

@@ -11,10 +11,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * A 256-bit secret, such as an unwrapped DEK or a KEK. It is never printed or hashed, is compared
- * in constant time, and is zeroed when closed. Thread-safe.
- */
+/// A 256-bit secret, such as an unwrapped DEK or a KEK. It is never printed or hashed, is compared
+/// in constant time, and is zeroed when closed. Thread-safe.
 @Api(Audience.ADAPTERS)
 public final class SecretBytes implements AutoCloseable {
   public static final int LENGTH = 32;
@@ -26,14 +24,14 @@ public final class SecretBytes implements AutoCloseable {
     this.bytes = bytes.clone();
   }
 
-  /** Copies the array, which the caller must zero. */
+  /// Copies the array, which the caller must zero.
   public static SecretBytes copyOf(byte[] bytes, SecretAccess access) {
     checkArgument(
         bytes.length == LENGTH, "A key must be %s bytes long, not %s.", LENGTH, bytes.length);
     return new SecretBytes(bytes);
   }
 
-  /** Generates a secret. The source must fill the array with random bytes and not retain it. */
+  /// Generates a secret. The source must fill the array with random bytes and not retain it.
   public static SecretBytes filledBy(Consumer<byte[]> source) {
     byte[] random = new byte[LENGTH];
     try {
@@ -44,28 +42,26 @@ public final class SecretBytes implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns a copy, which the caller must zero.
-   *
-   * @throws IllegalStateException if this is closed
-   */
+  /// Returns a copy, which the caller must zero.
+  ///
+  /// @throws IllegalStateException if this is closed
   public synchronized byte[] toArray(SecretAccess access) {
     checkState(!closed, "The secret is closed.");
     return bytes.clone();
   }
 
-  /** Like {@link #toArray}, for a secret that another thread may close at any time. */
+  /// Like [#toArray], for a secret that another thread may close at any time.
   synchronized Optional<byte[]> toArrayUnlessClosed() {
     return closed ? Optional.empty() : Optional.of(bytes.clone());
   }
 
-  /** Returns an independent copy, which the caller must close. */
+  /// Returns an independent copy, which the caller must close.
   public synchronized SecretBytes copy() {
     checkState(!closed, "The secret is closed.");
     return new SecretBytes(bytes);
   }
 
-  /** Like {@link #copy}, for a secret that another thread may close at any time. */
+  /// Like [#copy], for a secret that another thread may close at any time.
   synchronized Optional<SecretBytes> copyUnlessClosed() {
     return closed ? Optional.empty() : Optional.of(new SecretBytes(bytes));
   }
@@ -74,7 +70,7 @@ public final class SecretBytes implements AutoCloseable {
     return closed;
   }
 
-  /** Compares in constant time. */
+  /// Compares in constant time.
   public boolean isSameAs(SecretBytes other) {
     return MessageDigest.isEqual(bytes, other.bytes);
   }

@@ -8,17 +8,15 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * XAES-256-GCM ({@code c2sp.org/XAES-256-GCM}): AES-256-GCM under a key that is derived from the
- * DEK and a salt. Each thread has its own ciphers.
- */
+/// XAES-256-GCM (`c2sp.org/XAES-256-GCM`): AES-256-GCM under a key that is derived from the DEK and
+/// a salt. Each thread has its own ciphers.
 final class XaesGcm {
   static final int NONCE_LENGTH = 12;
   static final int TAG_LENGTH = 16;
 
   private static final int BLOCK = 16;
 
-  /** Cached per thread, because looking up a cipher costs more than encrypting a short message. */
+  /// Cached per thread, because looking up a cipher costs more than encrypting a short message.
   private static final ThreadLocal<Cipher> AES = ThreadLocal.withInitial(XaesGcm::newAes);
 
   private static final ThreadLocal<Cipher> GCM = ThreadLocal.withInitial(XaesGcm::newGcm);
@@ -41,7 +39,7 @@ final class XaesGcm {
     return newCipher("AES/GCM/NoPadding");
   }
 
-  /** Derives a message key: two CMAC-AES-256 blocks over a counter, the letter X and the salt. */
+  /// Derives a message key: two CMAC-AES-256 blocks over a counter, the letter X and the salt.
   static SecretKey derive(byte[] dek, Salt salt) {
     Cipher aes = AES.get();
     byte[] derived = new byte[0];
@@ -70,7 +68,7 @@ final class XaesGcm {
     }
   }
 
-  /** Multiplies the block by x in GF(2^128), which is how CMAC derives its subkey. */
+  /// Multiplies the block by x in GF(2^128), which is how CMAC derives its subkey.
   private static byte[] doubled(byte[] block) {
     byte[] doubled = new byte[BLOCK];
     for (int i = 0; i < BLOCK; i++) {
@@ -81,7 +79,7 @@ final class XaesGcm {
     return doubled;
   }
 
-  /** Returns this thread's cipher, initialized for one message. */
+  /// Returns this thread's cipher, initialized for one message.
   static Cipher gcm(int mode, SecretKey key, byte[] nonce, byte[] associatedData)
       throws GeneralSecurityException {
     return init(GCM.get(), mode, key, nonce, associatedData);
@@ -94,7 +92,7 @@ final class XaesGcm {
     return gcm;
   }
 
-  /** Every JDK provides these ciphers and the arguments are validated, so a failure is a bug. */
+  /// Every JDK provides these ciphers and the arguments are validated, so a failure is a bug.
   static IllegalStateException bug(GeneralSecurityException failure) {
     return new IllegalStateException("Unexpected failure of a JDK cipher.", failure);
   }

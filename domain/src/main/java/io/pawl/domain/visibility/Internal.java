@@ -6,13 +6,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Marks a top-level type, or the types of a package, as public only for Pawl's own use. They may
- * change in any release, and can bypass the writer registry or the encryption. A package below
- * {@code io.pawl.core.internal} needs no marker.
- *
- * @see Api
- */
+/// Marks a top-level type, or the types of a package, as public only for Pawl's own use. They may
+/// change in any release, and can bypass the writer registry or the encryption. A package below
+/// `io.pawl.core.internal` needs no marker.
+///
+/// @see Api
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.PACKAGE, ElementType.TYPE})
 public @interface Internal {}

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Marks which of Pawl's public types are API, and for whom. */
+/// Marks which of Pawl's public types are API, and for whom.
 @Internal
 @NullMarked
 package io.pawl.domain.visibility;

@@ -5,19 +5,17 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import java.util.function.Function;
 
-/** The result of decoding untrusted bytes: either a value, or the reason why they are malformed. */
+/// The result of decoding untrusted bytes: either a value, or the reason why they are malformed.
 public sealed interface Decoded<T> {
 
-  /** The input was valid and fully consumed. */
+  /// The input was valid and fully consumed.
   record Value<T>(T value) implements Decoded<T> {}
 
-  /** The bytes are malformed. {@code detail} says where. */
+  /// The bytes are malformed. `detail` says where.
   record Malformed<T>(Sentinel sentinel, String detail) implements Decoded<T> {}
 
-  /**
-   * Runs a parser and checks that it consumed the whole input. An {@link IllegalArgumentException}
-   * from a constructor also marks the input as malformed.
-   */
+  /// Runs a parser and checks that it consumed the whole input. An [IllegalArgumentException] from
+  /// a constructor also marks the input as malformed.
   static <T> Decoded<T> parse(Bytes bytes, Sentinel malformed, Function<ByteReader, T> parser) {
     ByteReader in = new ByteReader(bytes, malformed);
     try {
@@ -31,7 +29,7 @@ public sealed interface Decoded<T> {
     }
   }
 
-  /** Returns the value, or the result of {@code otherwise} for malformed bytes. */
+  /// Returns the value, or the result of `otherwise` for malformed bytes.
   default T orElse(Function<Malformed<T>, T> otherwise) {
     if (this instanceof Value<T> decoded) {
       return decoded.value();
@@ -39,11 +37,9 @@ public sealed interface Decoded<T> {
     return otherwise.apply((Malformed<T>) this);
   }
 
-  /**
-   * Returns the value.
-   *
-   * @throws Fault if the bytes are malformed
-   */
+  /// Returns the value.
+  ///
+  /// @throws Fault if the bytes are malformed
   default T orElseThrow() {
     return orElse(malformed -> {
       throw new Fault(malformed.sentinel(), malformed.detail());

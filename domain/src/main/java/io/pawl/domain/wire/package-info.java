@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Strict binary encoding and decoding. Start at {@link io.pawl.domain.wire.Decoded}. */
+/// Strict binary encoding and decoding. Start at [io.pawl.domain.wire.Decoded].
 @Internal
 @NullMarked
 package io.pawl.domain.wire;

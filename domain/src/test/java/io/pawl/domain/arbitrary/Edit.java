@@ -8,7 +8,7 @@ import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.function.Consumer;
 
-/** A command that gives a test a transaction. It cannot be replicated. */
+/// A command that gives a test a transaction. It cannot be replicated.
 public record Edit(ClusterVersion since, Consumer<CommandTransaction> changes) implements Command {
   public Edit(Consumer<CommandTransaction> changes) {
     this(ClusterVersion.OLDEST_OPENABLE, changes);

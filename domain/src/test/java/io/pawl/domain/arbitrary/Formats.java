@@ -15,14 +15,12 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Lists the opcodes and the tables of the state machine, so that a test can check that it covers
- * all of them. Both lists come from the production code, and therefore grow with it.
- */
+/// Lists the opcodes and the tables of the state machine, so that a test can check that it covers
+/// all of them. Both lists come from the production code, and therefore grow with it.
 public final class Formats {
   private Formats() {}
 
-  /** Every opcode that the decoder knows, as two hexadecimal digits. */
+  /// Every opcode that the decoder knows, as two hexadecimal digits.
   public static SortedSet<String> opcodes() {
     return IntStream.range(0, 256)
         .mapToObj("%02x"::formatted)
@@ -40,24 +38,24 @@ public final class Formats {
     return command.encode().prefix(1).toHex();
   }
 
-  /** The prefix of every table. */
+  /// The prefix of every table.
   public static SortedSet<String> tables() {
     return Stream.of(StateTable.values())
         .map(table -> table.prefix().decodeUtf8().orElseThrow())
         .collect(toCollection(TreeSet::new));
   }
 
-  /** Returns the prefix of the table that a row belongs to. */
+  /// Returns the prefix of the table that a row belongs to.
   public static String tableOf(Bytes key) {
     return StateTable.of(key).prefix().decodeUtf8().orElseThrow();
   }
 
-  /** Decodes a row as the offline tools do. */
+  /// Decodes a row as the offline tools do.
   public static Object decodeRow(Bytes key, Bytes row) {
     return StateTable.of(key).decode(key, row);
   }
 
-  /** The number under which a refusal is stored. */
+  /// The number under which a refusal is stored.
   public static int codeOf(RefusalCode refusal) {
     return refusal.code();
   }

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.pawl.domain.wire.Bytes;
 import java.util.function.LongFunction;
 
-/** The range of a number or a size that a constructor must accept, with both ends included. */
+/// The range of a number or a size that a constructor must accept, with both ends included.
 public record Limit(String name, long min, long max, LongFunction<?> constructor) {
   public static final long NO_LIMIT = Long.MAX_VALUE;
 
-  /** Asserts that both ends are accepted, and that their outer neighbors are not. */
+  /// Asserts that both ends are accepted, and that their outer neighbors are not.
   public void check() {
     assertThat(constructor.apply(min)).isNotNull();
     assertThatIllegalArgumentException().isThrownBy(() -> constructor.apply(min - 1));

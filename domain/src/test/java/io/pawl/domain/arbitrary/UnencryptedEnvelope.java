@@ -10,7 +10,7 @@ import io.pawl.domain.seal.Salt;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 
-/** Builds well-formed envelopes without encrypting, for tests that never decrypt them. */
+/// Builds well-formed envelopes without encrypting, for tests that never decrypt them.
 public final class UnencryptedEnvelope {
   private static final int TAG_LENGTH = 16;
   private static final Salt SALT = new Salt(0, 0);

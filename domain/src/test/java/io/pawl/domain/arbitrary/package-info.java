@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Generators of domain objects for property-based tests. */
+/// Generators of domain objects for property-based tests.
 @NullMarked
 package io.pawl.domain.arbitrary;
 

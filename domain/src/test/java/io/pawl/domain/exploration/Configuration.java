@@ -16,15 +16,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The constants and properties in a TLC configuration file. The Java checker reads the same file as
- * TLC, so that both explore the same model.
- */
+/// The constants and properties in a TLC configuration file. The Java checker reads the same file
+/// as TLC, so that both explore the same model.
 record Configuration(
     List<String> processes, Map<String, Integer> constants, List<String> properties) {
   static final Path DIRECTORY = Path.of("..", "docs", "design", "tla");
 
-  /** Two nodes that share a slot. */
+  /// Two nodes that share a slot.
   private static final List<NodeId> NODES =
       List.of(NodeId.of(new NodeName("n1")), NodeId.of(new NodeName("node-1748")));
 
@@ -70,7 +68,7 @@ record Configuration(
     return number(constant) == 1;
   }
 
-  /** The node that a process runs as. Either all are clones of one node, or their slots collide. */
+  /// The node that a process runs as. Either all are clones of one node, or their slots collide.
   NodeId node(int process) {
     return NODES.get(isEnabled("OneNode") ? 0 : process);
   }

@@ -20,17 +20,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * An explicit-state model checker. It searches breadth-first, so a counterexample is as short as
- * possible.
- */
+/// An explicit-state model checker. It searches breadth-first, so a counterexample is as short as
+/// possible.
 final class Exploration {
-  /** An invariant or an action property, which is checked on every transition. */
+  /// An invariant or an action property, which is checked on every transition.
   private interface Property {
     boolean holds(Configuration configuration, World before, World after);
   }
 
-  /** The properties that {@code WriterRegistry.tla} defines and documents, by name. */
+  /// The properties that `WriterRegistry.tla` defines and documents, by name.
   private static final Map<String, Property> PROPERTIES =
       ImmutableMap.of(
           "NoNonceReuse",
@@ -48,7 +46,7 @@ final class Exploration {
           (configuration, before, after) ->
               before.row().isEmpty() || advances(before.row().get(), after.row()));
 
-  /** A violated property, and a shortest trace that violates it. */
+  /// A violated property, and a shortest trace that violates it.
   record Violation(String property, List<Step> steps) {
     @Override
     public String toString() {
@@ -56,14 +54,12 @@ final class Exploration {
     }
   }
 
-  /**
-   * The result of a search, with the statistics that TLC reports.
-   *
-   * @param distinct the number of distinct states
-   * @param generated the number of transitions, plus one for the initial state
-   * @param depth the number of states on the shortest path to the most distant state
-   * @param steps the names of the actions that were taken
-   */
+  /// The result of a search, with the statistics that TLC reports.
+  ///
+  /// @param distinct the number of distinct states
+  /// @param generated the number of transitions, plus one for the initial state
+  /// @param depth the number of states on the shortest path to the most distant state
+  /// @param steps the names of the actions that were taken
   record Report(
       long distinct, long generated, int depth, Set<String> steps, Optional<Violation> violation) {}
 

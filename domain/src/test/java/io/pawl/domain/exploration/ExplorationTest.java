@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ExplorationTest {
-  /** Several tests examine the same search, so its result is cached by configuration. */
+  /// Several tests examine the same search, so its result is cached by configuration.
   private static final Map<String, Report> RESULTS = new ConcurrentHashMap<>();
 
   @ParameterizedTest
@@ -42,7 +42,7 @@ class ExplorationTest {
                 report.depth()));
   }
 
-  /** Also checks that the README quotes the counterexample exactly. */
+  /// Also checks that the README quotes the counterexample exactly.
   @ParameterizedTest
   @ValueSource(
       strings = {"gap_clone", "gap_apply", "gap_forgetting", "gap_restore", "limit_memory"})
@@ -54,7 +54,7 @@ class ExplorationTest {
         .contains("[%1$s](%1$s.cfg)\n```text\n%2$s\n```".formatted(configuration, violation));
   }
 
-  /** Guards against a vacuous pass, in which an action is never enabled. */
+  /// Guards against a vacuous pass, in which an action is never enabled.
   @Test
   void the_safe_configurations_cover_every_action_and_outcome() {
     TreeSet<String> steps = new TreeSet<>(explore("safe").steps());
@@ -89,10 +89,8 @@ class ExplorationTest {
         "safe_collision", "HoldersOwnTheSlot", "SlotCollision", (stored, registration) -> stored);
   }
 
-  /**
-   * Plants a bug that replaces one outcome with an acceptance of the given row, and asserts that
-   * the checker finds a violation.
-   */
+  /// Plants a bug that replaces one outcome with an acceptance of the given row, and asserts that
+  /// the checker finds a violation.
   private static void assertCaught(
       String configuration,
       String property,

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tlc2.TLC;
 
-/** Runs TLC on the TLA+ models, and compares its results with those of {@link Exploration}. */
+/// Runs TLC on the TLA+ models, and compares its results with those of [Exploration].
 class ModelCheckerTest {
   private static final Pattern RESULT =
       Pattern.compile(
@@ -75,7 +75,7 @@ class ModelCheckerTest {
         .anyMatch(result -> result.contains(" " + states + " distinct states"));
   }
 
-  /** These take minutes, and their result can change only with the specification. */
+  /// These take minutes, and their result can change only with the specification.
   @ParameterizedTest
   @Tag("models")
   @ValueSource(strings = {"joining_safe_init", "joining_safe_writes"})
@@ -94,20 +94,18 @@ class ModelCheckerTest {
     return Exploration.of(Configuration.named(configuration), Decision.PRODUCTION);
   }
 
-  /** A single worker finds the shortest counterexample, and a short run is faster without C2. */
+  /// A single worker finds the shortest counterexample, and a short run is faster without C2.
   private List<String> check(String module, String configuration) {
     return runTlc(module, configuration, "1", "-XX:TieredStopAtLevel=1");
   }
 
-  /** For the large models, of which only the verdict matters. */
+  /// For the large models, of which only the verdict matters.
   private List<String> checkAllStates(String configuration) {
     return runTlc("Joining", configuration, "auto", "-XX:TieredStopAtLevel=4");
   }
 
-  /**
-   * Runs TLC and returns the parts of its output that state the result. It needs a separate process
-   * because it calls {@link System#exit}.
-   */
+  /// Runs TLC and returns the parts of its output that state the result. It needs a separate
+  /// process because it calls [System#exit].
   private List<String> runTlc(String module, String configuration, String workers, String jit) {
     Path log = workDirectory.resolve("tlc.log");
     List<String> command =

@@ -20,21 +20,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * The next-state relation of {@code WriterRegistry.tla}. It mirrors the module's actions, but calls
- * the production code to decide each registration.
- */
+/// The next-state relation of `WriterRegistry.tla`. It mirrors the module's actions, but calls the
+/// production code to decide each registration.
 record Protocol(Configuration configuration, Decision decision) {
   private static final DekId DEK = new DekId(1);
 
-  /** The registry dispatch: either the production code, or a variant with a planted bug. */
+  /// The registry dispatch: either the production code, or a variant with a planted bug.
   interface Decision {
     Decision PRODUCTION = WriterRegistry::decide;
 
     RegistrationOutcome decide(Optional<WriterRow> stored, Registration registration);
   }
 
-  /** A transition: the action's name, its line in a trace, and the resulting state. */
+  /// A transition: the action's name, its line in a trace, and the resulting state.
   record Step(String name, Supplier<String> description, World after) {}
 
   List<Step> next(World world) {
@@ -73,7 +71,7 @@ record Protocol(Configuration configuration, Decision decision) {
             .formatted(configuration.processes().get(process), format.formatted(values));
   }
 
-  /** A process reads the registry. Others may register before it does. */
+  /// A process reads the registry. Others may register before it does.
   private void open(World world, int process, List<Step> next) {
     int epoch = world.lastEpoch() + 1;
     if (epoch <= configuration.number("MaxEpoch")
@@ -87,7 +85,7 @@ record Protocol(Configuration configuration, Decision decision) {
     }
   }
 
-  /** The actions {@code Register} and {@code RegisterUnanswered}, in which the response is lost. */
+  /// The actions `Register` and `RegisterUnanswered`, in which the response is lost.
   private void register(World world, int process, Session session, List<Step> next) {
     Incarnation incarnation =
         configuration.isEnabled("Incarnations")
@@ -127,7 +125,7 @@ record Protocol(Configuration configuration, Decision decision) {
             world.with(process, Session.OFF)));
   }
 
-  /** The outcome's name in the TLA+ module. */
+  /// The outcome's name in the TLA+ module.
   static String name(RegistrationOutcome outcome) {
     return outcome.getClass().getSimpleName();
   }

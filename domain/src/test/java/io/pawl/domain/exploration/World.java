@@ -8,17 +8,15 @@ import io.pawl.domain.seal.Nonce;
 import java.util.Collections;
 import java.util.Optional;
 
-/**
- * One state of the model. Its components are the variables of the TLA+ module.
- *
- * @param memory the in-memory state of each process
- * @param row the registry's row for the slot
- * @param earlier the rows that a rollback or a restore can bring back
- * @param retired whether the key has left the key ring
- * @param sessions the number of sessions opened so far
- * @param spent every nonce used so far, with its salt
- * @param reused whether any nonce has been used twice
- */
+/// One state of the model. Its components are the variables of the TLA+ module.
+///
+/// @param memory the in-memory state of each process
+/// @param row the registry's row for the slot
+/// @param earlier the rows that a rollback or a restore can bring back
+/// @param retired whether the key has left the key ring
+/// @param sessions the number of sessions opened so far
+/// @param spent every nonce used so far, with its salt
+/// @param reused whether any nonce has been used twice
 record World(
     ImmutableList<Session> memory,
     Optional<WriterRow> row,
@@ -34,17 +32,15 @@ record World(
     HOLDING
   }
 
-  /**
-   * A process's current session.
-   *
-   * @param number unique, starting at 1. It stands in for the random incarnation and salt
-   * @param count the number of nonces used so far
-   */
+  /// A process's current session.
+  ///
+  /// @param number unique, starting at 1. It stands in for the random incarnation and salt
+  /// @param count the number of nonces used so far
   record Session(Phase phase, int epoch, int number, int count) {
     static final Session OFF = new Session(Phase.OFF, 0, 0, 0);
   }
 
-  /** A nonce and the salt that it was used with. If salts are disabled, every session uses 0. */
+  /// A nonce and the salt that it was used with. If salts are disabled, every session uses 0.
   record UsedNonce(int salt, Nonce nonce) {
     @Override
     public String toString() {
@@ -67,7 +63,7 @@ record World(
         false);
   }
 
-  /** The highest epoch in the registry, or 0. */
+  /// The highest epoch in the registry, or 0.
   int lastEpoch() {
     return row.map(stored -> stored.lastEpoch().value()).orElse(0);
   }

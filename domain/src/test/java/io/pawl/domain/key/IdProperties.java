@@ -8,7 +8,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** The ids that operators read and type. */
+/// The ids that operators read and type.
 class IdProperties {
   @Property
   void an_id_is_parsed_as_it_is_printed(@ForAll long database, @ForAll int kek) {
@@ -48,7 +48,7 @@ class IdProperties {
     assertThat(old.database().succeeds(successor.database())).isFalse();
   }
 
-  /** Members of different releases must recognize each other's successors. */
+  /// Members of different releases must recognize each other's successors.
   @Example
   void the_derivation_of_a_successor_is_frozen() {
     assertThat(new DatabaseId(1).successor(2)).hasToString("00000002a66bb374");

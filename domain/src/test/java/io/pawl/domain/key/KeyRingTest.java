@@ -119,7 +119,7 @@ class KeyRingTest {
     assertThat(KeyRingCodec.activeRaft(encoded)).isEqualTo(timestamped.id());
   }
 
-  /** An older release must fail rather than misread the ring and lose keys. */
+  /// An older release must fail rather than misread the ring and lose keys.
   @Test
   void an_unknown_format_version_is_rejected() {
     byte[] bytes = KeyRingCodec.encode(INITIAL).toArray();

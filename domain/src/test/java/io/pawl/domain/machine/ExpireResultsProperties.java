@@ -27,7 +27,7 @@ class ExpireResultsProperties {
     machine.execute(new Noop());
   }
 
-  /** The bounds may decrease or lie in the future, as if several confused leaders chose them. */
+  /// The bounds may decrease or lie in the future, as if several confused leaders chose them.
   @Property
   void a_retry_is_refused_if_it_has_expired_and_gets_its_first_result_otherwise(
       @ForAll @Size(max = 20) List<@IntRange(max = 40) Integer> bounds) {

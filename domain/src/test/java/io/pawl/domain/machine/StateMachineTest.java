@@ -27,14 +27,14 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
-/** What the state machine does around every command. */
+/// What the state machine does around every command.
 class StateMachineTest {
   private static final Command NOOP = new Noop();
   private static final Bytes TOTAL = Bytes.utf8("!total");
 
   private final InMemoryMachine machine = new InMemoryMachine();
 
-  /** Writes before it checks, so a refusal must undo the write. */
+  /// Writes before it checks, so a refusal must undo the write.
   private static Command add(int amount) {
     return new Edit(tx -> {
       tx.add(TOTAL, amount);
@@ -147,7 +147,7 @@ class StateMachineTest {
     assertThat(machine.apply(List.of(noop(1000)))).containsExactly(new Done(1001));
   }
 
-  /** The limit and the position change the state, so every release must agree on them. */
+  /// The limit and the position change the state, so every release must agree on them.
   @Test
   void cleanup_removes_at_most_2000_results_and_records_where_it_stopped() {
     for (int i = 0; i < 2001; i++) {
@@ -163,7 +163,7 @@ class StateMachineTest {
     assertThat(machine.get(ResultTable.LAST_REMOVED)).contains(expired.get(1999));
   }
 
-  /** The worst case: a thousand ids share each revision, and it is about to be forgotten. */
+  /// The worst case: a thousand ids share each revision, and it is about to be forgotten.
   @Test
   void cleanup_removes_results_as_fast_as_they_expire() {
     machine.skipTo(MAX_REVISIONS);

@@ -28,12 +28,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The rows of a test share their bytes, so that large commands need little time and memory. */
+/// The rows of a test share their bytes, so that large commands need little time and memory.
 class WriteLimitsTest {
   private static final Bytes KEY = Bytes.utf8("key");
   private static final int MIB = 1 << 20;
 
-  /** Makes a change of exactly 1 MiB under a key from {@link #keyOf}. */
+  /// Makes a change of exactly 1 MiB under a key from [#keyOf].
   private static final Bytes ROW =
       bytes(MIB - (int) WriteLimits.sizeOf(keyOf(0, 0), Optional.empty()));
 

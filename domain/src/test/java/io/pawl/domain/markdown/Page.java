@@ -14,11 +14,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * A Markdown page.
- *
- * @param path the path from the root of the repository
- */
+/// A Markdown page.
+///
+/// @param path the path from the root of the repository
 public record Page(Path path, String text) {
   public static final Path ROOT =
       Stream.iterate(Path.of("").toAbsolutePath(), Path::getParent)
@@ -30,9 +28,9 @@ public record Page(Path path, String text) {
       Pattern.compile("(?ms)^ *```([^\n]*)\n(.*?)^ *```$(?:\\s*```output\n(.*?)^ *```$)?");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
   private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)\\s]+)\\)");
-  private static final Pattern LISTING = Pattern.compile("(?s)<pre>\\n(.*?)\\n *\\* </pre>");
+  private static final Pattern LISTING = Pattern.compile("(?s)/// ```\\w*\\n(.*?)\\n */// ```");
 
-  /** A fenced code block, with the {@code output} block that follows it, if any. */
+  /// A fenced code block, with the `output` block that follows it, if any.
   public record Block(String language, String code, String output) {
     public boolean isRunnable() {
       return language.equals("sh") && !code.startsWith("# Not tested: ");
@@ -47,7 +45,7 @@ public record Page(Path path, String text) {
     }
   }
 
-  /** Returns the READMEs and every page in {@code docs/}. */
+  /// Returns the READMEs and every page in `docs/`.
   public static List<Page> all() throws IOException {
     try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
       return Stream.concat(Stream.of("README.md", "app/README.md").map(ROOT::resolve), docs)
@@ -77,7 +75,7 @@ public record Page(Path path, String text) {
         .toList();
   }
 
-  /** Returns the commands of the one shell block that contains the excerpt. */
+  /// Returns the commands of the one shell block that contains the excerpt.
   public String commandsWith(String excerpt) {
     List<String> matches =
         blocks().stream()
@@ -93,14 +91,14 @@ public record Page(Path path, String text) {
     return code.stripTrailing().stripIndent() + "\n";
   }
 
-  /** Returns the anchors that GitHub generates for the headings. */
+  /// Returns the anchors that GitHub generates for the headings.
   public List<String> anchors() {
     return inProse(HEADING)
         .map(title -> title.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
         .toList();
   }
 
-  /** Returns the targets of the relative links and images. */
+  /// Returns the targets of the relative links and images.
   public List<Link> links() {
     return inProse(LINK)
         .map(target -> target.split("#", 2))
@@ -111,7 +109,7 @@ public record Page(Path path, String text) {
         .toList();
   }
 
-  /** Returns the {@code <pre>} blocks in the Javadoc of the classes that this page links to. */
+  /// Returns the code blocks in the Javadoc of the classes that this page links to.
   public List<String> linkedListings() {
     return links().stream()
         .filter(link -> link.target().toString().endsWith(".java"))
@@ -119,13 +117,13 @@ public record Page(Path path, String text) {
         .map(listing ->
             listing
                 .group(1)
-                .replaceAll("(?m)^ *\\* ?", "")
-                .replaceAll(",? see \\{@link \\w+}", "")
+                .replaceAll("(?m)^ */// ?", "")
+                .replaceAll("(?m),? see [A-Z]\\w+$", "")
                 .replaceAll("(?m) +$", ""))
         .toList();
   }
 
-  /** A file or directory, as a path from the root of the repository, and an optional anchor. */
+  /// A file or directory, as a path from the root of the repository, and an optional anchor.
   public record Link(Path target, String anchor) {}
 
   private Stream<String> inProse(Pattern pattern) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Reads the documentation, for the tests of every module that check it against the code. */
+/// Reads the documentation, for the tests of every module that check it against the code.
 @NullMarked
 package io.pawl.domain.markdown;
 

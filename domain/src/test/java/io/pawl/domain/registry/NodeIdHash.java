@@ -4,10 +4,8 @@ package io.pawl.domain.registry;
 import io.pawl.domain.wire.Bytes;
 import java.nio.ByteBuffer;
 
-/**
- * Exposes the hash to the test vectors, some of which are not valid UTF-8 and so cannot be passed
- * as a {@link NodeName}.
- */
+/// Exposes the hash to the test vectors, some of which are not valid UTF-8 and so cannot be passed
+/// as a [NodeName].
 public final class NodeIdHash {
 
   private NodeIdHash() {}

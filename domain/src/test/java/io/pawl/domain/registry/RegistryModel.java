@@ -13,12 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * The rules of the writer registry and the key ring, in plain collections. Where the real registry
- * overwrites one row per slot, the model keeps every registration that it has granted.
- */
+/// The rules of the writer registry and the key ring, in plain collections. Where the real registry
+/// overwrites one row per slot, the model keeps every registration that it has granted.
 final class RegistryModel {
-  /** What a caller sees. A refusal has the name of its sentinel. */
+  /// What a caller sees. A refusal has the name of its sentinel.
   enum Outcome {
     INSERTED,
     ADVANCED,
@@ -37,7 +35,7 @@ final class RegistryModel {
   final ListMultimap<WriterKey, Registration> granted = LinkedListMultimap.create();
   private final Set<DekId> retired = new HashSet<>();
 
-  /** Starts a cluster. Any earlier key is from a backup, which may lack its latest epochs. */
+  /// Starts a cluster. Any earlier key is from a backup, which may lack its latest epochs.
   void start(DekId storage, DekId raft) {
     retired.addAll(ring.keySet());
     ring.clear();
@@ -63,7 +61,7 @@ final class RegistryModel {
     return history.size() == 1 ? Outcome.INSERTED : Outcome.ADVANCED;
   }
 
-  /** Adds a key, under which its proposer may register. An id is never used twice. */
+  /// Adds a key, under which its proposer may register. An id is never used twice.
   Outcome rotate(Purpose purpose, DekId key, Optional<Registration> proposer) {
     if (ring.containsKey(key) || retired.contains(key)) {
       return Outcome.KEY_CONFLICT;

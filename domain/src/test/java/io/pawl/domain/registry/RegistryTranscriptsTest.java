@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the transcripts that show each outcome of the {@link WriterRegistry}. */
+/// Runs the transcripts that show each outcome of the [WriterRegistry].
 final class RegistryTranscriptsTest {
   static List<Transcript> transcripts() {
     return Transcript.allIn(Path.of("src/test/resources/transcripts/registry"));

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Covers inputs that have the right length but are inconsistent. The vectors cover the layout. */
+/// Covers inputs that have the right length but are inconsistent. The vectors cover the layout.
 class StoredRowCodecTest {
   private static final Bytes KEY =
       StoredRowCodec.encodeKey(new WriterKey(new DekId(7), new NodeSlot(0xabcd)));
 
-  /** The namespace occupies bytes 0 to 19, and the separator is byte 24. */
+  /// The namespace occupies bytes 0 to 19, and the separator is byte 24.
   @ParameterizedTest
   @ValueSource(ints = {0, 19, 24})
   void a_key_with_a_corrupt_namespace_or_separator_is_malformed(int index) {

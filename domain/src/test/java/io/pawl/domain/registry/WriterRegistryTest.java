@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One example for each outcome of the dispatch, and the two properties that it exists for. */
+/// One example for each outcome of the dispatch, and the two properties that it exists for.
 @Domain(DomainArbitraries.class)
 class WriterRegistryTest {
   private static final NodeId NODE = new NodeId(0x08b3_7b07_b558_d4c0L);
@@ -34,7 +34,7 @@ class WriterRegistryTest {
   private static final Incarnation ORIGINAL = new Incarnation(1, 1);
   private static final Incarnation OTHER = new Incarnation(1, 2);
 
-  /** The node has registered epochs 3 and 5. */
+  /// The node has registered epochs 3 and 5.
   private static final WriterRow STORED = row(3, 5, ORIGINAL);
 
   @ParameterizedTest
@@ -74,7 +74,7 @@ class WriterRegistryTest {
     assertThat(decide(STORED, NODE, 5, OTHER)).isEqualTo(new Cloned(STORED));
   }
 
-  /** Safety. Every nonce starts with the slot and the epoch, so two processes never share one. */
+  /// Safety. Every nonce starts with the slot and the epoch, so two processes never share one.
   @Property
   void an_epoch_in_a_slot_is_granted_to_at_most_one_process(
       @ForAll @Size(min = 1, max = 60) List<Registration> registrations) {
@@ -87,7 +87,7 @@ class WriterRegistryTest {
         .doesNotHaveDuplicates();
   }
 
-  /** Liveness. A writer that was restored or cloned is never stuck while epochs remain. */
+  /// Liveness. A writer that was restored or cloned is never stuck while epochs remain.
   @Property
   void the_owner_of_a_slot_can_always_register_the_next_epoch(
       @ForAll @Size(min = 1, max = 60) List<Registration> registrations,
@@ -107,7 +107,7 @@ class WriterRegistryTest {
   private static final class Registry {
     final Map<WriterKey, WriterRow> rows = new HashMap<>();
 
-    /** Returns whether the epoch was granted. */
+    /// Returns whether the epoch was granted.
     boolean register(Registration registration) {
       RegistrationOutcome outcome =
           WriterRegistry.decide(Optional.ofNullable(rows.get(registration.rowKey())), registration);

@@ -43,7 +43,7 @@ class CommandCodecTest {
         .isEqualTo(commands);
   }
 
-  /** If two encodings meant the same, a decoder would be ignoring bytes. */
+  /// If two encodings meant the same, a decoder would be ignoring bytes.
   @Property
   void a_corrupt_command_is_rejected_or_round_trips(
       @ForAll Command command, @ForAll @IntRange(min = 1, max = 255) int mask) {

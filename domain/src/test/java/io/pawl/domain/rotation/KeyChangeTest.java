@@ -38,7 +38,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
-/** The key commands and cases that {@code RegistryProperties} leaves out to stay small. */
+/// The key commands and cases that `RegistryProperties` leaves out to stay small.
 class KeyChangeTest {
   private static final DekId NEXT = new DekId(9);
   private static final WrappedKey EMPTY_RAFT = new WrappedKey(RAFT, WrappedDek.EMPTY);

@@ -12,26 +12,24 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 
-/**
- * Translates the bytes of the design that Pawl started from, which are format version 1, into
- * Pawl's own. No member reads or writes that format. The translation lets the design's golden
- * vectors check Pawl's decoders and its registry. See {@code docs/design/original-design.md}.
- *
- * <p>Version 1 has neither incarnations nor creation times, so both become zero. All processes then
- * have the same incarnation, which is why that design cannot tell a clone from a retry.
- *
- * <p>The design's bootstrap and rotation name no KEK and no cluster version, so they get fixed
- * ones. Its rotation of a storage key registers a writer, which is dropped.
- *
- * <pre>
- * 03 register   version u8 = 1 | writer
- * 04 bootstrap  version u8 = 1 | storage key | raft key | count u32 | writers
- * 05 rotate     version u8 = 1 | kind u8 | dek_id u32 | purpose u8 | len u32 | wrapped | writer
- *    key        dek_id u32 | len u32 | wrapped
- *    writer     dek_id u32 | node_id u64 | epoch u16
- *    row        node_id u64 | first_seen u16 | last_seen u16
- * </pre>
- */
+/// Translates the bytes of the design that Pawl started from, which are format version 1, into
+/// Pawl's own. No member reads or writes that format. The translation lets the design's golden
+/// vectors check Pawl's decoders and its registry. See `docs/design/original-design.md`.
+///
+/// Version 1 has neither incarnations nor creation times, so both become zero. All processes then
+/// have the same incarnation, which is why that design cannot tell a clone from a retry.
+///
+/// The design's bootstrap and rotation name no KEK and no cluster version, so they get fixed ones.
+/// Its rotation of a storage key registers a writer, which is dropped.
+///
+/// ```
+/// 03 register   version u8 = 1 | writer
+/// 04 bootstrap  version u8 = 1 | storage key | raft key | count u32 | writers
+/// 05 rotate     version u8 = 1 | kind u8 | dek_id u32 | purpose u8 | len u32 | wrapped | writer
+///    key        dek_id u32 | len u32 | wrapped
+///    writer     dek_id u32 | node_id u64 | epoch u16
+///    row        node_id u64 | first_seen u16 | last_seen u16
+/// ```
 public final class OriginalFormat {
   public static final Incarnation NO_INCARNATION = new Incarnation(0, 0);
   public static final CreatedAt NO_TIME = new CreatedAt(0);
@@ -45,15 +43,13 @@ public final class OriginalFormat {
 
   private OriginalFormat() {}
 
-  /**
-   * Translates a command. Pawl cannot decode a rotation of kind 4 or 5 even so: those turn
-   * encryption on, which in Pawl is never off.
-   */
+  /// Translates a command. Pawl cannot decode a rotation of kind 4 or 5 even so: those turn
+  /// encryption on, which in Pawl is never off.
   public static Decoded<Bytes> translateCommand(Bytes command) {
     return Decoded.parse(command, CoreError.ENTRY_MALFORMED, OriginalFormat::translate);
   }
 
-  /** Translates a row of the writer registry. */
+  /// Translates a row of the writer registry.
   public static Decoded<Bytes> translateRow(Bytes row) {
     return Decoded.parse(
         row,

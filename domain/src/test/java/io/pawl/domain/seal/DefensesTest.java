@@ -30,17 +30,15 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 
-/**
- * Produces the table in {@code docs/design/README.md}. Each cell runs two processes under one key,
- * with the production registry and sealer where the design has them, and attacks their ciphertexts.
- */
+/// Produces the table in `docs/design/README.md`. Each cell runs two processes under one key, with
+/// the production registry and sealer where the design has them, and attacks their ciphertexts.
 final class DefensesTest {
   private static final Bytes PASSWORD = Bytes.utf8("a secret password");
   private static final Bytes KNOWN = Bytes.utf8("a known plaintext");
   private static final Bytes SHARED = Bytes.utf8("written by both");
   private static final SecretBytes KEY = SealFixtures.secret(1);
 
-  /** Seeds a process's random generator. */
+  /// Seeds a process's random generator.
   private static final long SEED = 1;
 
   private static final long OTHER_SEED = 2;
@@ -61,7 +59,7 @@ final class DefensesTest {
           new Design("Salt", Nonces.COUNTER, true),
           new Design("Registry and salt", Nonces.REGISTRY, true));
 
-  /** Yields the second process, given the first. */
+  /// Yields the second process, given the first.
   private record Event(String name, BiFunction<World, Writer, Writer> next) {}
 
   private static final ImmutableList<Event> EVENTS =
@@ -108,7 +106,7 @@ final class DefensesTest {
     return new BigInteger(1, bytes.toArray());
   }
 
-  /** What outlives a process. Every backup and image predates the first start. */
+  /// What outlives a process. Every backup and image predates the first start.
   private static final class World {
     private static final int NONCES_PER_START = 1000;
 
@@ -134,7 +132,7 @@ final class DefensesTest {
       return start(seed, registry);
     }
 
-    /** The worst case: the clone reads the registry before the original has registered. */
+    /// The worst case: the clone reads the registry before the original has registered.
     Writer startClone(long seed) {
       return restoreDisk().start(seed, Optional.empty());
     }
@@ -150,7 +148,7 @@ final class DefensesTest {
       return new Writer(design, first, random.nextLong());
     }
 
-    /** Like a member, requests the epoch after the one that it has seen, until one is granted. */
+    /// Like a member, requests the epoch after the one that it has seen, until one is granted.
     private LocalEpoch register(Optional<WriterRow> seen, Random random) {
       var epoch = new LocalEpoch(seen.map(row -> row.lastEpoch().value() + 1).orElse(0));
       var incarnation = new Incarnation(random.nextLong(), random.nextLong());
@@ -162,9 +160,9 @@ final class DefensesTest {
     }
   }
 
-  /** The memory of a process that has just started. */
+  /// The memory of a process that has just started.
   private record Writer(Design design, Nonce first, long seed) {
-    /** Runs the process from that state, and returns its ciphertexts without their tags. */
+    /// Runs the process from that state, and returns its ciphertexts without their tags.
     List<BigInteger> encrypt(Bytes... plaintexts) {
       UnaryOperator<Bytes> cipher = cipher(new Random(seed));
       return Stream.of(plaintexts)

@@ -51,13 +51,13 @@ class KeyWrapTest {
     assertThat(KeyWrap.unwrap(kek, BINDING, new WrappedDek(longer))).isEmpty();
   }
 
-  /** The expected value comes from an independent implementation. */
+  /// The expected value comes from an independent implementation.
   @Test
   void the_key_check_value_matches_a_known_answer() {
     assertThat(KeyWrap.id(kek)).isEqualTo("01d5fb12");
   }
 
-  /** A closed KEK is reported even if the wrapped key is malformed. */
+  /// A closed KEK is reported even if the wrapped key is malformed.
   @Test
   void a_closed_kek_or_a_nonce_of_the_wrong_length_is_rejected() {
     assertThatIllegalArgumentException()

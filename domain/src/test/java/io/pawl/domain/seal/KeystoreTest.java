@@ -79,7 +79,7 @@ class KeystoreTest {
     assertThatIllegalStateException().isThrownBy(() -> keys.add(BINDING, secret(1)));
   }
 
-  /** Holds the keystore's monitor, as a concurrent {@link Keystore#add} would. */
+  /// Holds the keystore's monitor, as a concurrent [Keystore#add] would.
   @Test
   void sealing_and_opening_do_not_block_while_a_key_is_added() {
     byte[] plaintext = {1, 2, 3};

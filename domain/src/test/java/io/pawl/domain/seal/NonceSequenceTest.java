@@ -26,7 +26,7 @@ class NonceSequenceTest {
     assertThat(counts(nonces, 5)).containsExactly(1L, 2L, 3L, 4L, 5L);
   }
 
-  /** The count is unsigned, so -1 is the maximum. */
+  /// The count is unsigned, so -1 is the maximum.
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 1000})
   void a_sequence_stays_exhausted_instead_of_wrapping_around(int remaining) {

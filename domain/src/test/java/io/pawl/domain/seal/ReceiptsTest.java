@@ -21,10 +21,8 @@ class ReceiptsTest {
 
   private final Receipts receipts = new Receipts(SealFixtures.CLUSTER);
 
-  /**
-   * The registry accepts a replay, so only this check stops a process from restarting its counter.
-   * Another node in the same slot, or another incarnation, would get the same nonces too.
-   */
+  /// The registry accepts a replay, so only this check stops a process from restarting its counter.
+  /// Another node in the same slot, or another incarnation, would get the same nonces too.
   @Test
   void an_epoch_cannot_be_redeemed_twice_or_after_a_later_one() {
     receipts.redeem(registration(7), 1);

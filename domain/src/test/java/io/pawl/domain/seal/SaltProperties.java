@@ -19,10 +19,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
 
-/**
- * Tests the salts of sealers that use the same nonces. Two sealers with the same seed also read the
- * same random bytes, as the copies of a resumed memory snapshot do.
- */
+/// Tests the salts of sealers that use the same nonces. Two sealers with the same seed also read
+/// the same random bytes, as the copies of a resumed memory snapshot do.
 class SaltProperties {
   private final Keystore keys = SealFixtures.keystore(CLUSTER, DEK, secret(1));
 
@@ -41,7 +39,7 @@ class SaltProperties {
     assertThat(keystream(clone, otherPlaintext)).isNotEqualTo(keystream(original, plaintext));
   }
 
-  /** Two tags under one key and nonce would reveal GCM's authentication key. */
+  /// Two tags under one key and nonce would reveal GCM's authentication key.
   @Property
   void clones_use_different_salts_for_different_contexts(
       @ForAll long seed,
@@ -68,7 +66,7 @@ class SaltProperties {
         .isEqualTo(firstEnvelope(seed, plaintext, context));
   }
 
-  /** Simulates a registry that has lost data and grants the same epoch twice. */
+  /// Simulates a registry that has lost data and grants the same epoch twice.
   @Property
   void separate_writers_use_different_salts_even_for_identical_messages(
       @ForAll long seed, @ForAll byte[] plaintext, @ForAll byte[] context) {
@@ -76,7 +74,7 @@ class SaltProperties {
         .isNotEqualTo(firstEnvelope(seed + 1, plaintext, context).salt());
   }
 
-  /** Otherwise, an attacker who knows the seed could try every PIN against a stored salt. */
+  /// Otherwise, an attacker who knows the seed could try every PIN against a stored salt.
   @Property
   void a_predictable_generator_does_not_let_an_attacker_without_the_key_confirm_a_guess(
       @ForAll long seed, @ForAll byte[] plaintext, @ForAll byte[] context) {
@@ -119,7 +117,7 @@ class SaltProperties {
     return firstEnvelope(sealer(seed), plaintext, context);
   }
 
-  /** Uses a new thread, because a thread's JDK cipher rejects the key and nonce it used last. */
+  /// Uses a new thread, because a thread's JDK cipher rejects the key and nonce it used last.
   private static Envelope firstEnvelope(Sealer sealer, byte[] plaintext, byte[] context) {
     return CompletableFuture.supplyAsync(
             () -> SealFixtures.decode(sealer.seal(plaintext, context)),

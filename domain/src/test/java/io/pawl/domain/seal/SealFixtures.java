@@ -12,7 +12,7 @@ import io.pawl.domain.wire.Bytes;
 import java.security.SecureRandom;
 import java.util.Arrays;
 
-/** Creates registrations, nonce sequences and keys for tests. */
+/// Creates registrations, nonce sequences and keys for tests.
 public final class SealFixtures {
   public static final ClusterId CLUSTER = new ClusterId(1, 2);
   public static final DekId DEK = new DekId(7);
@@ -27,12 +27,12 @@ public final class SealFixtures {
     return new Registration(DEK, NODE, new LocalEpoch(epoch), INCARNATION);
   }
 
-  /** Returns a new nonce sequence for epoch 7. */
+  /// Returns a new nonce sequence for epoch 7.
   static NonceSequence sequence() {
     return new Receipts(CLUSTER).redeem(registration(7), 1);
   }
 
-  /** Returns a sequence that starts at an arbitrary nonce, which production code cannot do. */
+  /// Returns a sequence that starts at an arbitrary nonce, which production code cannot do.
   static NonceSequence sequenceAt(ClusterId cluster, DekId dek, Nonce first) {
     Registration registration =
         new Registration(
@@ -46,7 +46,7 @@ public final class SealFixtures {
     return keys;
   }
 
-  /** Encrypts with an arbitrary salt and nonce, which production code cannot do. */
+  /// Encrypts with an arbitrary salt and nonce, which production code cannot do.
   public static byte[] sealWith(
       Keystore keys, DekId dek, Bytes salt, Bytes nonce, byte[] plaintext, byte[] context) {
     return Sealer.encrypt(

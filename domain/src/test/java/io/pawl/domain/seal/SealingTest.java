@@ -108,7 +108,7 @@ class SealingTest {
     assertThat(decode(envelope).bytes()).isEqualTo(Bytes.copyOf(envelope));
   }
 
-  /** Asserts that decrypting, decoding and reading the key id all report the same error. */
+  /// Asserts that decrypting, decoding and reading the key id all report the same error.
   private void assertFirstError(byte[] envelope, Sentinel fault) {
     Bytes bytes = Bytes.copyOf(envelope);
 
@@ -132,7 +132,7 @@ class SealingTest {
         .isThrownBy(() -> new Sealer(otherCluster, sequence(), SealFixtures.RANDOM));
   }
 
-  /** The two clusters have different keys with the same id. */
+  /// The two clusters have different keys with the same id.
   @Test
   void a_thread_can_alternate_between_sessions() {
     ClusterId otherCluster = new ClusterId(1, 3);

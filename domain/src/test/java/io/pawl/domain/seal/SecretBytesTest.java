@@ -88,7 +88,7 @@ class SecretBytesTest {
     assertThatIllegalStateException().isThrownBy(secret::copy);
   }
 
-  /** A partly zeroed copy would be a weak key, and the caller would encrypt with it. */
+  /// A partly zeroed copy would be a weak key, and the caller would encrypt with it.
   @Test
   void a_copy_that_races_with_close_is_never_partly_zeroed() {
     for (int round = 0; round < 5000; round++) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the cipher against the C2SP test vectors for XAES-256-GCM, and against Tink. */
+/// Checks the cipher against the C2SP test vectors for XAES-256-GCM, and against Tink.
 class XaesGcmTest {
   private static final byte[] CONTEXT = {1, 2, 3};
   private static final int SALT_OFFSET = 6;
@@ -31,7 +31,7 @@ class XaesGcmTest {
   private final Keystore keys =
       SealFixtures.keystore(CLUSTER, DEK, SecretBytes.copyOf(dek, SecretAccess.granted()));
 
-  /** Calls the cipher directly, because an envelope cannot carry the vectors' associated data. */
+  /// Calls the cipher directly, because an envelope cannot carry the vectors' associated data.
   @ParameterizedTest
   @CsvSource({
     "1, '', ce546ef63c9cc60765923609b33a9a1974e96e52daf2fcf7075e2271",
@@ -74,7 +74,7 @@ class XaesGcmTest {
     assertThat(new Opener(keys).open(envelope, CONTEXT)).isEqualTo(plaintext);
   }
 
-  /** For these keys, the block that CMAC doubles starts with 00, 7f and 80 respectively. */
+  /// For these keys, the block that CMAC doubles starts with 00, 7f and 80 respectively.
   @ParameterizedTest
   @ValueSource(ints = {362, 78, 292})
   void key_derivation_matches_tink_on_both_sides_of_the_carry(int key)

@@ -72,14 +72,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Records each {@linkplain GoldenHistory golden history} that has no file yet. It never overwrites
- * one. Each step states the outcome that it is meant to record, so that a history cannot miss the
- * rule that it was written for.
- *
- * <p>The files are numbered because the fuzzers' corpus refers to their steps by position. Give a
- * new history the next number.
- */
+/// Records each [golden history][GoldenHistory] that has no file yet. It never overwrites one. Each
+/// step states the outcome that it is meant to record, so that a history cannot miss the rule that
+/// it was written for.
+///
+/// The files are numbered because the fuzzers' corpus refers to their steps by position. Give a new
+/// history the next number.
 @Tag("golden")
 class GoldenHistoriesRecorderTest {
   private static final KekId FIRST_KEK = KeyFixtures.KEK;
@@ -346,7 +344,7 @@ class GoldenHistoriesRecorderTest {
     refuse(error, proposals(entry));
   }
 
-  /** Applies an entry of which only the last proposal must be refused. */
+  /// Applies an entry of which only the last proposal must be refused.
   private void refuse(Sentinel error, Proposal... entry) {
     List<Result> results = apply(entry);
     results.subList(0, entry.length - 1).forEach(Result::orThrow);
@@ -395,7 +393,7 @@ class GoldenHistoriesRecorderTest {
     return new Replace(FIRST_KEK, SECOND_KEK, List.of(keys));
   }
 
-  /** Returns new wrapped bytes for every key of the ring. */
+  /// Returns new wrapped bytes for every key of the ring.
   private List<WrappedKey> rewrap() {
     rewraps++;
     return KeyRing.storedIn(history.state()).orElseThrow().keys().stream()
@@ -455,7 +453,7 @@ class GoldenHistoriesRecorderTest {
     return Read.Range.of(keyOf(from), keyOf(to), rows);
   }
 
-  /** Every row has the same value, so only its revision can tell two writes apart. */
+  /// Every row has the same value, so only its revision can tell two writes apart.
   private static Write write(String name) {
     return Write.put(keyOf(name), Bytes.utf8("value"));
   }

@@ -29,18 +29,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Members of different releases apply the same log, so a release must not change what an existing
- * command does. If a replay fails, do not record its file again: gate the change behind a new
- * cluster version. If a command, a table or a refusal is not covered, add a history to {@link
- * GoldenHistoriesRecorderTest}.
- */
+/// Members of different releases apply the same log, so a release must not change what an existing
+/// command does. If a replay fails, do not record its file again: gate the change behind a new
+/// cluster version. If a command, a table or a refusal is not covered, add a history to
+/// [GoldenHistoriesRecorderTest].
 class GoldenHistoriesTest {
-  /** The histories have these, but no row holds their codes, because a retry can succeed. */
+  /// The histories have these, but no row holds their codes, because a retry can succeed.
   private static final ImmutableSet<RefusalCode> NEVER_STORED =
       ImmutableSet.of(RefusalCode.KEK_CHANGED, RefusalCode.KEY_ALREADY_ROTATED);
 
-  /** These need thousands of keys or megabytes of rows. */
+  /// These need thousands of keys or megabytes of rows.
   private static final ImmutableSet<RefusalCode> TOO_LARGE_TO_RECORD =
       ImmutableSet.of(
           RefusalCode.KEY_RING_FULL, RefusalCode.ROW_TOO_LARGE, RefusalCode.CHANGES_TOO_LARGE);
@@ -51,9 +49,7 @@ class GoldenHistoriesTest {
     transcript.check(new GoldenHistory()::run);
   }
 
-  /**
-   * The state machine never sees a sealed command, whose encoding {@code SealedCommandTest} fixes.
-   */
+  /// The state machine never sees a sealed command, whose encoding `SealedCommandTest` fixes.
   @Test
   void every_command_is_accepted() throws Exception {
     List<Command> accepted =
@@ -85,7 +81,7 @@ class GoldenHistoriesTest {
         .containsExactlyInAnyOrderElementsOf(Sets.union(NEVER_STORED, TOO_LARGE_TO_RECORD));
   }
 
-  /** A limit decides which commands are refused, and its refusal stores it. */
+  /// A limit decides which commands are refused, and its refusal stores it.
   @Test
   void the_limits_that_are_too_large_to_record_keep_their_values_and_codes() {
     assertThat(KeyRing.MAX_KEYS).isEqualTo(4096);
@@ -106,7 +102,7 @@ class GoldenHistoriesTest {
         .flatMap(rows -> rows.entrySet().stream());
   }
 
-  /** The names of the production classes that implement {@link Command}. */
+  /// The names of the production classes that implement [Command].
   private static List<String> commandClasses() throws Exception {
     Path root = Path.of("target", "classes");
     List<String> commands = new ArrayList<>();

@@ -24,32 +24,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/**
- * Runs a golden history: a recorded {@link Transcript} that starts from an empty state, and holds
- * the exact bytes of each log entry, of each result, and a hash of the state after each step.
- *
- * <pre>
- * &gt; apply HEX       applies a log entry
- * &gt; restore HEX     restores the state as a new cluster, with the keys of this bootstrap
- * &gt; noops COUNT     applies an entry of that many no-ops
- * &gt; skip REVISION   sets the revision, without an entry
- * </pre>
- *
- * <p>The response to {@code apply} has one line for each proposal. Every response ends with the
- * state digest, which covers each write so far, and a hash of the current rows. Error messages are
- * left out, because they are not replicated, and may change.
- */
+/// Runs a golden history: a recorded [Transcript] that starts from an empty state, and holds the
+/// exact bytes of each log entry, of each result, and a hash of the state after each step.
+///
+/// ```
+/// > apply HEX       applies a log entry
+/// > restore HEX     restores the state as a new cluster, with the keys of this bootstrap
+/// > noops COUNT     applies an entry of that many no-ops
+/// > skip REVISION   sets the revision, without an entry
+/// ```
+///
+/// The response to `apply` has one line for each proposal. Every response ends with the state
+/// digest, which covers each write so far, and a hash of the current rows. Error messages are left
+/// out, because they are not replicated, and may change.
 public final class GoldenHistory {
   public static final Path DIRECTORY = Page.ROOT.resolve("domain/src/test/golden");
 
-  /** A log entry of a history, with the rows before and after it. */
+  /// A log entry of a history, with the rows before and after it.
   public record Step(
       Map<Bytes, Bytes> before,
       List<Proposal> entry,
       List<Result> results,
       Map<Bytes, Bytes> after) {
 
-    /** The commands that were not refused. */
+    /// The commands that were not refused.
     public List<Command> accepted() {
       return IntStream.range(0, entry.size())
           .filter(index -> results.get(index) instanceof Result.Done)
@@ -65,7 +63,7 @@ public final class GoldenHistory {
     return Transcript.allIn(DIRECTORY);
   }
 
-  /** Runs every history without checking its responses, and returns the steps in order. */
+  /// Runs every history without checking its responses, and returns the steps in order.
   public static List<Step> allSteps() {
     List<Step> all = new ArrayList<>();
     for (Transcript transcript : transcripts()) {
@@ -80,12 +78,12 @@ public final class GoldenHistory {
     return machine.view();
   }
 
-  /** The results of the last {@code apply}. */
+  /// The results of the last `apply`.
   List<Result> lastResults() {
     return steps.getLast().results();
   }
 
-  /** Runs a command of a transcript, and returns its response. */
+  /// Runs a command of a transcript, and returns its response.
   List<String> run(String command) {
     List<String> words = Splitter.on(' ').splitToList(command);
     String argument = words.get(1);

@@ -12,19 +12,17 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * A dialogue in a text file, which runs as a test. Blank lines and comments are ignored.
- *
- * <pre>
- * # A comment.
- * &gt; a command
- * its expected response, in zero or more lines
- * </pre>
- */
+/// A dialogue in a text file, which runs as a test. Blank lines and comments are ignored.
+///
+/// ```
+/// # A comment.
+/// > a command
+/// its expected response, in zero or more lines
+/// ```
 public record Transcript(Path file) {
   private static final String PROMPT = "> ";
 
-  /** Returns one transcript for each file in a directory. */
+  /// Returns one transcript for each file in a directory.
   public static List<Transcript> allIn(Path directory) {
     try (Stream<Path> files = Files.list(directory)) {
       return files.sorted().map(Transcript::new).toList();
@@ -33,7 +31,7 @@ public record Transcript(Path file) {
     }
   }
 
-  /** The commands, without their prompts. */
+  /// The commands, without their prompts.
   public List<String> commands() {
     return readLines().stream()
         .filter(Transcript::isCommand)
@@ -41,12 +39,10 @@ public record Transcript(Path file) {
         .toList();
   }
 
-  /**
-   * Runs the commands in order.
-   *
-   * @param system takes a command, and returns the lines of its response
-   * @throws AssertionError at the first response that differs from the expected one
-   */
+  /// Runs the commands in order.
+  ///
+  /// @param system takes a command, and returns the lines of its response
+  /// @throws AssertionError at the first response that differs from the expected one
   public void check(Function<String, List<String>> system) {
     List<String> lines = readLines();
     checkState(lines.stream().anyMatch(Transcript::isCommand), "%s has no commands.", file);

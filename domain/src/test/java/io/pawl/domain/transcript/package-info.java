@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Runs transcripts: text files of commands and their expected responses. */
+/// Runs transcripts: text files of commands and their expected responses.
 @NullMarked
 package io.pawl.domain.transcript;
 

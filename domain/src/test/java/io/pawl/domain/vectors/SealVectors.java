@@ -21,7 +21,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.util.HexFormat;
 
-/** Checks the vectors for nonces, wrapped keys and envelopes. */
+/// Checks the vectors for nonces, wrapped keys and envelopes.
 final class SealVectors {
   private static final ClusterId CLUSTER =
       new ClusterId(
@@ -66,7 +66,7 @@ final class SealVectors {
     assertThat(new Opener(keys).open(envelope, context)).isEqualTo(plaintext);
   }
 
-  /** No release has written envelopes without a salt, so they must be rejected. */
+  /// No release has written envelopes without a salt, so they must be rejected.
   static void withoutSalt(Vector vector) {
     VectorsTest.assertMalformed(
         Envelope.decode(vector.bytes("envelope")), CoreError.ENVELOPE_MALFORMED);

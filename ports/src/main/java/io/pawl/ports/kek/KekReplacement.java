@@ -8,11 +8,9 @@ import io.pawl.domain.visibility.Internal;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The pair of KEKs that a process holds during a KEK replacement. It unwraps with either one, so it
- * works both before and after the cluster's keys are rewrapped. All other operations use the new
- * KEK. A caller that must wrap with the cluster's KEK picks that from {@link #all}.
- */
+/// The pair of KEKs that a process holds during a KEK replacement. It unwraps with either one, so
+/// it works both before and after the cluster's keys are rewrapped. All other operations use the
+/// new KEK. A caller that must wrap with the cluster's KEK picks that from [#all].
 @Internal
 public record KekReplacement(Kek newKek, Kek oldKek) implements Kek {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The port of the key encryption key, which is kept outside the cluster. */
+/// The port of the key encryption key, which is kept outside the cluster.
 @Api(Audience.ADAPTERS)
 @NullMarked
 package io.pawl.ports.kek;

@@ -9,16 +9,13 @@ import io.pawl.domain.machine.ClusterVersion;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A node that asks to {@linkplain LogMembership#join join} a cluster, or to be confirmed as a
- * member.
- *
- * @param supported the highest cluster version that the node supports. A new node is refused with
- *     {@code RELEASE_TOO_OLD} if the cluster is beyond it, or is being upgraded beyond it
- * @param wasMember whether the node has been a member before. If so, and it has since been removed,
- *     it is refused with {@code MEMBER_REMOVED} instead of being added again
- * @param predecessors the ids of the earlier members in the node's data directory
- */
+/// A node that asks to [join][LogMembership#join] a cluster, or to be confirmed as a member.
+///
+/// @param supported the highest cluster version that the node supports. A new node is refused with
+///   `RELEASE_TOO_OLD` if the cluster is beyond it, or is being upgraded beyond it
+/// @param wasMember whether the node has been a member before. If so, and it has since been
+///   removed, it is refused with `MEMBER_REMOVED` instead of being added again
+/// @param predecessors the ids of the earlier members in the node's data directory
 public record Applicant(
     Member member, ClusterVersion supported, boolean wasMember, List<String> predecessors) {
   public Applicant {
@@ -27,18 +24,16 @@ public record Applicant(
     predecessors = List.copyOf(predecessors);
   }
 
-  /** Creates an applicant that replaces no member. */
+  /// Creates an applicant that replaces no member.
   public Applicant(Member member, ClusterVersion supported, boolean wasMember) {
     this(member, supported, wasMember, List.of());
   }
 
-  /**
-   * Refuses to let a node replace the member that has its name, unless the node holds that member's
-   * data directory. Without the directory, a node cannot tell a lost disk from a wrong path, so
-   * only an operator may remove the member.
-   *
-   * @param namesake the id of the member that has the node's name
-   */
+  /// Refuses to let a node replace the member that has its name, unless the node holds that
+  /// member's data directory. Without the directory, a node cannot tell a lost disk from a wrong
+  /// path, so only an operator may remove the member.
+  ///
+  /// @param namesake the id of the member that has the node's name
   public static Optional<Fault> refusalToReplace(String namesake, List<String> predecessors) {
     return predecessors.contains(namesake)
         ? Optional.empty()

@@ -15,10 +15,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/**
- * The configuration of one member's log. Only the member and its files are required. The {@link
- * Builder} describes the other settings, and their defaults.
- */
+/// The configuration of one member's log. Only the member and its files are required. The [Builder]
+/// describes the other settings, and their defaults.
 public record LogSettings(
     Member self,
     LogFiles files,
@@ -30,15 +28,13 @@ public record LogSettings(
     Function<Proposal, Optional<Result>> admission,
     Supplier<ClusterVersion> clusterVersion) {
 
-  /** Lets the number of entries between snapshots grow with the size of the state. */
+  /// Lets the number of entries between snapshots grow with the size of the state.
   public static final long AUTOMATIC_SNAPSHOTS = 0;
 
-  /**
-   * Mutual TLS between the members.
-   *
-   * @param context trusts only members
-   * @param clock decides when the certificate of an established connection has expired
-   */
+  /// Mutual TLS between the members.
+  ///
+  /// @param context trusts only members
+  /// @param clock decides when the certificate of an established connection has expired
   public record Tls(SSLContext context, InstantSource clock) {}
 
   public LogSettings {
@@ -50,7 +46,7 @@ public record LogSettings(
     return new Builder(self, files);
   }
 
-  /** Collects the optional settings. */
+  /// Collects the optional settings.
   public static final class Builder {
     private final Member self;
     private final LogFiles files;
@@ -67,65 +63,57 @@ public record LogSettings(
       this.files = files;
     }
 
-    /** Sets the address to listen on. By default, the member opens no port and reaches nobody. */
+    /// Sets the address to listen on. By default, the member opens no port and reaches nobody.
     @CanIgnoreReturnValue
     public Builder bind(HostAndPort address) {
       bind = Optional.of(address);
       return this;
     }
 
-    /**
-     * Sets the members of a new cluster, which include this one. Each of them must be given the
-     * same list. The list is ignored once the log has a configuration of its own. By default, a new
-     * member waits until it has {@linkplain LogMembership#join joined} an existing cluster.
-     */
+    /// Sets the members of a new cluster, which include this one. Each of them must be given the
+    /// same list. The list is ignored once the log has a configuration of its own. By default, a
+    /// new member waits until it has [joined][LogMembership#join] an existing cluster.
     @CanIgnoreReturnValue
     public Builder initialMembers(List<Member> members) {
       initialMembers = members;
       return this;
     }
 
-    /** Enables TLS. By default, anyone who can reach the port can act as a member. */
+    /// Enables TLS. By default, anyone who can reach the port can act as a member.
     @CanIgnoreReturnValue
     public Builder tls(SSLContext context, InstantSource clock) {
       tls = Optional.of(new Tls(context, clock));
       return this;
     }
 
-    /**
-     * Sets the number of entries between snapshots. Large entries trigger one sooner. The default
-     * is {@link #AUTOMATIC_SNAPSHOTS}.
-     */
+    /// Sets the number of entries between snapshots. Large entries trigger one sooner. The default
+    /// is [#AUTOMATIC_SNAPSHOTS].
     @CanIgnoreReturnValue
     public Builder snapshotEvery(long entries) {
       snapshotEvery = entries;
       return this;
     }
 
-    /** Keeps the member from being elected while the supplier returns a reason. */
+    /// Keeps the member from being elected while the supplier returns a reason.
     @CanIgnoreReturnValue
     public Builder notReadyReason(Supplier<Optional<String>> reason) {
       notReadyReason = reason;
       return this;
     }
 
-    /**
-     * Sets a check that runs on the leader before a proposal is appended, and may refuse it. The
-     * check sees the command opened, and must neither block nor throw. The sentinel of a refusal
-     * must be a {@code CoreError} or belong to a port.
-     */
+    /// Sets a check that runs on the leader before a proposal is appended, and may refuse it. The
+    /// check sees the command opened, and must neither block nor throw. The sentinel of a refusal
+    /// must be a `CoreError` or belong to a port.
     @CanIgnoreReturnValue
     public Builder admission(Function<Proposal, Optional<Result>> check) {
       admission = check;
       return this;
     }
 
-    /**
-     * Supplies the cluster version of the applied state, without blocking. The log admits no node
-     * that lacks support for that version. Once the version is past {@link ClusterVersion#INITIAL},
-     * the log also gives each entry a {@linkplain Applier.Entry#lineage lineage}, with which it
-     * detects a fork of its history. By default, it does neither.
-     */
+    /// Supplies the cluster version of the applied state, without blocking. The log admits no node
+    /// that lacks support for that version. Once the version is past [ClusterVersion#INITIAL], the
+    /// log also gives each entry a [lineage][Applier.Entry#lineage], with which it detects a fork
+    /// of its history. By default, it does neither.
     @CanIgnoreReturnValue
     public Builder clusterVersion(Supplier<ClusterVersion> version) {
       clusterVersion = version;

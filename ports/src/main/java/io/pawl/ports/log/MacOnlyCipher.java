@@ -9,10 +9,8 @@ import io.pawl.domain.machine.Proposal;
 import java.util.List;
 import java.util.function.BinaryOperator;
 
-/**
- * Protects a log with nothing but a {@link LogMac}. Such a log cannot keep a secret, so its leader
- * refuses every command that is encrypted or ought to be.
- */
+/// Protects a log with nothing but a [LogMac]. Such a log cannot keep a secret, so its leader
+/// refuses every command that is encrypted or ought to be.
 public final class MacOnlyCipher implements LogCipher {
   private final LogMac mac;
 
@@ -51,13 +49,13 @@ public final class MacOnlyCipher implements LogCipher {
     return mac.verify(envelope, context);
   }
 
-  /** A member has the only key from its start. */
+  /// A member has the only key from its start.
   @Override
   public boolean isWaitingFor(DekId key) {
     return false;
   }
 
-  /** No key is ever retired, so an entry under an unknown one is left to fail its verification. */
+  /// No key is ever retired, so an entry under an unknown one is left to fail its verification.
   @Override
   public boolean accepts(DekId key) {
     return true;

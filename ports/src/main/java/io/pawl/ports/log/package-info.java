@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * The ports around consensus. A {@link io.pawl.ports.log.LogEngine} starts a member's log, which
- * drives an {@link io.pawl.ports.log.Applier}, and compacts itself with {@link
- * io.pawl.ports.log.Snapshots}.
- */
+/// The ports around consensus. A [io.pawl.ports.log.LogEngine] starts a member's log, which drives
+/// an [io.pawl.ports.log.Applier], and compacts itself with [io.pawl.ports.log.Snapshots].
 @Internal
 @NullMarked
 package io.pawl.ports.log;

@@ -6,35 +6,29 @@ import io.pawl.ports.log.Member;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Contacts other members directly, bypassing the log. Queries work without a leader, and fail
- * within seconds if the member is unreachable.
- */
+/// Contacts other members directly, bypassing the log. Queries work without a leader, and fail
+/// within seconds if the member is unreachable.
 public interface Peers {
 
   CompletableFuture<MemberStatus> status(Member member);
 
-  /** Returns the member's state digest at a log index, or empty if it has none for that index. */
+  /// Returns the member's state digest at a log index, or empty if it has none for that index.
   CompletableFuture<Optional<Long>> digest(Member member, long index);
 
-  /** Makes a member compact its log, and its store if that frees space. It can take minutes. */
+  /// Makes a member compact its log, and its store if that frees space. It can take minutes.
   CompletableFuture<?> compact(Member member);
 
-  /**
-   * Makes a member compact its log and rewrite its store, so that its files hold no keys but the
-   * current ones. This can take minutes.
-   */
+  /// Makes a member compact its log and rewrite its store, so that its files hold no keys but the
+  /// current ones. This can take minutes.
   CompletableFuture<?> erase(Member member);
 
-  /** Fails unless a member has what {@link #erase} needs, such as disk space. Changes nothing. */
+  /// Fails unless a member has what [#erase] needs, such as disk space. Changes nothing.
   CompletableFuture<?> checkErasure(Member member);
 
-  /**
-   * Asks whether a member's log or snapshot needs a key, or may come to need it. This can take a
-   * minute.
-   */
+  /// Asks whether a member's log or snapshot needs a key, or may come to need it. This can take a
+  /// minute.
   CompletableFuture<Boolean> needsKey(Member member, DekId key);
 
-  /** The URL of a member's HTTP address. */
+  /// The URL of a member's HTTP address.
   String url(Member member);
 }

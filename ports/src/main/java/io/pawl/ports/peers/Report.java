@@ -4,9 +4,7 @@ package io.pawl.ports.peers;
 import io.pawl.ports.log.Member;
 import java.util.Optional;
 
-/**
- * What a member has reported about itself.
- *
- * @param status empty if it is unreachable, or its address now belongs to another member
- */
+/// What a member has reported about itself.
+///
+/// @param status empty if it is unreachable, or its address now belongs to another member
 public record Report(Member member, Optional<MemberStatus> status) {}

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What members ask each other directly, and what they report. */
+/// What members ask each other directly, and what they report.
 @Internal
 @NullMarked
 package io.pawl.ports.peers;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The port that a storage engine implements: {@link io.pawl.ports.store.WriterRegistryStore}. */
+/// The port that a storage engine implements: [io.pawl.ports.store.WriterRegistryStore].
 @Api(Audience.ADAPTERS)
 @NullMarked
 package io.pawl.ports.store;

@@ -6,7 +6,7 @@ import io.pawl.domain.registry.Incarnation;
 import io.pawl.domain.seal.RandomSource;
 import java.nio.ByteBuffer;
 
-/** A source of random bytes for keys and ids. Thread-safe. */
+/// A source of random bytes for keys and ids. Thread-safe.
 public interface Entropy extends RandomSource {
 
   default ByteBuffer nextBytes(int length) {
@@ -15,7 +15,7 @@ public interface Entropy extends RandomSource {
     return ByteBuffer.wrap(bytes);
   }
 
-  /** An id for a proposal that a member makes on its own behalf. */
+  /// An id for a proposal that a member makes on its own behalf.
   default RequestId requestId(long seenRevision) {
     ByteBuffer bytes = nextBytes(2 * Long.BYTES);
     return new RequestId(seenRevision, bytes.getLong(), bytes.getLong());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Time, threads and randomness, which a simulation replaces. */
+/// Time, threads and randomness, which a simulation replaces.
 @Internal
 @NullMarked
 package io.pawl.ports.system;

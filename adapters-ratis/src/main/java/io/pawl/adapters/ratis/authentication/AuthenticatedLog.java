@@ -18,32 +18,26 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Adds a MAC to entries as the leader appends them, and verifies it as they are applied. Followers
- * store the leader's bytes. Thread-safe.
- *
- * @param isClosing whether the member is shutting down, which ends any wait for a key
- */
+/// Adds a MAC to entries as the leader appends them, and verifies it as they are applied. Followers
+/// store the leader's bytes. Thread-safe.
+///
+/// @param isClosing whether the member is shutting down, which ends any wait for a key
 public record AuthenticatedLog(RaftGroupId group, LogCipher cipher, BooleanSupplier isClosing) {
   private static final Logger LOG = LoggerFactory.getLogger(AuthenticatedLog.class);
   private static final Duration RETRY_DELAY = Duration.ofMillis(100);
   private static final int ATTEMPTS_PER_WARNING = 100;
 
-  /**
-   * Returns an entry in the form that the log stores: with its link, and bound to its position.
-   *
-   * @param mac takes the entry's data and its context, and returns what to store
-   */
+  /// Returns an entry in the form that the log stores: with its link, and bound to its position.
+  ///
+  /// @param mac takes the entry's data and its context, and returns what to store
   public LogEntryProto withMac(LogEntryProto entry, Link link, BinaryOperator<byte[]> mac) {
     return EntryMac.add(link.addTo(entry), group, mac);
   }
 
-  /**
-   * Returns the encoded proposals of a committed entry. Blocks while the KEK cannot unwrap the
-   * entry's key.
-   *
-   * @throws Fault {@code LOG_ENTRY_ALTERED} if the entry is not authentic
-   */
+  /// Returns the encoded proposals of a committed entry. Blocks while the KEK cannot unwrap the
+  /// entry's key.
+  ///
+  /// @throws Fault `LOG_ENTRY_ALTERED` if the entry is not authentic
   public ByteString verify(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
     if (EntryMac.isPresent(entry)) {

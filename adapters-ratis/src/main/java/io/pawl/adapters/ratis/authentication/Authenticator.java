@@ -8,22 +8,20 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
-/** A state machine that authenticates the entries of its log, and links them into one history. */
+/// A state machine that authenticates the entries of its log, and links them into one history.
 public interface Authenticator {
 
-  /** Returns a configuration entry with a MAC, for the log or to accompany a snapshot. */
+  /// Returns a configuration entry with a MAC, for the log or to accompany a snapshot.
   LogEntryProto withMac(LogEntryProto configuration);
 
   LogChain chain();
 
-  /**
-   * Blocks until all of a snapshot is known to be authentic, and throws otherwise.
-   *
-   * @param pace receives the number of bytes of each read, and may throw to give up
-   */
+  /// Blocks until all of a snapshot is known to be authentic, and throws otherwise.
+  ///
+  /// @param pace receives the number of bytes of each read, and may throw to give up
   void authenticate(SnapshotInfo snapshot, IntConsumer pace) throws IOException;
 
-  /** Returns a division's state machine, or empty if it authenticates nothing. */
+  /// Returns a division's state machine, or empty if it authenticates nothing.
   static Optional<Authenticator> of(RaftServer.Division division) {
     return division.getStateMachine() instanceof Authenticator machine
         ? Optional.of(machine)

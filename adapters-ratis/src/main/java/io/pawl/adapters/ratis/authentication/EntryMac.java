@@ -15,16 +15,14 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/**
- * The MAC of an entry with proposals. Its {@code logData} holds an envelope with the MAC and the
- * proposals, and a protobuf field unknown to Ratis marks it as such.
- *
- * <p>The associated data is {@code link | group 16 | term u64 | index u64 | call_id u64 | type u8 |
- * client_id}, so verification fails if the entry is moved or one of these fields is modified. The
- * {@link Link} is empty if there is none.
- */
+/// The MAC of an entry with proposals. Its `logData` holds an envelope with the MAC and the
+/// proposals, and a protobuf field unknown to Ratis marks it as such.
+///
+/// The associated data is `link | group 16 | term u64 | index u64 | call_id u64 | type u8 |
+/// client_id`, so verification fails if the entry is moved or one of these fields is modified. The
+/// [Link] is empty if there is none.
 public final class EntryMac {
-  /** Well above Ratis' own field numbers. It is part of the on-disk format, so never change it. */
+  /// Well above Ratis' own field numbers. It is part of the on-disk format, so never change it.
   private static final int MARKER_FIELD = 20_545;
 
   private static final UnknownFieldSet MARKER =
@@ -41,22 +39,20 @@ public final class EntryMac {
     return entry.getStateMachineLogEntry().getUnknownFields().hasField(MARKER_FIELD);
   }
 
-  /** Whether any of the entry's data is stored outside the Raft log. */
+  /// Whether any of the entry's data is stored outside the Raft log.
   public static boolean hasExternalData(StateMachineLogEntryProto entry) {
     return entry.hasStateMachineEntry()
         || entry.getType() == StateMachineLogEntryProto.Type.DATASTREAM;
   }
 
-  /** Whether a failure to {@link #verify} an entry means that it was modified. */
+  /// Whether a failure to [#verify] an entry means that it was modified.
   public static boolean isAltered(Fault failure) {
     return INTEGRITY_ERRORS.contains(failure.sentinel());
   }
 
-  /**
-   * Returns the entry as it is stored.
-   *
-   * @param mac takes the data and its context, and returns the envelope
-   */
+  /// Returns the entry as it is stored.
+  ///
+  /// @param mac takes the data and its context, and returns the envelope
   static LogEntryProto add(LogEntryProto entry, RaftGroupId group, BinaryOperator<byte[]> mac) {
     byte[] data = entry.getStateMachineLogEntry().getLogData().toByteArray();
     byte[] envelope = mac.apply(data, context(entry, group));
@@ -68,7 +64,7 @@ public final class EntryMac {
         .build();
   }
 
-  /** Authenticates an entry, and returns its encoded proposals. */
+  /// Authenticates an entry, and returns its encoded proposals.
   public static byte[] verify(LogEntryProto stored, RaftGroupId group, LogCipher cipher) {
     byte[] envelope = stored.getStateMachineLogEntry().getLogData().toByteArray();
     return cipher.verify(envelope, context(stored, group));

@@ -10,33 +10,29 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 
-/**
- * Binds an entry to the history before it, once the cluster has its keys (ADR 0087). It is
- * authenticated with the entry, and stored in a protobuf field unknown to Ratis:
- *
- * <pre>
- * lineage u64 | parent_lineage u64 | parent_digest u64 | parent_term u64 | parent_index u64
- * </pre>
- *
- * <p>Links detect a <em>fork</em>: a second history that a member writes after its disk was rolled
- * back to a time when it was the only member.
- *
- * @param lineage a random number that identifies a history. It changes whenever a member leads
- *     alone, and therefore at the start of every fork. It is 0 for an entry without a link
- */
+/// Binds an entry to the history before it, once the cluster has its keys (ADR 0087). It is
+/// authenticated with the entry, and stored in a protobuf field unknown to Ratis:
+///
+/// ```
+/// lineage u64 | parent_lineage u64 | parent_digest u64 | parent_term u64 | parent_index u64
+/// ```
+///
+/// Links detect a *fork*: a second history that a member writes after its disk was rolled back to a
+/// time when it was the only member.
+///
+/// @param lineage a random number that identifies a history. It changes whenever a member leads
+///   alone, and therefore at the start of every fork. It is 0 for an entry without a link
 public record Link(long lineage, Parent parent) {
   public static final Link NONE = new Link(0, new Parent(0, 0, 0, 0));
 
   private static final int FIELD = 20_547;
   private static final int LENGTH = 5 * Long.BYTES;
 
-  /**
-   * The closest preceding entry that contains proposals. Configuration entries are skipped, because
-   * the state has no record of them.
-   *
-   * @param digest the state's digest after the parent, which identifies a parent that has no
-   *     lineage. It is 0 if the parent has a lineage
-   */
+  /// The closest preceding entry that contains proposals. Configuration entries are skipped,
+  /// because the state has no record of them.
+  ///
+  /// @param digest the state's digest after the parent, which identifies a parent that has no
+  ///   lineage. It is 0 if the parent has a lineage
   public record Parent(long lineage, long digest, long term, long index) {}
 
   public static Link of(LogEntryProto entry) {
@@ -49,7 +45,7 @@ public record Link(long lineage, Parent parent) {
         : new Link(lineage, new Parent(in.getLong(), in.getLong(), in.getLong(), in.getLong()));
   }
 
-  /** Returns the link that the entry after this one inherits. */
+  /// Returns the link that the entry after this one inherits.
   static Link after(LogEntryProto entry) {
     Link own = of(entry);
     return own.isAbsent() || entry.hasConfigurationEntry()
@@ -57,10 +53,8 @@ public record Link(long lineage, Parent parent) {
         : new Link(own.lineage, new Parent(own.lineage, 0, entry.getTerm(), entry.getIndex()));
   }
 
-  /**
-   * Returns the link for the entry that follows a state. If the state has no lineage, the link
-   * {@linkplain #isAbsent is absent}, but still names its parent.
-   */
+  /// Returns the link for the entry that follows a state. If the state has no lineage, the link [is
+  /// absent][#isAbsent], but still names its parent.
   static Link after(AppliedEntry state) {
     LogPosition position = state.position();
     long digest = state.lineage() == 0 ? state.digest() : 0;
@@ -68,7 +62,7 @@ public record Link(long lineage, Parent parent) {
         state.lineage(), new Parent(state.lineage(), digest, position.term(), position.index()));
   }
 
-  /** Returns whether an entry is a configuration of one member, which is how every fork starts. */
+  /// Returns whether an entry is a configuration of one member, which is how every fork starts.
   static boolean startsLineage(LogEntryProto entry) {
     RaftConfigurationProto members = entry.getConfigurationEntry();
     return members.getPeersCount() == 1
@@ -76,7 +70,7 @@ public record Link(long lineage, Parent parent) {
             .allMatch(old -> old.getId().equals(members.getPeers(0).getId()));
   }
 
-  /** Returns whether an entry was written directly after another. */
+  /// Returns whether an entry was written directly after another.
   public static boolean follows(LogEntryProto entry, LogEntryProto previous) {
     Link link = of(entry);
     Link inherited = after(previous);
@@ -88,15 +82,13 @@ public record Link(long lineage, Parent parent) {
     return startsLineage(entry) ? link.parent.equals(inherited.parent) : link.equals(inherited);
   }
 
-  /** Returns whether this link's entry was written on top of a state. */
+  /// Returns whether this link's entry was written on top of a state.
   public boolean continues(AppliedEntry state) {
     return isAbsent() ? state.lineage() == 0 : parent.equals(after(state).parent);
   }
 
-  /**
-   * Throws {@code LOG_ENTRY_ALTERED} if the entry has yet to be applied, and was not written on top
-   * of the given state.
-   */
+  /// Throws `LOG_ENTRY_ALTERED` if the entry has yet to be applied, and was not written on top of
+  /// the given state.
   public void checkApplicable(LogPosition entry, AppliedEntry state) {
     if (entry.isAfter(state.position()) && !continues(state)) {
       throw LogError.LOG_ENTRY_ALTERED.fault(
@@ -108,7 +100,7 @@ public record Link(long lineage, Parent parent) {
     return lineage == 0;
   }
 
-  /** Returns the entry with this link. */
+  /// Returns the entry with this link.
   public LogEntryProto addTo(LogEntryProto entry) {
     if (isAbsent()) {
       return entry;
@@ -120,7 +112,7 @@ public record Link(long lineage, Parent parent) {
         .build();
   }
 
-  /** Returns the stored form, which is empty for an absent link. */
+  /// Returns the stored form, which is empty for an absent link.
   public byte[] encode() {
     return isAbsent()
         ? new byte[0]

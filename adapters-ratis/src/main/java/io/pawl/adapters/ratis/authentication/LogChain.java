@@ -25,10 +25,8 @@ import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
-/**
- * Keeps the state and the log of a running member in one history (ADR 0087). It chooses each {@link
- * Link} on the leader, and checks them on a follower. Thread-safe.
- */
+/// Keeps the state and the log of a running member in one history (ADR 0087). It chooses each
+/// [Link] on the leader, and checks them on a follower. Thread-safe.
 public final class LogChain {
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -36,15 +34,13 @@ public final class LogChain {
   private final Supplier<ClusterVersion> clusterVersion;
   private final Supplier<RaftServer.Division> division;
 
-  /** The lineage of each configuration that this member has found on its disk, or received. */
+  /// The lineage of each configuration that this member has found on its disk, or received.
   private final Map<ConfigurationId, Long> lineages = new ConcurrentHashMap<>();
 
   private volatile Optional<String> problem = Optional.empty();
 
-  /**
-   * Identifies a configuration. Omits the previous members of a joint configuration, because {@code
-   * SoloElectionPatch} may drop them.
-   */
+  /// Identifies a configuration. Omits the previous members of a joint configuration, because
+  /// `SoloElectionPatch` may drop them.
   private record ConfigurationId(long index, Set<RaftPeer> current) {
     static ConfigurationId of(RaftConfiguration members) {
       return new ConfigurationId(members.getLogEntryIndex(), Set.copyOf(members.getCurrentPeers()));
@@ -60,13 +56,13 @@ public final class LogChain {
     this.division = division;
   }
 
-  /** Returns the link that the next entry inherits. */
+  /// Returns the link that the next entry inherits.
   public Link tip() throws IOException {
     LogEntryProto last = log().get(log().getNextIndex() - 1);
     return last == null ? Link.after(applier.lastApplied()) : Link.after(last);
   }
 
-  /** Returns the link for the next entry with proposals. The caller holds the server's lock. */
+  /// Returns the link for the next entry with proposals. The caller holds the server's lock.
   public Link next() throws IOException {
     Link tip = tip();
     if (!tip.isAbsent() || clusterVersion.get().equals(ClusterVersion.INITIAL)) {
@@ -84,7 +80,7 @@ public final class LogChain {
     return withNewLineage(Link.after(state));
   }
 
-  /** Adds its link to the next entry, a configuration. The caller holds the server's lock. */
+  /// Adds its link to the next entry, a configuration. The caller holds the server's lock.
   public LogEntryProto link(LogEntryProto configuration) throws IOException {
     // Forget any lineage recorded for this configuration. A former leader may have sent the same
     // members at the same index, in another lineage.
@@ -98,10 +94,8 @@ public final class LogChain {
     return new Link(RANDOM.nextLong() | 1, link.parent());
   }
 
-  /**
-   * Refuses a leader's entries if they would join two histories. Ratis compares only terms and
-   * indexes, which a fork can repeat. No other request may change the log meanwhile.
-   */
+  /// Refuses a leader's entries if they would join two histories. Ratis compares only terms and
+  /// indexes, which a fork can repeat. No other request may change the log meanwhile.
   public void checkAppend(AppendEntriesRequestProto request) throws IOException {
     if (request.getEntriesCount() == 0 || isDeclinedByRatis(request)) {
       return;
@@ -122,45 +116,38 @@ public final class LogChain {
     problem = Optional.empty();
   }
 
-  /** Returns whether a request is stale, or its leader has yet to find where the logs differ. */
+  /// Returns whether a request is stale, or its leader has yet to find where the logs differ.
   private boolean isDeclinedByRatis(AppendEntriesRequestProto request) {
     return request.getLeaderTerm() < division.get().getInfo().getCurrentTerm()
         || request.getEntries(0).getIndex() <= log().getLastCommittedIndex()
         || (request.hasPreviousLog() && isMismatch(TermIndex.valueOf(request.getPreviousLog())));
   }
 
-  /**
-   * Returns whether the log conflicts with a request's previous entry. Ratis always accepts the
-   * position of the latest snapshot, whatever the log has at that index.
-   */
+  /// Returns whether the log conflicts with a request's previous entry. Ratis always accepts the
+  /// position of the latest snapshot, whatever the log has at that index.
   private boolean isMismatch(TermIndex previous) {
     SnapshotInfo snapshot = division.get().getStateMachine().getLatestSnapshot();
     return conflicts(previous) && (snapshot == null || !snapshot.getTermIndex().equals(previous));
   }
 
-  /**
-   * Returns whether an entry was written on top of another state than this member's. Returns false
-   * if the state is not at the preceding index, as while a snapshot is being loaded.
-   */
+  /// Returns whether an entry was written on top of another state than this member's. Returns false
+  /// if the state is not at the preceding index, as while a snapshot is being loaded.
   private boolean contradictsState(LogEntryProto entry) {
     AppliedEntry state = applier.lastApplied();
     return state.position().index() == entry.getIndex() - 1 && !Link.of(entry).continues(state);
   }
 
-  /**
-   * Refuses a leader's snapshot if it contradicts an applied entry.
-   *
-   * @return whether it contradicts an uncommitted one
-   */
+  /// Refuses a leader's snapshot if it contradicts an applied entry.
+  ///
+  /// @return whether it contradicts an uncommitted one
   public boolean checkSnapshot(TermIndex last) throws IOException {
     problem = Optional.empty();
     return overwrites(last);
   }
 
-  /**
-   * Returns whether the log has an entry of another term at this index. Throws if that entry has
-   * been applied. Ratis would overwrite it after a restart, having forgotten that it was committed.
-   */
+  /// Returns whether the log has an entry of another term at this index. Throws if that entry has
+  /// been applied. Ratis would overwrite it after a restart, having forgotten that it was
+  /// committed.
   private boolean overwrites(TermIndex position) throws IOException {
     boolean conflicts = conflicts(position);
     long applied = applier.lastApplied().position().index();
@@ -176,12 +163,10 @@ public final class LogChain {
     return own != null && !own.equals(position);
   }
 
-  /**
-   * Records that the leader has another history, and returns the exception that refuses its
-   * request. This member normally keeps running with its files, because the leader may be the one
-   * that has forked. If this member is alone in its own configuration, it must have forked itself,
-   * so its log fails with {@code LOG_ENTRY_ALTERED}.
-   */
+  /// Records that the leader has another history, and returns the exception that refuses its
+  /// request. This member normally keeps running with its files, because the leader may be the one
+  /// that has forked. If this member is alone in its own configuration, it must have forked itself,
+  /// so its log fails with `LOG_ENTRY_ALTERED`.
   private IOException refuse(long index) {
     String finding =
         "The leader's entry %s and this member's files are from different histories."
@@ -198,22 +183,20 @@ public final class LogChain {
     return new IOException(finding);
   }
 
-  /** Returns why this member has refused the leader's latest entries, if it has. */
+  /// Returns why this member has refused the leader's latest entries, if it has.
   public Optional<String> problem() {
     return problem;
   }
 
-  /** Records a configuration that this member may adopt. */
+  /// Records a configuration that this member may adopt.
   public void addConfiguration(LogEntryProto entry) {
     lineages.put(
         ConfigurationId.of(LogProtoUtils.toRaftConfiguration(entry)), Link.of(entry).lineage());
   }
 
-  /**
-   * Returns a reason not to request votes if the configuration and the last entry are from
-   * different lineages. This member would otherwise ask the members of one history to elect the log
-   * of another.
-   */
+  /// Returns a reason not to request votes if the configuration and the last entry are from
+  /// different lineages. This member would otherwise ask the members of one history to elect the
+  /// log of another.
   public Optional<String> notReadyReason() {
     long lineage = lineages.getOrDefault(ConfigurationId.of(division.get().getRaftConf()), 0L);
     try {

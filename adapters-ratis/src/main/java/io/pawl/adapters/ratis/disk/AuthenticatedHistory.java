@@ -22,32 +22,26 @@ import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A summary of the log that a member authenticated before it started Ratis. It holds the facts that
- * elections depend on: the last entry, the configurations, and the lineage of the entries (see
- * {@link Link}).
- */
+/// A summary of the log that a member authenticated before it started Ratis. It holds the facts
+/// that elections depend on: the last entry, the configurations, and the lineage of the entries
+/// (see [Link]).
 public final class AuthenticatedHistory {
-  /** For each configuration, the highest term of an authenticated entry that contains it. */
+  /// For each configuration, the highest term of an authenticated entry that contains it.
   private final Map<RaftConfiguration, Long> terms = new HashMap<>();
 
   private final List<StoredEntry> configurations = new ArrayList<>();
 
-  /**
-   * The entries at which the term or the lineage changes, by index. The map starts with the first
-   * entry after the last gap in the log.
-   */
+  /// The entries at which the term or the lineage changes, by index. The map starts with the first
+  /// entry after the last gap in the log.
   private final NavigableMap<Long, StoredEntry> runs = new TreeMap<>();
 
   private @Nullable StoredEntry previous;
   private long first;
   private volatile @Nullable RaftConfiguration outdated;
 
-  /**
-   * Records the next entry of the log.
-   *
-   * @throws Fault {@code LOG_ENTRY_ALTERED} if it was not written after the previous one
-   */
+  /// Records the next entry of the log.
+  ///
+  /// @throws Fault `LOG_ENTRY_ALTERED` if it was not written after the previous one
   void append(StoredEntry entry) {
     StoredEntry before = previous;
     if (before == null || before.index() + 1 != entry.index()) {
@@ -64,7 +58,7 @@ public final class AuthenticatedHistory {
     addConfiguration(entry);
   }
 
-  /** Computed on demand, because Ratis interns each position in a cache of weak references. */
+  /// Computed on demand, because Ratis interns each position in a cache of weak references.
   private TermIndex last() {
     StoredEntry entry = previous;
     return entry == null
@@ -72,7 +66,7 @@ public final class AuthenticatedHistory {
         : TermIndex.valueOf(entry.term(), entry.index());
   }
 
-  /** Returns whether a state is from another history than the entries at and after its index. */
+  /// Returns whether a state is from another history than the entries at and after its index.
   public boolean contradicts(AppliedEntry state) {
     long index = state.position().index();
     Map.Entry<Long, StoredEntry> run = runs.floorEntry(index);
@@ -87,17 +81,17 @@ public final class AuthenticatedHistory {
             || (state.lineage() != 0 && run.getValue().term() != state.position().term()));
   }
 
-  /** Records the index at which the log starts once it is repaired. */
+  /// Records the index at which the log starts once it is repaired.
   public void startAt(long index) {
     first = index;
   }
 
-  /** Returns every authenticated configuration. */
+  /// Returns every authenticated configuration.
   public List<LogEntryProto> configurations() {
     return configurations.stream().map(StoredEntry::proto).toList();
   }
 
-  /** Records the configuration in an entry, if it has one. */
+  /// Records the configuration in an entry, if it has one.
   void addConfiguration(StoredEntry entry) {
     if (entry.configuration().isPresent()) {
       terms.merge(parse(entry.index(), entry.configuration().get()), entry.term(), Math::max);
@@ -114,25 +108,21 @@ public final class AuthenticatedHistory {
     return terms.isEmpty() && previous == null;
   }
 
-  /**
-   * Returns the newest configuration among the entries and the configuration file.
-   *
-   * @param limit the highest index to consider
-   */
+  /// Returns the newest configuration among the entries and the configuration file.
+  ///
+  /// @param limit the highest index to consider
   public Optional<LogEntryProto> newestConfiguration(long limit) {
     return configurations().stream()
         .filter(entry -> entry.getIndex() <= limit)
         .max(Comparator.comparing(TermIndex::valueOf));
   }
 
-  /**
-   * Checks that Ratis has loaded the log that was authenticated. Ratis reads the files again, and
-   * they may have been replaced in the meantime.
-   *
-   * @param loaded Ratis' configuration, or null if it found none
-   * @param appliedTerm the term of the last applied entry
-   * @throws Fault {@code LOG_ENTRY_ALTERED} if the log or the configuration differs
-   */
+  /// Checks that Ratis has loaded the log that was authenticated. Ratis reads the files again, and
+  /// they may have been replaced in the meantime.
+  ///
+  /// @param loaded Ratis' configuration, or null if it found none
+  /// @param appliedTerm the term of the last applied entry
+  /// @throws Fault `LOG_ENTRY_ALTERED` if the log or the configuration differs
   public void checkLoaded(RaftLog log, @Nullable RaftConfiguration loaded, long appliedTerm) {
     TermIndex loadedLast = log.getLastEntryTermIndex();
     if ((loadedLast != null && (log.getStartIndex() < first || !loadedLast.equals(last())))
@@ -146,17 +136,15 @@ public final class AuthenticatedHistory {
     }
   }
 
-  /** Returns the term in which a configuration was written, or 0 if it was not found at startup. */
+  /// Returns the term in which a configuration was written, or 0 if it was not found at startup.
   public long termOf(RaftConfiguration configuration) {
     return terms.getOrDefault(configuration, 0L);
   }
 
-  /**
-   * Returns a reason not to request votes if the configuration found at startup is still in use,
-   * and is from an earlier term than the last entry. Every term starts with a configuration entry,
-   * so such files may have been pieced together from two histories. If elected, this member would
-   * replicate the result to the cluster.
-   */
+  /// Returns a reason not to request votes if the configuration found at startup is still in use,
+  /// and is from an earlier term than the last entry. Every term starts with a configuration entry,
+  /// so such files may have been pieced together from two histories. If elected, this member would
+  /// replicate the result to the cluster.
   public Optional<String> notReadyReason(RaftConfiguration current) {
     RaftConfiguration loaded = outdated;
     // The previous members are not compared, because SoloElectionPatch may have dropped them.

@@ -11,17 +11,15 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 
-/**
- * The MAC of a configuration entry in Pawl's own log, stored in a protobuf field unknown to Ratis.
- * It covers the group and the whole entry: its term, its index, its members and its {@link Link}.
- */
+/// The MAC of a configuration entry in Pawl's own log, stored in a protobuf field unknown to Ratis.
+/// It covers the group and the whole entry: its term, its index, its members and its [Link].
 public final class ConfigurationMac {
   private static final int FIELD = 20_546;
   private static final byte[] LABEL = "pawl.configuration.v1".getBytes(US_ASCII);
 
   private ConfigurationMac() {}
 
-  /** Returns the entry with its MAC. */
+  /// Returns the entry with its MAC.
   public static LogEntryProto add(LogEntryProto entry, RaftGroupId group, LogCipher cipher) {
     ByteString mac = ByteString.copyFrom(cipher.macConfiguration(context(entry, group)));
     return entry.toBuilder()
@@ -30,12 +28,12 @@ public final class ConfigurationMac {
         .build();
   }
 
-  /** Throws the cipher's fault if the MAC is missing or wrong. */
+  /// Throws the cipher's fault if the MAC is missing or wrong.
   static void verify(LogEntryProto entry, RaftGroupId group, LogCipher cipher) {
     cipher.verify(of(entry), context(entry, group));
   }
 
-  /** Returns an entry's MAC, which is empty if it has none. */
+  /// Returns an entry's MAC, which is empty if it has none.
   static byte[] of(LogEntryProto entry) {
     return ByteString.copyFrom(entry.getUnknownFields().getField(FIELD).getLengthDelimitedList())
         .toByteArray();

@@ -14,15 +14,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
-/**
- * The bytes that the latest repairs have cut off segments, as evidence. Pawl never reads them. They
- * are compressed, because most of a torn segment is padding.
- */
+/// The bytes that the latest repairs have cut off segments, as evidence. Pawl never reads them.
+/// They are compressed, because most of a torn segment is padding.
 public record DiscardedSegments(Path directory) {
   private static final int MAX_FILES = 8;
   private static final String NAME = "\\d+-log_.*\\.gz(\\.pawl-tmp)?";
 
-  /** Durably stores bytes of a segment, and returns their file. */
+  /// Durably stores bytes of a segment, and returns their file.
   Path keep(Segment segment, ByteSource bytes) throws IOException {
     DurableFile.createDirectories(directory);
     deleteAllBut(MAX_FILES - 1);
@@ -35,7 +33,7 @@ public record DiscardedSegments(Path directory) {
     return copy;
   }
 
-  /** Deletes the copies, which hold entries and keys that a compaction must remove. */
+  /// Deletes the copies, which hold entries and keys that a compaction must remove.
   public void clear() throws IOException {
     if (Files.isDirectory(directory)) {
       deleteAllBut(0);

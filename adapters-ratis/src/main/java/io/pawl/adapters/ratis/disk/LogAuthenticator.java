@@ -13,11 +13,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Authenticates the entries in a stopped member's log. That must include applied entries, which the
- * member could send to others, and uncommitted ones, which it would commit if it were elected. A
- * forged entry would then halt every member.
- */
+/// Authenticates the entries in a stopped member's log. That must include applied entries, which
+/// the member could send to others, and uncommitted ones, which it would commit if it were elected.
+/// A forged entry would then halt every member.
 public final class LogAuthenticator {
   private static final Logger LOG = LoggerFactory.getLogger(LogAuthenticator.class);
 
@@ -30,7 +28,7 @@ public final class LogAuthenticator {
     this.cipher = cipher;
   }
 
-  /** Authenticates the next entry, as {@link StoredEntry#verify} does. */
+  /// Authenticates the next entry, as [StoredEntry#verify] does.
   @CanIgnoreReturnValue
   public Optional<Bytes> verify(StoredEntry entry) {
     Optional<Bytes> content = entry.verify(log.group(), cipher);
@@ -38,7 +36,7 @@ public final class LogAuthenticator {
     return content;
   }
 
-  /** Throws {@code LOG_ENTRY_ALTERED} if a state is from another history than the entries. */
+  /// Throws `LOG_ENTRY_ALTERED` if a state is from another history than the entries.
   public void requireSameHistory(AppliedEntry state) {
     if (history.contradicts(state)) {
       throw LogError.LOG_ENTRY_ALTERED.fault(
@@ -47,15 +45,13 @@ public final class LogAuthenticator {
     }
   }
 
-  /**
-   * Authenticates the configuration file. Call this after the last entry.
-   *
-   * <p>Deletes the file if it is empty, or needs a key that this member lacks. The key can be
-   * missing after a crash, because a snapshot's configuration is stored just before the snapshot
-   * that contains the key. The leader then sends both again. Until it does, the member uses the
-   * newest configuration in its log, and must rejoin if there is none. This does not help an
-   * attacker, who could just as well delete the file.
-   */
+  /// Authenticates the configuration file. Call this after the last entry.
+  ///
+  /// Deletes the file if it is empty, or needs a key that this member lacks. The key can be missing
+  /// after a crash, because a snapshot's configuration is stored just before the snapshot that
+  /// contains the key. The leader then sends both again. Until it does, the member uses the newest
+  /// configuration in its log, and must rejoin if there is none. This does not help an attacker,
+  /// who could just as well delete the file.
   public AuthenticatedHistory finish() throws IOException {
     try {
       Optional<StoredEntry> entry = log.readConfiguration();

@@ -32,22 +32,20 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Decides whether a stopped member still has every entry that it may have acknowledged. What damage
- * means depends on where it is:
- *
- * <pre>
- * 0 ............... held ............... synced ............... end
- *   harmless: the         corruption: the         a torn write: nothing
- *   member has the state  entry is lost here      was acknowledged
- * </pre>
- *
- * <p>{@code held} is the last index in the store or the snapshot, and {@code synced} is the last
- * index known to have been synced. An entry in a bad sector counts as synced, because there is no
- * evidence that it was a torn write.
- */
+/// Decides whether a stopped member still has every entry that it may have acknowledged. What
+/// damage means depends on where it is:
+///
+/// ```
+/// 0 ............... held ............... synced ............... end
+///   harmless: the         corruption: the         a torn write: nothing
+///   member has the state  entry is lost here      was acknowledged
+/// ```
+///
+/// `held` is the last index in the store or the snapshot, and `synced` is the last index known to
+/// have been synced. An entry in a bad sector counts as synced, because there is no evidence that
+/// it was a torn write.
 public final class LogInspection {
-  /** Ratis syncs the log after at most this many entries. */
+  /// Ratis syncs the log after at most this many entries.
   public static final int MAX_UNSYNCED_ENTRIES = 128;
 
   private static final Logger LOG = LoggerFactory.getLogger(LogInspection.class);
@@ -57,26 +55,24 @@ public final class LogInspection {
   private final OptionalLong mark;
   private final List<Segment> segments;
 
-  /** The consecutive entries that can stay in the log, with at most one run per segment. */
+  /// The consecutive entries that can stay in the log, with at most one run per segment.
   private final List<Stretch> usable = new ArrayList<>();
 
-  /** The last defect found in each damaged segment, up to the first lost entry. */
+  /// The last defect found in each damaged segment, up to the first lost entry.
   private final Map<Segment, String> flaws = new HashMap<>();
 
   private final Set<Segment> withBadSector = new HashSet<>();
 
   private String latestFlaw = "";
 
-  /** The highest index of any intact entry, usable or not. */
+  /// The highest index of any intact entry, usable or not.
   private long highest = -1;
 
-  /** The highest index that is assumed to be in a bad sector. */
+  /// The highest index that is assumed to be in a bad sector.
   private long highestUnreadable = -1;
 
-  /**
-   * Intact, consecutive entries in one segment, and the offsets of their bytes. A run that starts
-   * at 0 includes the header.
-   */
+  /// Intact, consecutive entries in one segment, and the offsets of their bytes. A run that starts
+  /// at 0 includes the header.
   private record Stretch(Segment segment, long first, long last, long start, long end) {}
 
   private LogInspection(StoredLog log, long held) throws IOException {
@@ -86,12 +82,10 @@ public final class LogInspection {
     this.segments = log.exists() ? log.segments() : List.of();
   }
 
-  /**
-   * Reads a log, without changing it.
-   *
-   * @param held the last index that the member has in its store or its snapshot, or -1
-   * @param visitor receives the intact entries in order, up to the first loss after {@code held}
-   */
+  /// Reads a log, without changing it.
+  ///
+  /// @param held the last index that the member has in its store or its snapshot, or -1
+  /// @param visitor receives the intact entries in order, up to the first loss after `held`
   public static LogInspection of(StoredLog log, long held, Consumer<StoredEntry> visitor)
       throws IOException {
     LogInspection inspection = new LogInspection(log, held);
@@ -128,7 +122,7 @@ public final class LogInspection {
     }
   }
 
-  /** Moves on to the next intact entry. Returns false if there is none. */
+  /// Moves on to the next intact entry. Returns false if there is none.
   private boolean skipFlaw(Segment segment, SegmentReader reader, End end) throws IOException {
     long flawed = reader.nextIndex();
     boolean hasMore = reader.skipToIntactEntry();
@@ -169,17 +163,17 @@ public final class LogInspection {
     }
   }
 
-  /** Returns the first index in the log once it is repaired, even if there is no such entry yet. */
+  /// Returns the first index in the log once it is repaired, even if there is no such entry yet.
   public long first() {
     return usable.isEmpty() ? held + 1 : usable.get(0).first();
   }
 
-  /** Returns the index up to which the member has every entry, or its effects. */
+  /// Returns the index up to which the member has every entry, or its effects.
   long last() {
     return usable.isEmpty() ? held : usable.getLast().last();
   }
 
-  /** Returns the highest index that any evidence shows to have been synced. */
+  /// Returns the highest index that any evidence shows to have been synced.
   private long synced() {
     long synced = Longs.max(mark.orElse(-1), highest - MAX_UNSYNCED_ENTRIES, highestUnreadable);
     for (Segment segment : segments) {
@@ -188,19 +182,16 @@ public final class LogInspection {
     return synced;
   }
 
-  /** Returns whether the member has every entry that it is known to have synced. */
+  /// Returns whether the member has every entry that it is known to have synced.
   boolean isComplete() {
     return last() >= synced();
   }
 
-  /**
-   * Checks that the log {@linkplain #isComplete is complete}.
-   *
-   * @param snapshotIndex the last index that the latest snapshot covers, or -1
-   * @throws Fault {@code LOG_DAMAGED} if it is incomplete. Also if the store is ahead of the
-   *     snapshot, the log and the {@link SyncMark}, because the original end of the log is then
-   *     unknown
-   */
+  /// Checks that the log [is complete][#isComplete].
+  ///
+  /// @param snapshotIndex the last index that the latest snapshot covers, or -1
+  /// @throws Fault `LOG_DAMAGED` if it is incomplete. Also if the store is ahead of the snapshot,
+  ///   the log and the [SyncMark], because the original end of the log is then unknown
   public void requireComplete(long snapshotIndex) {
     if (!isComplete()) {
       throw damaged(
@@ -217,12 +208,10 @@ public final class LogInspection {
     return LogError.LOG_DAMAGED.fault(finding + " " + place);
   }
 
-  /**
-   * Removes everything but the usable entries, and saves the bytes removed from damaged segments in
-   * {@link DiscardedSegments}. The log must be complete, and a durable snapshot must cover the
-   * entries before {@link #first}. If a crash interrupts the repair, the next inspection finds the
-   * same usable entries.
-   */
+  /// Removes everything but the usable entries, and saves the bytes removed from damaged segments
+  /// in [DiscardedSegments]. The log must be complete, and a durable snapshot must cover the
+  /// entries before [#first]. If a crash interrupts the repair, the next inspection finds the same
+  /// usable entries.
   public void repair() throws IOException {
     Files.deleteIfExists(replacement());
     for (Segment segment : segments) {
@@ -259,10 +248,8 @@ public final class LogInspection {
         copy);
   }
 
-  /**
-   * Cuts off a torn write in place, which needs no disk space. A file with a bad sector is
-   * replaced, so that it does not grow over that sector again.
-   */
+  /// Cuts off a torn write in place, which needs no disk space. A file with a bad sector is
+  /// replaced, so that it does not grow over that sector again.
   private void reduceTo(Stretch run) throws IOException {
     Path file = run.segment().file();
     if (run.start() == 0 && !withBadSector.contains(run.segment())) {
@@ -279,10 +266,8 @@ public final class LogInspection {
     Files.move(file, run.segment().fileFor(run.first(), run.last()), ATOMIC_MOVE);
   }
 
-  /**
-   * Returns the temporary file for a rewrite. Its name must not start like a segment's, or Ratis
-   * would load it.
-   */
+  /// Returns the temporary file for a rewrite. Its name must not start like a segment's, or Ratis
+  /// would load it.
   private Path replacement() {
     return log.directory().resolve(StoredLog.SEGMENT_DIRECTORY).resolve("repaired-segment");
   }

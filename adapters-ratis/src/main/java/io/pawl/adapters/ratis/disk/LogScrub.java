@@ -10,16 +10,14 @@ import java.util.function.LongSupplier;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
-/**
- * Rereads the entries, the configuration and the vote of a running member.
- *
- * @param snapshotIndex supplies the last index that the latest snapshot covers, or -1
- * @param pace receives the size of each entry
- */
+/// Rereads the entries, the configuration and the vote of a running member.
+///
+/// @param snapshotIndex supplies the last index that the latest snapshot covers, or -1
+/// @param pace receives the size of each entry
 public record LogScrub(
     StoredLog log, LongSupplier snapshotIndex, LogCipher cipher, IntConsumer pace) {
 
-  /** Tries again after a failure, because a concurrent truncation can look like damage. */
+  /// Tries again after a failure, because a concurrent truncation can look like damage.
   public void run() throws IOException {
     try {
       verify();
@@ -54,10 +52,8 @@ public record LogScrub(
         .orElseThrow(() -> LogError.LOG_DAMAGED.fault("%s is damaged.", log.syncMark().file()));
   }
 
-  /**
-   * Authenticates the configuration file. Skips a file whose key is unknown, because the key may be
-   * in a snapshot that is still being loaded.
-   */
+  /// Authenticates the configuration file. Skips a file whose key is unknown, because the key may
+  /// be in a snapshot that is still being loaded.
   private void verifyConfiguration() throws IOException {
     try {
       var _ =

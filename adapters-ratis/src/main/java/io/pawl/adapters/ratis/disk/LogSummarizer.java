@@ -14,7 +14,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.ProtoUtils;
 
-/** Builds the {@link LogSummary} of a stopped member's log. */
+/// Builds the [LogSummary] of a stopped member's log.
 public final class LogSummarizer {
   private LogPosition last = new LogPosition(0, 0);
   private List<Member> members = List.of();
@@ -24,7 +24,7 @@ public final class LogSummarizer {
 
   private LogSummarizer() {}
 
-  /** Reads the whole log, given the position of the latest snapshot. */
+  /// Reads the whole log, given the position of the latest snapshot.
   public static LogSummary read(StoredLog log, Optional<TermIndex> snapshot) throws IOException {
     LogSummarizer scanner = new LogSummarizer();
     snapshot.ifPresent(position -> scanner.advance(position.getTerm(), position.getIndex()));

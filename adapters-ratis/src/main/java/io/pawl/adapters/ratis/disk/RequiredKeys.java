@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Finds the keys that a running member's {@link LogAuthenticator} would need at a restart. */
+/// Finds the keys that a running member's [LogAuthenticator] would need at a restart.
 public final class RequiredKeys implements LogVisitor {
   private final Set<DekId> keys = new HashSet<>();
 

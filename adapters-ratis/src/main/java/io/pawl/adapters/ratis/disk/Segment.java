@@ -7,10 +7,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A segment file. An open segment is still being written; a closed one is named after its index
- * range, and was synced before it got that name.
- */
+/// A segment file. An open segment is still being written; a closed one is named after its index
+/// range, and was synced before it got that name.
 record Segment(Path file, long first, long last) {
   static final Comparator<Segment> ORDER =
       Comparator.comparingLong(Segment::first).thenComparing(Segment::file);
@@ -38,7 +36,7 @@ record Segment(Path file, long first, long last) {
     return String.valueOf(file.getFileName());
   }
 
-  /** Returns the path that this segment must have if it holds only some entries. */
+  /// Returns the path that this segment must have if it holds only some entries.
   Path fileFor(long from, long to) {
     return file.resolveSibling(isOpen() ? "log_inprogress_" + from : "log_" + from + "-" + to);
   }

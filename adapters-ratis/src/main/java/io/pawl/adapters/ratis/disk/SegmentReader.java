@@ -21,26 +21,22 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
-/**
- * Reads one segment of a Ratis log.
- *
- * <pre>
- * segment: "RaftLog1" | entries | zero padding
- * entry:   length varint | LogEntryProto | checksum u32 (CRC-32C of the first two fields)
- * </pre>
- */
+/// Reads one segment of a Ratis log.
+///
+/// ```
+/// segment: "RaftLog1" | entries | zero padding
+/// entry:   length varint | LogEntryProto | checksum u32 (CRC-32C of the first two fields)
+/// ```
 final class SegmentReader implements Closeable {
   static final String HEADER = "RaftLog1";
 
   private static final int BUFFER_LENGTH = 1 << 16;
   private static final int LAST_BYTE_MASK = 0xff;
 
-  /** Bounds the search for an intact entry after damage. Exceeds the size of any segment. */
+  /// Bounds the search for an intact entry after damage. Exceeds the size of any segment.
   private static final int MAX_SKIPPED_BYTES = 16 << 20;
 
-  /**
-   * The protobuf tags of an entry's first two fields: the field number, with wire type 0 (varint).
-   */
+  /// The protobuf tags of an entry's first two fields: the field number, with wire type 0 (varint).
   private static final int TERM_TAG = LogEntryProto.TERM_FIELD_NUMBER << 3;
 
   private static final int INDEX_TAG = LogEntryProto.INDEX_FIELD_NUMBER << 3;
@@ -57,12 +53,12 @@ final class SegmentReader implements Closeable {
 
   enum Phase {
     COMPLETE,
-    /** The last entry was only partially written. */
+    /// The last entry was only partially written.
     INCOMPLETE,
     DAMAGED,
-    /** A bad sector hides the next entry, or whether there is one. */
+    /// A bad sector hides the next entry, or whether there is one.
     UNREADABLE_ENTRY,
-    /** All entries were read, but a bad sector follows them. */
+    /// All entries were read, but a bad sector follows them.
     UNREADABLE_PADDING;
 
     boolean isUnreadable() {
@@ -70,24 +66,22 @@ final class SegmentReader implements Closeable {
     }
   }
 
-  /**
-   * Where and why reading stopped.
-   *
-   * @param offset the end of the last complete entry
-   */
+  /// Where and why reading stopped.
+  ///
+  /// @param offset the end of the last complete entry
   record End(Phase state, long offset, String reason) {}
 
-  /** The index that the next entry must have. */
+  /// The index that the next entry must have.
   long nextIndex() {
     return nextIndex;
   }
 
-  /** Where the next entry starts, or 0 before the header has been read. */
+  /// Where the next entry starts, or 0 before the header has been read.
   long offset() {
     return offset;
   }
 
-  /** Visits the remaining entries. Another call resumes where this one stopped. */
+  /// Visits the remaining entries. Another call resumes where this one stopped.
   End read(Consumer<LogEntryProto> visitor) throws IOException {
     file.seek(offset);
     DataInputStream in =
@@ -108,7 +102,7 @@ final class SegmentReader implements Closeable {
             Phase.UNREADABLE_ENTRY, offset, "Entry %s has a bad sector.".formatted(nextIndex));
   }
 
-  /** After damage, moves on to the next entry that is intact. Returns false if there is none. */
+  /// After damage, moves on to the next entry that is intact. Returns false if there is none.
   boolean skipToIntactEntry() throws IOException {
     file.seek(offset);
     byte[] rest = file.readNBytes(MAX_SKIPPED_BYTES);
@@ -170,10 +164,8 @@ final class SegmentReader implements Closeable {
     }
   }
 
-  /**
-   * Distinguishes a partially written entry from one with a corrupt length. The length must be
-   * corrupt if the supposed body contains the next entry, which Ratis writes only after this one.
-   */
+  /// Distinguishes a partially written entry from one with a corrupt length. The length must be
+  /// corrupt if the supposed body contains the next entry, which Ratis writes only after this one.
   private Optional<End> incompleteOrCorrupt(byte[] message) throws IOException {
     for (int start = 0; start < message.length; start++) {
       if (indexOfEntryAt(message, start) == nextIndex + 1) {
@@ -183,7 +175,7 @@ final class SegmentReader implements Closeable {
     return incomplete();
   }
 
-  /** Returns the index of the intact entry that starts at an offset, or -1 if there is none. */
+  /// Returns the index of the intact entry that starts at an offset, or -1 if there is none.
   private static long indexOfEntryAt(byte[] bytes, int start) throws IOException {
     if (bytes[start] == 0) {
       return -1;

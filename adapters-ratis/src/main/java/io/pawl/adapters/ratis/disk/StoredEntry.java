@@ -17,7 +17,7 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 
-/** An entry of a {@link StoredLog}. Nothing about it is authentic until it has been verified. */
+/// An entry of a [StoredLog]. Nothing about it is authentic until it has been verified.
 public final class StoredEntry {
   private final LogEntryProto entry;
   private final StateMachineLogEntryProto body;
@@ -35,7 +35,7 @@ public final class StoredEntry {
     return entry.getIndex();
   }
 
-  /** The size of the entry in bytes. */
+  /// The size of the entry in bytes.
   public int size() {
     return entry.getSerializedSize();
   }
@@ -48,19 +48,19 @@ public final class StoredEntry {
     return Link.of(entry);
   }
 
-  /** The members of the group, if this is a configuration entry. */
+  /// The members of the group, if this is a configuration entry.
   public Optional<RaftConfigurationProto> configuration() {
     return entry.hasConfigurationEntry()
         ? Optional.of(entry.getConfigurationEntry())
         : Optional.empty();
   }
 
-  /** The entry's data as it is stored: its proposals, behind their MAC. */
+  /// The entry's data as it is stored: its proposals, behind their MAC.
   public Bytes data() {
     return Bytes.wrap(body.getLogData().toByteArray());
   }
 
-  /** The key of the entry's MAC, which is also that of its sealed commands. */
+  /// The key of the entry's MAC, which is also that of its sealed commands.
   public Optional<DekId> requiredKey() {
     Bytes envelope =
         entry.hasConfigurationEntry() ? Bytes.wrap(ConfigurationMac.of(entry)) : data();
@@ -69,13 +69,11 @@ public final class StoredEntry {
         : Optional.empty();
   }
 
-  /**
-   * Authenticates the entry, and returns its encoded proposals. Returns empty for a configuration
-   * entry, which must have a {@link ConfigurationMac}.
-   *
-   * @throws Fault {@code LOG_ENTRY_ALTERED} for an entry that a leader of this group did not append
-   *     at this term and index, or the cipher's own fault if it cannot get the key
-   */
+  /// Authenticates the entry, and returns its encoded proposals. Returns empty for a configuration
+  /// entry, which must have a [ConfigurationMac].
+  ///
+  /// @throws Fault `LOG_ENTRY_ALTERED` for an entry that a leader of this group did not append at
+  ///   this term and index, or the cipher's own fault if it cannot get the key
   public Optional<Bytes> verify(UUID group, LogCipher cipher) {
     try {
       if (entry.hasConfigurationEntry()) {

@@ -24,36 +24,32 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
-/**
- * The on-disk log of one Raft group. Reading takes no lock and modifies nothing, so it is safe
- * while the server is running.
- *
- * <p>Ratis' own reader is not safe for this, because it deletes any empty segment it finds.
- */
+/// The on-disk log of one Raft group. Reading takes no lock and modifies nothing, so it is safe
+/// while the server is running.
+///
+/// Ratis' own reader is not safe for this, because it deletes any empty segment it finds.
 public record StoredLog(Path directory) {
-  /** The subdirectory of a group directory that holds the segments. */
+  /// The subdirectory of a group directory that holds the segments.
   public static final String SEGMENT_DIRECTORY = "current";
 
-  /** The magic number at the start of every segment. */
+  /// The magic number at the start of every segment.
   public static final Bytes SEGMENT_HEADER = Bytes.copyOf(SegmentReader.HEADER.getBytes(US_ASCII));
 
-  /** Locates a member's log. The id of the Raft group is that of the cluster. */
+  /// Locates a member's log. The id of the Raft group is that of the cluster.
   public static StoredLog of(LogFiles files) {
     UUID group = new UUID(files.cluster().high(), files.cluster().low());
     return new StoredLog(files.directory().resolve(group.toString()));
   }
 
-  /** Returns the log of a running division. */
+  /// Returns the log of a running division.
   public static StoredLog of(RaftServer.Division division) {
     return new StoredLog(division.getRaftStorage().getStorageDir().getRoot().toPath());
   }
 
-  /**
-   * Reads a single segment file, which may be in any directory.
-   *
-   * @return false if the file is not named like a segment. The name supplies the first index, so
-   *     the file cannot be read without it
-   */
+  /// Reads a single segment file, which may be in any directory.
+  ///
+  /// @return false if the file is not named like a segment. The name supplies the first index, so
+  ///   the file cannot be read without it
   public static boolean readSegment(Path file, LogVisitor visitor) throws IOException {
     Optional<Segment> segment = Segment.of(file);
     if (segment.isPresent()) {
@@ -62,7 +58,7 @@ public record StoredLog(Path directory) {
     return segment.isPresent();
   }
 
-  /** Streams the whole log, visiting each entry once. */
+  /// Streams the whole log, visiting each entry once.
   public void read(LogVisitor visitor) throws IOException {
     long next = 0;
     Optional<Segment> last = Optional.empty();
@@ -84,7 +80,7 @@ public record StoredLog(Path directory) {
     }
   }
 
-  /** The id of the Raft group, which Ratis names the directory after. */
+  /// The id of the Raft group, which Ratis names the directory after.
   public UUID group() {
     return UUID.fromString(String.valueOf(directory.getFileName()));
   }
@@ -105,22 +101,20 @@ public record StoredLog(Path directory) {
     return new VoteFile(directory.resolve(SEGMENT_DIRECTORY).resolve("raft-meta"));
   }
 
-  /** The file in which Ratis keeps the configuration, because the log may be purged. */
+  /// The file in which Ratis keeps the configuration, because the log may be purged.
   public Path configurationFile() {
     return directory.resolve(SEGMENT_DIRECTORY).resolve("raft-meta.conf");
   }
 
-  /** The file in which Ratis keeps a new group's members until it has a configuration entry. */
+  /// The file in which Ratis keeps a new group's members until it has a configuration entry.
   public Path bootstrapFile() {
     return directory.resolve(SEGMENT_DIRECTORY).resolve("raft-meta.bootstrap");
   }
 
-  /**
-   * Reads the {@link #configurationFile}, if there is one. Ratis leaves it empty if the disk is
-   * full, and the entry is then still in the log.
-   *
-   * @throws InvalidProtocolBufferException if it is malformed
-   */
+  /// Reads the [#configurationFile], if there is one. Ratis leaves it empty if the disk is full,
+  /// and the entry is then still in the log.
+  ///
+  /// @throws InvalidProtocolBufferException if it is malformed
   public Optional<StoredEntry> readConfiguration() throws IOException {
     Path file = configurationFile();
     return Files.exists(file) && Files.size(file) > 0
@@ -128,12 +122,12 @@ public record StoredLog(Path directory) {
         : Optional.empty();
   }
 
-  /** Durably replaces the {@link #configurationFile}. */
+  /// Durably replaces the [#configurationFile].
   public void writeConfiguration(LogEntryProto entry) throws IOException {
     DurableFile.replace(configurationFile(), Bytes.wrap(entry.toByteArray()));
   }
 
-  /** Durably replaces the {@link #configurationFile}, unless it is at least as recent. */
+  /// Durably replaces the [#configurationFile], unless it is at least as recent.
   public void advanceConfiguration(LogEntryProto entry) throws IOException {
     Optional<TermIndex> stored = readConfiguration().map(it -> TermIndex.valueOf(it.proto()));
     if (stored.isEmpty() || stored.get().compareTo(TermIndex.valueOf(entry)) < 0) {
@@ -141,32 +135,31 @@ public record StoredLog(Path directory) {
     }
   }
 
-  /**
-   * Makes the configuration that Ratis has just written durable. Ratis does not sync the directory.
-   */
+  /// Makes the configuration that Ratis has just written durable. Ratis does not sync the
+  /// directory.
   public void syncConfiguration() throws IOException {
     DurableFile.sync(directory.resolve(SEGMENT_DIRECTORY));
   }
 
-  /** Returns the first segment that may contain this index or a later one. */
+  /// Returns the first segment that may contain this index or a later one.
   private Optional<Segment> segmentFrom(long index) throws IOException {
     return segments().stream().filter(segment -> segment.last() >= index).findFirst();
   }
 
-  /** Returns the index of the first entry, or empty if there are no segments. */
+  /// Returns the index of the first entry, or empty if there are no segments.
   public OptionalLong firstIndex() throws IOException {
     return exists()
         ? segments().stream().mapToLong(Segment::first).findFirst()
         : OptionalLong.empty();
   }
 
-  /** Returns whether a segment ends before this index, judging by its name or by its successor. */
+  /// Returns whether a segment ends before this index, judging by its name or by its successor.
   public boolean hasSegmentBefore(long index) throws IOException {
     List<Segment> begun = segments().stream().filter(segment -> segment.first() <= index).toList();
     return begun.size() > 1 || begun.stream().anyMatch(segment -> segment.last() < index);
   }
 
-  /** Returns the size in bytes of the segments that may have entries after this index. */
+  /// Returns the size in bytes of the segments that may have entries after this index.
   public long sizeAfter(long index) throws IOException {
     long size = 0;
     for (Segment segment : segments()) {
@@ -177,7 +170,7 @@ public record StoredLog(Path directory) {
     return size;
   }
 
-  /** Lists until the result is stable, because a listing can miss a file that is being renamed. */
+  /// Lists until the result is stable, because a listing can miss a file that is being renamed.
   List<Segment> segments() throws IOException {
     List<Segment> previous = List.of();
     List<Segment> found = listSegments();
@@ -198,12 +191,10 @@ public record StoredLog(Path directory) {
     }
   }
 
-  /**
-   * Reads the entries of a segment.
-   *
-   * @param from the lowest index to visit
-   * @return the index after the last entry
-   */
+  /// Reads the entries of a segment.
+  ///
+  /// @param from the lowest index to visit
+  /// @return the index after the last entry
   private static long read(Segment segment, long from, LogVisitor visitor) throws IOException {
     Consumer<LogEntryProto> entries =
         entry -> {

@@ -12,18 +12,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
-/**
- * The file that records how far a log has been synced. It may lag behind the log, but is never
- * ahead of it, so damage up to the mark cannot be a torn write.
- *
- * <pre>
- * index i64 | checksum u32 (CRC-32C of the index)
- * </pre>
- */
+/// The file that records how far a log has been synced. It may lag behind the log, but is never
+/// ahead of it, so damage up to the mark cannot be a torn write.
+///
+/// ```
+/// index i64 | checksum u32 (CRC-32C of the index)
+/// ```
 public record SyncMark(Path file) {
   private static final int LENGTH = Long.BYTES + Integer.BYTES;
 
-  /** Returns the index, or empty if the file is missing or damaged. */
+  /// Returns the index, or empty if the file is missing or damaged.
   public OptionalLong read() throws IOException {
     if (Files.notExists(file)) {
       return OptionalLong.empty();
@@ -38,7 +36,7 @@ public record SyncMark(Path file) {
         : OptionalLong.empty();
   }
 
-  /** Durably replaces the mark. */
+  /// Durably replaces the mark.
   public void write(long index) throws IOException {
     DurableFile.replace(file, encode(index));
   }

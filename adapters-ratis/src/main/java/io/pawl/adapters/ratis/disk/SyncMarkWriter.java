@@ -18,13 +18,11 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.function.CheckedRunnable;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps the {@link SyncMark} of a running log current.
- *
- * <p>The mark is written after each sync of the log and before the entries are acknowledged, so it
- * is exact after a process crash. It is itself synced in the background, which spares every commit
- * a second fsync, and so may lag after a power failure.
- */
+/// Keeps the [SyncMark] of a running log current.
+///
+/// The mark is written after each sync of the log and before the entries are acknowledged, so it is
+/// exact after a process crash. It is itself synced in the background, which spares every commit a
+/// second fsync, and so may lag after a power failure.
 public final class SyncMarkWriter implements Closeable {
   private static final Duration SYNC_DELAY = Duration.ofMillis(100);
 
@@ -34,17 +32,16 @@ public final class SyncMarkWriter implements Closeable {
   private final ThreadOwner threads = new ThreadOwner();
   private final Executor thread = threads.pool(ThreadRole.SYNC_MARK, 1);
 
-  /** Unlike a channel, this is not closed by an interrupt. Null until the log starts. */
+  /// Unlike a channel, this is not closed by an interrupt. Null until the log starts.
   private volatile @Nullable RandomAccessFile file;
 
   private long mark;
 
-  /** The sync that has yet to start, if the mark has changed since the last one. */
+  /// The sync that has yet to start, if the mark has changed since the last one.
   private @Nullable Future<?> nextSync;
 
-  /**
-   * For each queued truncation, the last index that it keeps. The mark must not exceed any of them.
-   */
+  /// For each queued truncation, the last index that it keeps. The mark must not exceed any of
+  /// them.
   private final List<Long> ceilings = new ArrayList<>();
 
   private volatile long commitLimit = Long.MAX_VALUE;
@@ -54,25 +51,21 @@ public final class SyncMarkWriter implements Closeable {
     this.onFailure = onFailure;
   }
 
-  /** Opens the mark's file. Must be called before the log starts. */
+  /// Opens the mark's file. Must be called before the log starts.
   public synchronized void open() throws IOException {
     mark = stored.read().orElse(RaftLog.INVALID_LOG_INDEX);
     file = new RandomAccessFile(stored.file().toFile(), "rw");
     scheduleSync(); // Also starts the thread, which could fail later.
   }
 
-  /**
-   * Advances the mark. Call this once the log is synced, and before it acknowledges the entries.
-   */
+  /// Advances the mark. Call this once the log is synced, and before it acknowledges the entries.
   public void afterSync(long index) throws IOException {
     write(index);
   }
 
-  /**
-   * Durably lowers the mark, when the removal of the entries from {@code index} on is queued. The
-   * mark stays capped until {@link #afterTruncation}, because writes that were queued earlier would
-   * raise it again.
-   */
+  /// Durably lowers the mark, when the removal of the entries from `index` on is queued. The mark
+  /// stays capped until [#afterTruncation], because writes that were queued earlier would raise it
+  /// again.
   public void beforeTruncation(long index) {
     attempt(() -> {
       addCeiling(index - 1);
@@ -80,21 +73,19 @@ public final class SyncMarkWriter implements Closeable {
     });
   }
 
-  /** Lifts the cap, once the entries from {@code index} on are gone. */
+  /// Lifts the cap, once the entries from `index` on are gone.
   public synchronized void afterTruncation(long index) {
     ceilings.remove(Long.valueOf(index - 1));
   }
 
-  /** Records a snapshot from the leader, which replaces the log. */
+  /// Records a snapshot from the leader, which replaces the log.
   public synchronized void onSnapshotReceived(long index) throws IOException {
     write(Math.max(mark, index));
   }
 
-  /**
-   * Returns the last index that may be committed. While a truncation is queued, Ratis' flush index
-   * still counts the old entries, so Ratis would treat their replacements as already synced. The
-   * first sync after the truncation lifts the limit. Never blocks.
-   */
+  /// Returns the last index that may be committed. While a truncation is queued, Ratis' flush index
+  /// still counts the old entries, so Ratis would treat their replacements as already synced. The
+  /// first sync after the truncation lifts the limit. Never blocks.
   public long commitLimit() {
     return commitLimit;
   }
@@ -112,7 +103,7 @@ public final class SyncMarkWriter implements Closeable {
     scheduleSync();
   }
 
-  /** All writes until the sync starts share it. An idle log needs no sync, and so no timer. */
+  /// All writes until the sync starts share it. An idle log needs no sync, and so no timer.
   private synchronized void scheduleSync() {
     if (nextSync == null) {
       nextSync = threads.after(SYNC_DELAY).thenRunAsync(() -> attempt(this::sync), thread);

@@ -16,15 +16,13 @@ import java.nio.file.Path;
 import java.util.Properties;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 
-/**
- * The file in which a member keeps its current term and its vote, in Ratis' format. Its first line
- * is a comment with the CRC-32C of the others. The oldest files lack that line.
- */
+/// The file in which a member keeps its current term and its vote, in Ratis' format. Its first line
+/// is a comment with the CRC-32C of the others. The oldest files lack that line.
 public record VoteFile(Path file) {
   private static final int MAX_BYTES = 4096;
   private static final String CHECKSUM_PREFIX = "#crc32c=";
 
-  /** Durably replaces the term and the vote. If that fails, the previous ones remain. */
+  /// Durably replaces the term and the vote. If that fails, the previous ones remain.
   public void write(RaftStorageMetadata vote) throws IOException {
     Properties properties = new Properties();
     properties.setProperty("term", Long.toString(vote.getTerm()));
@@ -38,7 +36,7 @@ public record VoteFile(Path file) {
     return CHECKSUM_PREFIX + Long.toHexString(Bytes.utf8(lines).crc32c()) + "\n" + lines;
   }
 
-  /** Returns whether the file exists, passes its checksum, and has both a term and a vote. */
+  /// Returns whether the file exists, passes its checksum, and has both a term and a vote.
   public boolean isIntact() throws IOException {
     Properties properties = new Properties();
     String content;

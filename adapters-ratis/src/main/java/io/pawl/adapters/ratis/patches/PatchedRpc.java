@@ -27,23 +27,19 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 
-/**
- * Installs the patches of Ratis' RPCs. A custom RPC type is the only way to replace Ratis' log
- * appender and the server behind its gRPC services.
- */
+/// Installs the patches of Ratis' RPCs. A custom RPC type is the only way to replace Ratis' log
+/// appender and the server behind its gRPC services.
 public final class PatchedRpc implements RpcType {
   private static final String PARAMETER = Dependencies.class.getName();
   private static final long HANDSHAKE_TIMEOUT_SECONDS = 10;
 
-  /** Ratis calls this constructor reflectively. */
+  /// Ratis calls this constructor reflectively.
   public PatchedRpc() {}
 
-  /**
-   * The dependencies of the patches, which reach them through Ratis' {@link Parameters}.
-   *
-   * @param notReadyReason the reason why this member cannot lead, or empty if it can
-   * @param services registers additional gRPC services on the member port
-   */
+  /// The dependencies of the patches, which reach them through Ratis' [Parameters].
+  ///
+  /// @param notReadyReason the reason why this member cannot lead, or empty if it can
+  /// @param services registers additional gRPC services on the member port
   record Dependencies(
       StaleReadPatch confirmation,
       Supplier<Optional<String>> notReadyReason,
@@ -68,7 +64,7 @@ public final class PatchedRpc implements RpcType {
     return new Factory(parameters, requireNonNull(parameters.get(PARAMETER, Dependencies.class)));
   }
 
-  /** Ratis creates one for each server. */
+  /// Ratis creates one for each server.
   private static final class Factory extends GrpcFactory {
     private final Dependencies dependencies;
 

@@ -37,19 +37,14 @@ import org.apache.ratis.util.function.CheckedSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Takes the place of the server behind Ratis' gRPC services, and passes incoming RPCs through the
- * patches. It also has two patches of its own:
- *
- * <ul>
- *   <li>It rejects RPCs addressed to another member. Otherwise a new node would vote and
- *       acknowledge entries on behalf of the previous member at its address, and committed entries
- *       could be lost.
- *   <li>It allows only the RPCs that Raft needs. Ratis also serves its admin and client APIs, so
- *       anyone who can connect could delete the log. An allowlist covers RPCs that future versions
- *       add.
- * </ul>
- */
+/// Takes the place of the server behind Ratis' gRPC services, and passes incoming RPCs through the
+/// patches. It also has two patches of its own:
+///
+/// - It rejects RPCs addressed to another member. Otherwise a new node would vote and acknowledge
+///   entries on behalf of the previous member at its address, and committed entries could be lost.
+/// - It allows only the RPCs that Raft needs. Ratis also serves its admin and client APIs, so
+///   anyone who can connect could delete the log. An allowlist covers RPCs that future versions
+///   add.
 final class PatchedServer {
   private static final Logger LOG = LoggerFactory.getLogger(PatchedServer.class);
   private static final int MAX_CONCURRENT_CALLS = 32;
@@ -58,10 +53,8 @@ final class PatchedServer {
   private final WarningLimit warnings = new WarningLimit();
   private final Map<RaftGroupId, Group> groups = new ConcurrentHashMap<>();
 
-  /**
-   * Limits concurrent RPCs. Each occupies a thread, and they would otherwise pile up behind an RPC
-   * that waits for a hung disk.
-   */
+  /// Limits concurrent RPCs. Each occupies a thread, and they would otherwise pile up behind an RPC
+  /// that waits for a hung disk.
   private final Semaphore calls = new Semaphore(MAX_CONCURRENT_CALLS);
 
   private record Group(
@@ -74,7 +67,7 @@ final class PatchedServer {
     this.server = server;
   }
 
-  /** Must be called once the divisions have started, and before the port is opened. */
+  /// Must be called once the divisions have started, and before the port is opened.
   void start() throws IOException {
     for (RaftGroupId id : server.getGroupIds()) {
       RaftServer.Division division = server.getDivision(id);
@@ -90,7 +83,7 @@ final class PatchedServer {
     }
   }
 
-  /** Returns the server that Ratis' gRPC services call. */
+  /// Returns the server that Ratis' gRPC services call.
   RaftServer proxy() {
     Map<RatisMethod, Handler> allowed =
         Map.of(
@@ -201,7 +194,7 @@ final class PatchedServer {
     }
   }
 
-  /** Throws if the request is addressed to another member or cluster. */
+  /// Throws if the request is addressed to another member or cluster.
   private Group group(RaftRpcRequestProto request) throws IOException {
     checkRecipient(request);
     RaftGroupId id = ProtoUtils.toRaftGroupId(request.getRaftGroupId());

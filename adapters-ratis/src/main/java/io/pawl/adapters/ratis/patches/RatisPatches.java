@@ -49,12 +49,10 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The adapter's only way to the patches. Read its methods as if Ratis provided them: nothing behind
- * them is needed to understand the adapter.
- *
- * <p>An instance patches one member's server. The static methods need no state of their own.
- */
+/// The adapter's only way to the patches. Read its methods as if Ratis provided them: nothing
+/// behind them is needed to understand the adapter.
+///
+/// An instance patches one member's server. The static methods need no state of their own.
 public final class RatisPatches {
   private final LogSettings settings;
   private final DeadThreadPatch threads;
@@ -68,18 +66,17 @@ public final class RatisPatches {
 
   // Installing the patches, in the order of the calls.
 
-  /** Must be called before any other use of Ratis. Works with any release. */
+  /// Must be called before any other use of Ratis. Works with any release.
   public static void prepareJvm() {
     WrongClassLoaderPatch.pin();
     SystemExitPatch.install();
   }
 
-  /**
-   * Checks the release of Ratis and the JVM, and patches what all of its servers in this JVM share.
-   *
-   * @throws Fault {@code LOG_UNSUPPORTED} if the patches were not written for this release, or the
-   *     JVM denies them or Ratis an operation
-   */
+  /// Checks the release of Ratis and the JVM, and patches what all of its servers in this JVM
+  /// share.
+  ///
+  /// @throws Fault `LOG_UNSUPPORTED` if the patches were not written for this release, or the JVM
+  ///   denies them or Ratis an operation
   public static void checkAndPatchJvm() {
     RatisRelease.check();
     UnsafeAccess.check();
@@ -87,22 +84,20 @@ public final class RatisPatches {
     LingeringThreadsPatch.endPromptly();
   }
 
-  /** Keeps the threads that all logs share, until the result is closed. */
+  /// Keeps the threads that all logs share, until the result is closed.
   public static AutoCloseable retainSharedThreads() {
     return SharedThreads.retain();
   }
 
-  /** Returns the patched gRPC transport. A server that uses it needs {@link #rpcParameters}. */
+  /// Returns the patched gRPC transport. A server that uses it needs [#rpcParameters].
   public static RpcType rpcType() {
     return new PatchedRpc();
   }
 
-  /**
-   * Returns the parameters to build the server with.
-   *
-   * @param services registers additional gRPC services on the member port
-   * @param notReadyReason the reason why this member cannot lead, or empty if it can
-   */
+  /// Returns the parameters to build the server with.
+  ///
+  /// @param services registers additional gRPC services on the member port
+  /// @param notReadyReason the reason why this member cannot lead, or empty if it can
   public Parameters rpcParameters(
       NetworkThreads network,
       Consumer<NettyServerBuilder> services,
@@ -111,19 +106,17 @@ public final class RatisPatches {
         .parameters();
   }
 
-  /** Returns the group to build the server with. The log fails if a vital thread in it dies. */
+  /// Returns the group to build the server with. The log fails if a vital thread in it dies.
   public ThreadGroup threadGroup() {
     return threads;
   }
 
-  /**
-   * Patches a division that has been built, but has not started yet.
-   *
-   * @param directory the log's directory. Once its path leads elsewhere, every change fails
-   * @param commitLimit supplies the last index that this member may commit
-   * @param onOpen called once Ratis has read the log, and before it votes or stands for election.
-   *     If it throws, the server does not start
-   */
+  /// Patches a division that has been built, but has not started yet.
+  ///
+  /// @param directory the log's directory. Once its path leads elsewhere, every change fails
+  /// @param commitLimit supplies the last index that this member may commit
+  /// @param onOpen called once Ratis has read the log, and before it votes or stands for election.
+  ///   If it throws, the server does not start
   public void install(
       RaftServer.Division division,
       FileIdentity directory,
@@ -138,7 +131,7 @@ public final class RatisPatches {
     PatchedLog.install(division, directory, commitLimit, status, onOpen);
   }
 
-  /** Closes the division's server, whether or not it has started. */
+  /// Closes the division's server, whether or not it has started.
   public void close(RaftServer.Division division) throws IOException {
     try {
       IncompleteShutdownPatch.close(division);
@@ -149,45 +142,43 @@ public final class RatisPatches {
 
   // For the state machine.
 
-  /** Returns a transaction to append, which stores a replacement for its entry. */
+  /// Returns a transaction to append, which stores a replacement for its entry.
   public static TransactionContext storingAs(
       TransactionContext transaction, UnaryOperator<LogEntryProto> replace) {
     return MissingAppendHookPatch.wrap(transaction, replace);
   }
 
-  /** Returns a data API through which Ratis reports its syncs and truncations. */
+  /// Returns a data API through which Ratis reports its syncs and truncations.
   public static StateMachine.DataApi reportingSyncsTo(SyncMarkWriter mark) {
     return new MissingSyncHookPatch(mark);
   }
 
-  /** Returns the last index that Ratis has delivered to the state machine. Never blocks. */
+  /// Returns the last index that Ratis has delivered to the state machine. Never blocks.
   public static long deliveredIndex(RaftServer.Division division) {
     return RedeliveryPatch.deliveredIndex(division);
   }
 
-  /** Returns whether Ratis has yet to load the last snapshot that it installed. */
+  /// Returns whether Ratis has yet to load the last snapshot that it installed.
   public static boolean isLoadingSnapshot(RaftServer.Division division) {
     return LostReloadPatch.isPending(division);
   }
 
   // The log.
 
-  /** Returns the log's last entry, or null if it is empty. Never blocks. */
+  /// Returns the log's last entry, or null if it is empty. Never blocks.
   public @Nullable TermIndex lastEntry() {
     return status.lastEntry();
   }
 
-  /**
-   * Returns whether an entry or an overdue vote is waiting for the disk. A vote counts only once it
-   * is overdue, or a candidate could become ineligible just by storing its vote for itself. Never
-   * blocks.
-   */
+  /// Returns whether an entry or an overdue vote is waiting for the disk. A vote counts only once
+  /// it is overdue, or a candidate could become ineligible just by storing its vote for itself.
+  /// Never blocks.
   public boolean isWaitingForDisk(RaftServer.Division division) {
     return status.isWaitingForDisk(division.getRaftLog())
         || SlowVotePatch.of(division).orElseThrow().isWriteOverdue();
   }
 
-  /** Closes the open segment so that it can be purged, and returns the log's last index. */
+  /// Closes the open segment so that it can be purged, and returns the log's last index.
   public static long closeOpenSegment(RaftServer.Division division) throws IOException {
     return UnpurgedSegmentPatch.close(division.getRaftLog());
   }
@@ -198,23 +189,23 @@ public final class RatisPatches {
     return reads;
   }
 
-  /** Starts a leadership transfer. The leader refuses writes until the result completes. */
+  /// Starts a leadership transfer. The leader refuses writes until the result completes.
   public static CompletableFuture<?> transferLeadership(
       RaftServer.Division division, TransferLeadershipRequest request) throws IOException {
     return FailedTransferPatch.transfer(division, request);
   }
 
-  /** Returns whether a term is reserved for a member that is alone (ADR 0087). */
+  /// Returns whether a term is reserved for a member that is alone (ADR 0087).
   public static boolean isSoloTerm(long term) {
     return SoloElectionPatch.isSolo(term);
   }
 
-  /** Returns whether this member was elected alone, and now leads other members. */
+  /// Returns whether this member was elected alone, and now leads other members.
   public static boolean needsReelection(RaftServer.Division division) {
     return new SoloElectionPatch(division).needsReelection();
   }
 
-  /** Starts an election at once, if one is {@linkplain #needsReelection needed}. May block. */
+  /// Starts an election at once, if one is [needed][#needsReelection]. May block.
   public static void reelect(RaftServer.Division division) {
     new SoloElectionPatch(division).reelect();
   }

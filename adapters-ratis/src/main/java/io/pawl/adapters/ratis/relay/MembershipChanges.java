@@ -45,35 +45,29 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Carries out membership changes on the leader.
- *
- * <p>Each change adds one member, removes one member, or updates one member's addresses. Ratis does
- * not complete a joint consensus that a failed leader left unfinished: the next leader drops the
- * old configuration. If two members changed at once, two leaders could then be elected in the same
- * term, and acknowledged entries could be lost.
- */
+/// Carries out membership changes on the leader.
+///
+/// Each change adds one member, removes one member, or updates one member's addresses. Ratis does
+/// not complete a joint consensus that a failed leader left unfinished: the next leader drops the
+/// old configuration. If two members changed at once, two leaders could then be elected in the same
+/// term, and acknowledged entries could be lost.
 final class MembershipChanges {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipChanges.class);
 
-  /** A member that has not responded for this long is unreachable. Heartbeats are more frequent. */
+  /// A member that has not responded for this long is unreachable. Heartbeats are more frequent.
   private static final long UNREACHABLE_AFTER_MILLIS = 2_000;
 
-  /** How long to wait for a quorum to respond before refusing a change. */
+  /// How long to wait for a quorum to respond before refusing a change.
   private static final long QUORUM_TIMEOUT_MILLIS = 1_000;
 
-  /**
-   * Limits a leadership transfer to about the duration of an election, because writes are refused
-   * meanwhile.
-   */
+  /// Limits a leadership transfer to about the duration of an election, because writes are refused
+  /// meanwhile.
   private static final long TRANSFER_TIMEOUT_MILLIS = 1_000;
 
   private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(10);
 
-  /**
-   * A node whose join has failed is not added for this long. An unreachable node asks again at
-   * once, and would otherwise leave no time for another join, a removal or a renewal.
-   */
+  /// A node whose join has failed is not added for this long. An unreachable node asks again at
+  /// once, and would otherwise leave no time for another join, a removal or a renewal.
   private static final long JOIN_PAUSE_MILLIS = 2_000;
 
   private final RaftServer server;
@@ -84,18 +78,16 @@ final class MembershipChanges {
   private final ClientId clientId = ClientId.randomId();
   private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
 
-  /** The nodes that the last submitted change adds. */
+  /// The nodes that the last submitted change adds.
   private List<RaftPeer> pendingJoiners = List.of();
 
   private volatile @Nullable FailedChange lastFailed;
   private volatile boolean isCompacting;
 
-  /** When each change that has yet to start was first requested, keyed by its target membership. */
+  /// When each change that has yet to start was first requested, keyed by its target membership.
   private final Map<List<RaftPeer>, Long> requestedAtNanos = new HashMap<>();
 
-  /**
-   * The highest version of any upgrade admitted in {@link #upgradeTerm}. It may not be applied yet.
-   */
+  /// The highest version of any upgrade admitted in [#upgradeTerm]. It may not be applied yet.
   private ClusterVersion admittedVersion = ClusterVersion.INITIAL;
 
   private long upgradeTerm;
@@ -117,12 +109,10 @@ final class MembershipChanges {
     this.followers = followers;
   }
 
-  /**
-   * Advances the process of adding a node by one step.
-   *
-   * @return the last committed index that the node has acknowledged, once it is a member
-   * @throws Fault if the change is still in progress or was refused
-   */
+  /// Advances the process of adding a node by one step.
+  ///
+  /// @return the last committed index that the node has acknowledged, once it is a member
+  /// @throws Fault if the change is still in progress or was refused
   synchronized long join(Applicant applicant) {
     Member node = applicant.member();
     List<RaftPeer> current = stableMembers();
@@ -177,10 +167,8 @@ final class MembershipChanges {
         current, ImmutableList.<RaftPeer>builder().addAll(current).add(joining).build());
   }
 
-  /**
-   * Refuses an upgrade if its member list is outdated, or the membership is changing. Once an
-   * upgrade is admitted, nodes that do not support its version can no longer join.
-   */
+  /// Refuses an upgrade if its member list is outdated, or the membership is changing. Once an
+  /// upgrade is admitted, nodes that do not support its version can no longer join.
   synchronized Optional<Result> admit(Upgrade upgrade) {
     try {
       List<RaftPeer> current = stableMembers();
@@ -197,11 +185,9 @@ final class MembershipChanges {
     return Optional.empty();
   }
 
-  /**
-   * Returns the cluster version that a joining node must support. Only this term's upgrades can be
-   * pending, because a ready leader has applied every upgrade of an earlier term that will ever be
-   * committed.
-   */
+  /// Returns the cluster version that a joining node must support. Only this term's upgrades can be
+  /// pending, because a ready leader has applied every upgrade of an earlier term that will ever be
+  /// committed.
   private ClusterVersion requiredVersion() {
     ClusterVersion applied = appliedVersion.get();
     return upgradeTerm == division.getInfo().getCurrentTerm()
@@ -209,11 +195,9 @@ final class MembershipChanges {
         : applied;
   }
 
-  /**
-   * Advances the removal of a member by one step, and returns normally once it has been removed.
-   *
-   * @throws Fault if the change is still in progress or was refused
-   */
+  /// Advances the removal of a member by one step, and returns normally once it has been removed.
+  ///
+  /// @throws Fault if the change is still in progress or was refused
   synchronized void remove(String member) {
     List<RaftPeer> current = stableMembers();
     RaftPeerId id = RaftPeerId.valueOf(member);
@@ -232,10 +216,8 @@ final class MembershipChanges {
     throw startChange(current, remaining);
   }
 
-  /**
-   * Runs a compaction, and starts to add no node meanwhile. Such a node would receive the old log,
-   * and could become a member just after an erasure that it took no part in.
-   */
+  /// Runs a compaction, and starts to add no node meanwhile. Such a node would receive the old log,
+  /// and could become a member just after an erasure that it took no part in.
   void whileNoNodeJoins(Runnable compaction) {
     isCompacting = true;
     try {
@@ -245,14 +227,12 @@ final class MembershipChanges {
     }
   }
 
-  /**
-   * Commits the current configuration again, with a MAC under the newest key. Members keep their
-   * configuration indefinitely, so the old key could otherwise never be retired. A cluster's first
-   * configuration even has a copy of all the initial keys.
-   *
-   * <p>Blocks until the attempt has ended. It first waits for a change that is in progress, for as
-   * long as it takes to give up on an unreachable node.
-   */
+  /// Commits the current configuration again, with a MAC under the newest key. Members keep their
+  /// configuration indefinitely, so the old key could otherwise never be retired. A cluster's first
+  /// configuration even has a copy of all the initial keys.
+  ///
+  /// Blocks until the attempt has ended. It first waits for a change that is in progress, for as
+  /// long as it takes to give up on an unreachable node.
   void renew() {
     // The failure of the earlier change is logged, and does not concern the renewal.
     await(pending().exceptionally(failure -> null), Timeouts.JOIN.plus(Timeouts.TOLERANCE));
@@ -271,10 +251,8 @@ final class MembershipChanges {
     Timers.completeOnTimeout(change, null, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
   }
 
-  /**
-   * Returns the current members, provided that this member is the leader and no change is in
-   * progress. Adding the second member ends with an election, which this method starts.
-   */
+  /// Returns the current members, provided that this member is the leader and no change is in
+  /// progress. Adding the second member ends with an election, which this method starts.
   private List<RaftPeer> stableMembers() {
     if (!division.getInfo().isLeader() || !division.getInfo().isLeaderReady()) {
       throw LogError.NO_LEADER.fault("This member is not the leader.");
@@ -326,10 +304,8 @@ final class MembershipChanges {
     return members.stream().filter(member -> !member.getId().equals(removed)).toList();
   }
 
-  /**
-   * Replaces a member's addresses. Ratis ignores a new configuration with the same ids and
-   * priorities, so this also toggles the priority of every member, which keeps them all equal.
-   */
+  /// Replaces a member's addresses. Ratis ignores a new configuration with the same ids and
+  /// priorities, so this also toggles the priority of every member, which keeps them all equal.
   private static List<RaftPeer> withAddresses(List<RaftPeer> members, RaftPeer moved) {
     int priority = 1 - members.get(0).getPriority();
     return members.stream()
@@ -338,14 +314,12 @@ final class MembershipChanges {
         .toList();
   }
 
-  /**
-   * Checks that the reachable members form a quorum of the new configuration. A joining node does
-   * not count, because it might fail immediately. A single-member cluster is exempt, since it could
-   * never grow otherwise.
-   *
-   * <p>Only responses received after the change was requested count. A member that has just crashed
-   * would otherwise still appear reachable.
-   */
+  /// Checks that the reachable members form a quorum of the new configuration. A joining node does
+  /// not count, because it might fail immediately. A single-member cluster is exempt, since it
+  /// could never grow otherwise.
+  ///
+  /// Only responses received after the change was requested count. A member that has just crashed
+  /// would otherwise still appear reachable.
   private void requireQuorum(List<RaftPeer> current, List<RaftPeer> next) {
     long nanos = System.nanoTime();
     long waited = millis(nanos - requestedAtNanos.getOrDefault(next, nanos));
@@ -374,7 +348,7 @@ final class MembershipChanges {
     return TimeUnit.NANOSECONDS.toMillis(nanos);
   }
 
-  /** Starts a change, and returns the fault that tells the caller it is in progress. */
+  /// Starts a change, and returns the fault that tells the caller it is in progress.
   private Fault startChange(List<RaftPeer> current, List<RaftPeer> next) {
     requireQuorum(current, next);
     requestedAtNanos.clear();
@@ -420,17 +394,15 @@ final class MembershipChanges {
     }
   }
 
-  /**
-   * Transfers leadership to the most up-to-date reachable member, which removes this one when the
-   * caller retries.
-   */
+  /// Transfers leadership to the most up-to-date reachable member, which removes this one when the
+  /// caller retries.
   private Fault transferLeadership(List<RaftPeer> others) {
     RaftPeerId next = successorAmong(others.stream()).orElseThrow();
     pending = startTransfer(next);
     return LogError.NO_LEADER.fault("Leadership is being transferred to %s.", next);
   }
 
-  /** Transfers leadership to the most up-to-date reachable candidate, if there is one. */
+  /// Transfers leadership to the most up-to-date reachable candidate, if there is one.
   CompletableFuture<?> transferTo(Set<String> candidates) {
     return successorAmong(
             division.getRaftConf().getCurrentPeers().stream()
@@ -446,7 +418,7 @@ final class MembershipChanges {
         .max(Comparator.comparingLong(followers::matchIndex));
   }
 
-  /** Gives up the leadership without choosing a successor. */
+  /// Gives up the leadership without choosing a successor.
   void stepDown() {
     startTransfer(null);
   }

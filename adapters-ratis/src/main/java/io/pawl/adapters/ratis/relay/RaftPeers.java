@@ -4,11 +4,11 @@ package io.pawl.adapters.ratis.relay;
 import io.pawl.ports.log.Member;
 import org.apache.ratis.protocol.RaftPeer;
 
-/** Converts between members and Ratis' peers. */
+/// Converts between members and Ratis' peers.
 public final class RaftPeers {
   private RaftPeers() {}
 
-  /** Ratis replicates a peer's client address without using it. */
+  /// Ratis replicates a peer's client address without using it.
   public static RaftPeer peer(Member member) {
     return RaftPeer.newBuilder()
         .setId(member.id())

@@ -23,20 +23,16 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A connection to one leader. Setting up a gRPC call costs more than the request that it carries,
- * so a call can stay open for the next one. Each has at most one request in flight, which pairs
- * responses with requests. Thread-safe.
- */
+/// A connection to one leader. Setting up a gRPC call costs more than the request that it carries,
+/// so a call can stay open for the next one. Each has at most one request in flight, which pairs
+/// responses with requests. Thread-safe.
 final class RelayChannel implements AutoCloseable {
   private final Member leader;
   private final ManagedChannel channel;
   private final Stopwatch age = Stopwatch.createStarted();
   private final Map<MethodDescriptor<Bytes, Bytes>, RelayCall> idle = new ConcurrentHashMap<>();
 
-  /**
-   * @param tls null disables TLS
-   */
+  /// @param tls null disables TLS
   RelayChannel(Member leader, @Nullable SslContext tls, NetworkThreads threads) {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(leader.address())
@@ -55,15 +51,13 @@ final class RelayChannel implements AutoCloseable {
     return leader;
   }
 
-  /** Whether the connection is still being set up, and has time left for that. */
+  /// Whether the connection is still being set up, and has time left for that.
   boolean isConnecting() {
     return channel.getState(/* requestConnection= */ false) == ConnectivityState.CONNECTING
         && age.elapsed().compareTo(Timeouts.CONNECT) < 0;
   }
 
-  /**
-   * Sends a request once. The future fails if no response arrives within {@link Timeouts#RELAY}.
-   */
+  /// Sends a request once. The future fails if no response arrives within [Timeouts#RELAY].
   CompletableFuture<Bytes> send(MethodDescriptor<Bytes, Bytes> method, Bytes request) {
     RelayCall call = acquire(method);
     return Timers.orTimeout(call.send(request), Timeouts.RELAY.toMillis(), TimeUnit.MILLISECONDS)
@@ -99,21 +93,19 @@ final class RelayChannel implements AutoCloseable {
     }
   }
 
-  /** Disconnects once the requests in flight have completed or timed out. Does not block. */
+  /// Disconnects once the requests in flight have completed or timed out. Does not block.
   @Override
   public void close() {
     channel.shutdown();
     idle.keySet().forEach(this::cancelIdle);
   }
 
-  /** Only the thread that has acquired a call may use it. */
+  /// Only the thread that has acquired a call may use it.
   private static final class RelayCall extends ClientCall.Listener<Bytes> {
     private final ClientCall<Bytes, Bytes> call;
 
-    /**
-     * The response to the next request. Created in advance, so that it also records a call that
-     * ends while idle.
-     */
+    /// The response to the next request. Created in advance, so that it also records a call that
+    /// ends while idle.
     private volatile CompletableFuture<Bytes> nextResponse = new CompletableFuture<>();
 
     private RelayCall(ClientCall<Bytes, Bytes> call) {

@@ -8,14 +8,14 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts requests for the classes that keep one in flight, and must learn when it has ended. */
+/// Starts requests for the classes that keep one in flight, and must learn when it has ended.
 public final class Requests {
   private static final Logger LOG = LoggerFactory.getLogger(Requests.class);
   private static final WarningLimit WARNINGS = new WarningLimit();
 
   private Requests() {}
 
-  /** Calls a sender on this thread. Whatever it throws is logged, and fails the returned future. */
+  /// Calls a sender on this thread. Whatever it throws is logged, and fails the returned future.
   public static <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> sender) {
     return CompletableFuture.supplyAsync(sender, Runnable::run)
         .whenComplete((response, thrown) -> {

@@ -18,10 +18,8 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Binds the sender that a relayed request claims to the certificate of its connection. Without TLS,
- * the claim is believed.
- */
+/// Binds the sender that a relayed request claims to the certificate of its connection. Without
+/// TLS, the claim is believed.
 final class SenderCheck {
   private static final Logger LOG = LoggerFactory.getLogger(SenderCheck.class);
   private static final WarningLimit WARNINGS = new WarningLimit();
@@ -36,7 +34,7 @@ final class SenderCheck {
             .map(SenderCheck::commonName);
   }
 
-  /** Returns the request, or throws {@code NOT_PERMITTED} if it claims to be from another node. */
+  /// Returns the request, or throws `NOT_PERMITTED` if it claims to be from another node.
   RelayRequest verify(RelayRequest request) {
     if (certifiedName.isEmpty() || certifiedName.get().equals(Member.nodeOf(request.sender()))) {
       return request;
@@ -53,7 +51,7 @@ final class SenderCheck {
         "The certificate of %s cannot act for another node.", name);
   }
 
-  /** The handshake has already checked that the certificate has exactly one common name. */
+  /// The handshake has already checked that the certificate has exactly one common name.
   private static String commonName(SSLSession session) {
     try {
       for (Rdn part : new LdapName(session.getPeerPrincipal().getName()).getRdns()) {

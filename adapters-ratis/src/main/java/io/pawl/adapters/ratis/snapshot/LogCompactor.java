@@ -18,18 +18,16 @@ import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.function.CheckedSupplier;
 
-/**
- * Implements {@link RunningLog#takeSnapshot} and {@link RunningLog#compact}.
- *
- * @param closeSegment closes the log's open segment, and returns the index of its last entry
- */
+/// Implements [RunningLog#takeSnapshot] and [RunningLog#compact].
+///
+/// @param closeSegment closes the log's open segment, and returns the index of its last entry
 public record LogCompactor(
     RunningLog log,
     RaftServer.Division division,
     Snapshotter snapshotter,
     Path groupDirectory,
     CheckedSupplier<Long, IOException> closeSegment) {
-  /** Appended only to advance the log. Its result is ignored, so the request ID can be constant. */
+  /// Appended only to advance the log. Its result is ignored, so the request ID can be constant.
   private static final Proposal NOOP = new Proposal(new RequestId(0, 0, 0), new Noop());
 
   private static final ClientId CLIENT_ID = ClientId.randomId();
@@ -66,10 +64,8 @@ public record LogCompactor(
     }
   }
 
-  /**
-   * Appends a no-op, and then takes a snapshot. The no-op's result is ignored, because even a
-   * refused proposal may have advanced the log.
-   */
+  /// Appends a no-op, and then takes a snapshot. The no-op's result is ignored, because even a
+  /// refused proposal may have advanced the log.
   private CompletableFuture<LogPosition> takeAfterNoop() {
     return log.propose(NOOP)
         .thenCompose(_ -> log.readBarrier())
@@ -81,10 +77,8 @@ public record LogCompactor(
                 : snapshotter.take());
   }
 
-  /**
-   * Asks Ratis to purge the log. Ignores the response, which does not say whether anything was
-   * purged.
-   */
+  /// Asks Ratis to purge the log. Ignores the response, which does not say whether anything was
+  /// purged.
   private void requestPurge() {
     division
         .getRaftServer()

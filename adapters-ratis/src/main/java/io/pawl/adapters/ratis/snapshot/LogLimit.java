@@ -4,34 +4,30 @@ package io.pawl.adapters.ratis.snapshot;
 import com.google.common.primitives.Longs;
 import io.pawl.ports.log.LogSettings;
 
-/**
- * How much log may accumulate before the next snapshot is due. Both limits grow in proportion to a
- * large snapshot, so that a write's share of the next one stays constant. They grow no faster,
- * because startup reads the whole log.
- */
+/// How much log may accumulate before the next snapshot is due. Both limits grow in proportion to a
+/// large snapshot, so that a write's share of the next one stays constant. They grow no faster,
+/// because startup reads the whole log.
 record LogLimit(long bytes, long entries) {
   private static final long MIN_BYTES = 32L << 20;
   private static final long MIN_ENTRIES = 200_000;
 
-  /** Up to this size, the log may grow as large as the snapshot. */
+  /// Up to this size, the log may grow as large as the snapshot.
   private static final long CHEAP_BYTES = 256L << 20;
 
   private static final long SNAPSHOT_BYTES_PER_LOG_BYTE = 4;
   private static final long SNAPSHOT_BYTES_PER_ENTRY = 4096;
 
-  /** Ratis keeps about 300 bytes for each entry, and may use a fifth of the heap for them. */
+  /// Ratis keeps about 300 bytes for each entry, and may use a fifth of the heap for them.
   private static final long HEAP_BYTES_PER_ENTRY = 5 * 300;
 
-  /** The most entries that a leader keeps for a follower. They take 30% of its heap. */
+  /// The most entries that a leader keeps for a follower. They take 30% of its heap.
   static long maxRetainedEntries(long heapBytes) {
     return heapBytes / 1000;
   }
 
-  /**
-   * Returns the limits that follow a snapshot.
-   *
-   * @param snapshotEvery see {@link LogSettings}
-   */
+  /// Returns the limits that follow a snapshot.
+  ///
+  /// @param snapshotEvery see [LogSettings]
   static LogLimit after(long snapshotBytes, long snapshotEvery, long heapBytes) {
     long bytes =
         Math.max(

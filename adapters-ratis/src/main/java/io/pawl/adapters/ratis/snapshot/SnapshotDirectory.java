@@ -47,11 +47,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * This member's snapshots, stored where Ratis expects them. Each is a single engine-independent
- * file named after its log position, and is renamed into place only once it is complete and
- * durable, whether this member wrote it or received it.
- */
+/// This member's snapshots, stored where Ratis expects them. Each is a single engine-independent
+/// file named after its log position, and is renamed into place only once it is complete and
+/// durable, whether this member wrote it or received it.
 public final class SnapshotDirectory implements StateMachineStorage {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotDirectory.class);
   private static final int BUFFER_LENGTH = 1 << 16;
@@ -59,11 +57,9 @@ public final class SnapshotDirectory implements StateMachineStorage {
   private static final Set<Sentinel> HEADER_FAULTS =
       Set.of(KekError.KEK_MISMATCH, LogError.SNAPSHOT_VERSION_UNKNOWN);
 
-  /**
-   * Rejects leading zeros, so that each position has only one file name, and a new snapshot
-   * overwrites an existing one at the same position. No snapshot ends at index 0, and such a file
-   * would never be authenticated.
-   */
+  /// Rejects leading zeros, so that each position has only one file name, and a new snapshot
+  /// overwrites an existing one at the same position. No snapshot ends at index 0, and such a file
+  /// would never be authenticated.
   private static final Pattern NAME =
       Pattern.compile("snapshot\\.(0|[1-9]\\d{0,17})_([1-9]\\d{0,17})");
 
@@ -72,9 +68,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
   private final SnapshotInbox inbox;
   private volatile @Nullable SingleFileSnapshotInfo latest;
 
-  /**
-   * @param groupDirectory the Raft group's storage directory
-   */
+  /// @param groupDirectory the Raft group's storage directory
   public SnapshotDirectory(Path groupDirectory) {
     this.directory = groupDirectory.resolve("sm");
     this.inbox = new SnapshotInbox(groupDirectory);
@@ -89,23 +83,21 @@ public final class SnapshotDirectory implements StateMachineStorage {
     open();
   }
 
-  /**
-   * Returns a scratch directory instead of the real one, because Ratis replaces this directory when
-   * it installs a snapshot.
-   */
+  /// Returns a scratch directory instead of the real one, because Ratis replaces this directory
+  /// when it installs a snapshot.
   @Override
   public File getSnapshotDir() {
     return inbox.scratchDirectory().toFile();
   }
 
-  /** Throws if the path has led elsewhere since {@link #open}, as after a mount. */
+  /// Throws if the path has led elsewhere since [#open], as after a mount.
   void requireInPlace() throws IOException {
     if (opened.isPresent()) {
       opened.get().requireInPlace();
     }
   }
 
-  /** Locates the latest snapshot. Reads it only if its digest has not been recorded. */
+  /// Locates the latest snapshot. Reads it only if its digest has not been recorded.
   public synchronized void open() throws IOException {
     DurableFile.createDirectories(directory);
     opened = Optional.of(new FileIdentity(inbox.groupDirectory()));
@@ -121,10 +113,8 @@ public final class SnapshotDirectory implements StateMachineStorage {
     }
   }
 
-  /**
-   * Returns the MD5 digest against which a snapshot is checked when it is sent or scrubbed, or
-   * empty if that is missing, unreadable or {@linkplain #markDamaged erased}.
-   */
+  /// Returns the MD5 digest against which a snapshot is checked when it is sent or scrubbed, or
+  /// empty if that is missing, unreadable or [erased][#markDamaged].
   static Optional<MD5Hash> recordedDigest(Path snapshot) {
     try (InputStream in = Files.newInputStream(digestFileOf(snapshot))) {
       byte[] digest = HexFormat.of().parseHex(new String(in.readNBytes(2 * MD5_BYTES), UTF_8));
@@ -136,7 +126,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     }
   }
 
-  /** This is best effort, because a startup that finds no digest computes it. */
+  /// This is best effort, because a startup that finds no digest computes it.
   private static void recordDigest(FileInfo file) {
     try {
       DurableFile.replace(
@@ -146,11 +136,9 @@ public final class SnapshotDirectory implements StateMachineStorage {
     }
   }
 
-  /**
-   * Erases the recorded digest of a snapshot, so that the next startup authenticates the whole
-   * file, and finds the damage again. The empty record remains, so that {@link #read} still finds a
-   * mismatch.
-   */
+  /// Erases the recorded digest of a snapshot, so that the next startup authenticates the whole
+  /// file, and finds the damage again. The empty record remains, so that [#read] still finds a
+  /// mismatch.
   public void markDamaged(Path snapshot) {
     try {
       requireInPlace();
@@ -166,7 +154,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     return digestOf(file, bytes -> {});
   }
 
-  /** Ratis' own {@link MD5FileUtil#computeMd5ForFile} fails on a file of more than 2 GiB. */
+  /// Ratis' own [MD5FileUtil#computeMd5ForFile] fails on a file of more than 2 GiB.
   private static MD5Hash digestOf(Path file, IntConsumer pace) throws IOException {
     MessageDigest digest = MD5FileUtil.newMD5();
     byte[] buffer = new byte[BUFFER_LENGTH];
@@ -183,7 +171,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     return MD5FileUtil.getDigestFileForFile(snapshot.toFile()).toPath();
   }
 
-  /** Returns whether a snapshot exists, and matches its digest. */
+  /// Returns whether a snapshot exists, and matches its digest.
   static boolean isIntact(FileInfo file, IntConsumer pace) throws IOException {
     try {
       return digestOf(file.getPath(), pace).equals(file.getFileDigest());
@@ -201,16 +189,14 @@ public final class SnapshotDirectory implements StateMachineStorage {
     return snapshot == null ? RaftLog.INVALID_LOG_INDEX : snapshot.getIndex();
   }
 
-  /** Returns the latest snapshot, or null if there is none. */
+  /// Returns the latest snapshot, or null if there is none.
   @Override
   public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
     return latest;
   }
 
-  /**
-   * Deletes all but the latest snapshot. This normally waits until the next snapshot is written,
-   * because a follower may still be receiving an older one. An operator can request it sooner.
-   */
+  /// Deletes all but the latest snapshot. This normally waits until the next snapshot is written,
+  /// because a follower may still be receiving an older one. An operator can request it sooner.
   public void deleteOldSnapshots() throws IOException {
     requireInPlace();
     for (Path old : newestFirst().stream().skip(1).toList()) {
@@ -219,7 +205,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     }
   }
 
-  /** The space that {@link #deleteOldSnapshots} would free, or 0 if that cannot be read. */
+  /// The space that [#deleteOldSnapshots] would free, or 0 if that cannot be read.
   long oldSnapshotBytes() {
     try {
       return newestFirst().stream().skip(1).mapToLong(old -> old.toFile().length()).sum();
@@ -228,16 +214,14 @@ public final class SnapshotDirectory implements StateMachineStorage {
     }
   }
 
-  /**
-   * Durably moves a finished snapshot into this directory. Does nothing if a snapshot at least as
-   * recent has been installed in the meantime.
-   */
+  /// Durably moves a finished snapshot into this directory. Does nothing if a snapshot at least as
+  /// recent has been installed in the meantime.
   public void publish(Path file, LogPosition position) throws IOException {
     MD5Hash digest = digestOf(file);
     moveIn(new FileInfo(file, digest), TermIndex.valueOf(position.term(), position.index()));
   }
 
-  /** Durably moves the snapshot that Ratis has just received and verified into this directory. */
+  /// Durably moves the snapshot that Ratis has just received and verified into this directory.
   void publishReceived() throws IOException {
     FileInfo received = inbox.received();
     DurableFile.sync(received.getPath());
@@ -273,7 +257,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     // Ratis calls this after nearly every entry. Cleaning up once per snapshot is enough.
   }
 
-  /** Returns the latest snapshot file, or empty if there is none or the directory is missing. */
+  /// Returns the latest snapshot file, or empty if there is none or the directory is missing.
   public Optional<Path> newest() throws IOException {
     return newestFirst().stream().findFirst();
   }
@@ -290,12 +274,10 @@ public final class SnapshotDirectory implements StateMachineStorage {
     }
   }
 
-  /**
-   * Installs a snapshot, and checks it against its file name, which is not authenticated. Ratis
-   * trusts the name, and would skip the entries between the two positions.
-   *
-   * @param installation reads the snapshot into the applier's state
-   */
+  /// Installs a snapshot, and checks it against its file name, which is not authenticated. Ratis
+  /// trusts the name, and would skip the entries between the two positions.
+  ///
+  /// @param installation reads the snapshot into the applier's state
   public static void install(Path file, Applier applier, Consumer<Path> installation) {
     long index = positionOf(file).getIndex();
     long size = file.toFile().length();
@@ -317,11 +299,9 @@ public final class SnapshotDirectory implements StateMachineStorage {
         "Loaded the snapshot at index {} ({} bytes) in {} ms.", index, size, start.elapsedTimeMs());
   }
 
-  /**
-   * Passes a snapshot to a reader. A damaged header can make a snapshot appear to need another KEK
-   * or a newer release. Such a failure becomes {@code SNAPSHOT_MALFORMED} if the file no longer
-   * matches its recorded digest.
-   */
+  /// Passes a snapshot to a reader. A damaged header can make a snapshot appear to need another KEK
+  /// or a newer release. Such a failure becomes `SNAPSHOT_MALFORMED` if the file no longer matches
+  /// its recorded digest.
   public static void read(Path file, Consumer<Path> reader) {
     try {
       reader.accept(file);
@@ -342,7 +322,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     }
   }
 
-  /** Throws {@code SNAPSHOT_MALFORMED} unless a snapshot has the name of its last entry. */
+  /// Throws `SNAPSHOT_MALFORMED` unless a snapshot has the name of its last entry.
   public static void requireNamedAfter(Path file, LogPosition last) {
     if (!positionOf(file).equals(TermIndex.valueOf(last.term(), last.index()))) {
       throw LogError.SNAPSHOT_MALFORMED.fault("%s has been renamed: it ends at %s.", file, last);

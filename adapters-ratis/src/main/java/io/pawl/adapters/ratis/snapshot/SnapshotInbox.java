@@ -15,36 +15,32 @@ import java.util.List;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.util.MD5FileUtil;
 
-/**
- * The temporary files of incoming snapshots. Ratis writes each transfer to a directory of its own,
- * {@code tmp/snapshot-ID}, and {@code PartialSnapshotPatch} ensures that there is at most one.
- *
- * @param groupDirectory the Raft group's storage directory
- */
+/// The temporary files of incoming snapshots. Ratis writes each transfer to a directory of its own,
+/// `tmp/snapshot-ID`, and `PartialSnapshotPatch` ensures that there is at most one.
+///
+/// @param groupDirectory the Raft group's storage directory
 public record SnapshotInbox(Path groupDirectory) {
 
-  /**
-   * Returns a directory that Ratis may replace when a transfer completes. By default it replaces
-   * the member's snapshot directory, in two renames without a sync, and deletes the old one.
-   */
+  /// Returns a directory that Ratis may replace when a transfer completes. By default it replaces
+  /// the member's snapshot directory, in two renames without a sync, and deletes the old one.
   Path scratchDirectory() {
     return root().resolve("snapshot-replaced");
   }
 
-  /** Returns the snapshot whose last chunk Ratis has just written, with its verified digest. */
+  /// Returns the snapshot whose last chunk Ratis has just written, with its verified digest.
   FileInfo received() throws IOException {
     Path file = files().stream().collect(MoreCollectors.onlyElement());
     return new FileInfo(file, MD5FileUtil.readStoredMd5ForFile(file.toFile()));
   }
 
-  /** Syncs the chunks that have been written so far. */
+  /// Syncs the chunks that have been written so far.
   public void sync() throws IOException {
     for (Path file : files()) {
       DurableFile.sync(file);
     }
   }
 
-  /** Deletes what transfers have left behind. */
+  /// Deletes what transfers have left behind.
   public void clear() throws IOException {
     for (Path leftover : transfers()) {
       MoreFiles.deleteRecursively(leftover, RecursiveDeleteOption.ALLOW_INSECURE);

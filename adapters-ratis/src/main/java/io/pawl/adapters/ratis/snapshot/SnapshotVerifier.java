@@ -15,21 +15,19 @@ import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks this member's snapshots, without making startup read a whole one. Thread-safe.
- *
- * <p>Startup authenticates only the first chunk of the snapshot that it finds. The first scrub or
- * the first transfer authenticates the rest. A snapshot that this member writes or installs later
- * is known to be authentic, so its digest is enough to check it.
- *
- * <p>A damaged snapshot is {@linkplain SnapshotDirectory#markDamaged marked}, and the member must
- * restart. That startup authenticates the whole file, and replaces it.
- */
+/// Checks this member's snapshots, without making startup read a whole one. Thread-safe.
+///
+/// Startup authenticates only the first chunk of the snapshot that it finds. The first scrub or the
+/// first transfer authenticates the rest. A snapshot that this member writes or installs later is
+/// known to be authentic, so its digest is enough to check it.
+///
+/// A damaged snapshot is [marked][SnapshotDirectory#markDamaged], and the member must restart. That
+/// startup authenticates the whole file, and replaces it.
 public final class SnapshotVerifier {
   private final SnapshotDirectory directory;
   private final Snapshots snapshots;
 
-  /** The snapshot that startup has accepted, until all of it has been authenticated. */
+  /// The snapshot that startup has accepted, until all of it has been authenticated.
   private volatile @Nullable Accepted accepted;
 
   private record Accepted(Path file, AppliedEntry last) {}
@@ -39,13 +37,10 @@ public final class SnapshotVerifier {
     this.snapshots = snapshots;
   }
 
-  /**
-   * Checks the snapshot that a member finds at startup. Reads only its first chunk, unless it has
-   * no recorded digest.
-   *
-   * @throws Fault {@code STORE_UNAVAILABLE} if it cannot be read, or another fault if it is
-   *     unusable
-   */
+  /// Checks the snapshot that a member finds at startup. Reads only its first chunk, unless it has
+  /// no recorded digest.
+  ///
+  /// @throws Fault `STORE_UNAVAILABLE` if it cannot be read, or another fault if it is unusable
   public void accept(Path file, Predicate<AppliedEntry> isFromAnotherHistory) {
     AppliedEntry last =
         SnapshotDirectory.recordedDigest(file).isPresent()
@@ -58,12 +53,10 @@ public final class SnapshotVerifier {
     accepted = new Accepted(file, last);
   }
 
-  /**
-   * Rereads the latest snapshot, if there is one.
-   *
-   * @param pace receives the number of bytes of each read. It may block, or throw
-   * @throws Fault {@code SNAPSHOT_MALFORMED} if the snapshot is damaged, forged or missing
-   */
+  /// Rereads the latest snapshot, if there is one.
+  ///
+  /// @param pace receives the number of bytes of each read. It may block, or throw
+  /// @throws Fault `SNAPSHOT_MALFORMED` if the snapshot is damaged, forged or missing
   public void scrub(IntConsumer pace) throws IOException {
     SnapshotInfo latest = directory.getLatestSnapshot();
     if (latest != null) {
@@ -71,12 +64,10 @@ public final class SnapshotVerifier {
     }
   }
 
-  /**
-   * Returns once all of a snapshot is known to be authentic. That may take reading it.
-   *
-   * @throws Fault {@code SNAPSHOT_MALFORMED} if the latest snapshot is damaged, forged or missing
-   * @throws IOException if the snapshot cannot be read, or is unusable and no longer the latest
-   */
+  /// Returns once all of a snapshot is known to be authentic. That may take reading it.
+  ///
+  /// @throws Fault `SNAPSHOT_MALFORMED` if the latest snapshot is damaged, forged or missing
+  /// @throws IOException if the snapshot cannot be read, or is unusable and no longer the latest
   public void authenticate(SnapshotInfo snapshot, IntConsumer pace) throws IOException {
     Accepted pending = accepted;
     if (pending != null
@@ -86,7 +77,7 @@ public final class SnapshotVerifier {
     }
   }
 
-  /** Returns false if a snapshot is unusable, but a newer one has replaced it in the meantime. */
+  /// Returns false if a snapshot is unusable, but a newer one has replaced it in the meantime.
   private boolean verify(SnapshotInfo snapshot, IntConsumer pace) throws IOException {
     FileInfo file = fileOf(snapshot);
     try {
@@ -106,7 +97,7 @@ public final class SnapshotVerifier {
     }
   }
 
-  /** The recorded digest proves nothing, because whoever forges a snapshot can forge it too. */
+  /// The recorded digest proves nothing, because whoever forges a snapshot can forge it too.
   private void authenticateIfAccepted(Path file, IntConsumer pace) {
     Accepted pending = accepted;
     if (pending != null && pending.file().equals(file)) {

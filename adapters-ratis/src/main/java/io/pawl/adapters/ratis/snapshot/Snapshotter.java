@@ -26,12 +26,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Writes snapshots in the background, one at a time, while entries continue to be applied. A
- * snapshot is due once the log has reached its {@link LogLimit}.
- *
- * <p>It also decides when to report a snapshot to Ratis, which then purges the log up to it.
- */
+/// Writes snapshots in the background, one at a time, while entries continue to be applied. A
+/// snapshot is due once the log has reached its [LogLimit].
+///
+/// It also decides when to report a snapshot to Ratis, which then purges the log up to it.
 public final class Snapshotter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Snapshotter.class);
   private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
@@ -39,10 +37,10 @@ public final class Snapshotter implements AutoCloseable {
   static final Duration PURGE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration PURGE_INTERVAL = Duration.ofMillis(10);
 
-  /** The log that is kept for a follower may exceed the size of the snapshot by this much. */
+  /// The log that is kept for a follower may exceed the size of the snapshot by this much.
   private static final long CATCH_UP_BYTES = 256L << 20;
 
-  /** No entries are kept for a follower that has not responded for this long. */
+  /// No entries are kept for a follower that has not responded for this long.
   private static final Duration FOLLOWER_TIMEOUT = Duration.ofSeconds(5);
 
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
@@ -59,18 +57,18 @@ public final class Snapshotter implements AutoCloseable {
   private final Executor executor = threads.pool(ThreadRole.SNAPSHOT, 1);
   private volatile boolean isClosed;
 
-  /** Held while a snapshot is written or read. */
+  /// Held while a snapshot is written or read.
   private final Object snapshotLock = new Object();
 
   private volatile @Nullable SingleFileSnapshotInfo reported;
 
-  /** The index up to which explicit requests for a snapshot purge the log. */
+  /// The index up to which explicit requests for a snapshot purge the log.
   private final AtomicLong requestedIndex = new AtomicLong();
 
-  /** An estimate of the log's size since a snapshot was last reported. */
+  /// An estimate of the log's size since a snapshot was last reported.
   private final AtomicLong logBytes = new AtomicLong();
 
-  /** Unlike {@link #logBytes}, this includes what was applied while that snapshot was written. */
+  /// Unlike [#logBytes], this includes what was applied while that snapshot was written.
   private final AtomicLong bytesAfterSnapshot = new AtomicLong();
 
   private long notBefore = System.nanoTime();
@@ -93,10 +91,8 @@ public final class Snapshotter implements AutoCloseable {
     deleteTempFile();
   }
 
-  /**
-   * Deletes the partial snapshot left by a failure or a crash. If the disk is full, the log needs
-   * the space.
-   */
+  /// Deletes the partial snapshot left by a failure or a crash. If the disk is full, the log needs
+  /// the space.
   private void deleteTempFile() {
     try {
       directory.requireInPlace();
@@ -106,19 +102,19 @@ public final class Snapshotter implements AutoCloseable {
     }
   }
 
-  /** Counts the log from before a restart toward the next snapshot, in whole segments. */
+  /// Counts the log from before a restart toward the next snapshot, in whole segments.
   public void countStoredLog() throws IOException {
     logBytes.set(storedLog.sizeAfter(reportedIndex()));
     bytesAfterSnapshot.set(logBytes.get());
   }
 
-  /** Records that an entry of the given size was applied. */
+  /// Records that an entry of the given size was applied.
   public void onEntryApplied(int length) {
     logBytes.addAndGet(length);
     bytesAfterSnapshot.addAndGet(length);
   }
 
-  /** Returns the latest snapshot that Ratis knows of, or null if there is none. */
+  /// Returns the latest snapshot that Ratis knows of, or null if there is none.
   public @Nullable SingleFileSnapshotInfo reported() {
     return reported;
   }
@@ -128,7 +124,7 @@ public final class Snapshotter implements AutoCloseable {
     return snapshot == null ? 0 : snapshot.getIndex();
   }
 
-  /** Reports a snapshot, unless a later one has been reported. */
+  /// Reports a snapshot, unless a later one has been reported.
   public synchronized void report(SingleFileSnapshotInfo snapshot) {
     if (reported == null || snapshot.getIndex() > reportedIndex()) {
       reported = snapshot;
@@ -136,25 +132,21 @@ public final class Snapshotter implements AutoCloseable {
     }
   }
 
-  /**
-   * Durably stores the snapshot that has just been received, and reports it at once. Ratis is about
-   * to discard the log. With an empty log, it decides votes by comparing the candidate's log with
-   * the reported snapshot.
-   *
-   * @return the index of the snapshot
-   */
+  /// Durably stores the snapshot that has just been received, and reports it at once. Ratis is
+  /// about to discard the log. With an empty log, it decides votes by comparing the candidate's log
+  /// with the reported snapshot.
+  ///
+  /// @return the index of the snapshot
   public long acceptReceived() throws IOException {
     directory.publishReceived();
     report(requireNonNull(directory.getLatestSnapshot()));
     return reportedIndex();
   }
 
-  /**
-   * Reports a finished snapshot once its entries may be purged. If there is none, starts one in the
-   * background when it is due.
-   *
-   * @return the index of the snapshot that this call has reported, or -1
-   */
+  /// Reports a finished snapshot once its entries may be purged. If there is none, starts one in
+  /// the background when it is due.
+  ///
+  /// @return the index of the snapshot that this call has reported, or -1
   public long poll(long appliedIndex) {
     SingleFileSnapshotInfo latest = directory.getLatestSnapshot();
     if (latest == null || latest.getIndex() <= reportedIndex()) {
@@ -168,16 +160,14 @@ public final class Snapshotter implements AutoCloseable {
     return RaftLog.INVALID_LOG_INDEX;
   }
 
-  /** Returns whether the log since the last snapshot has too many entries or bytes. */
+  /// Returns whether the log since the last snapshot has too many entries or bytes.
   public boolean isDueAt(long index) {
     LogLimit limit = LogLimit.after(sizeOf(reported), snapshotEvery, HEAP_BYTES);
     return index - reportedIndex() >= limit.entries() || logBytes.get() >= limit.bytes();
   }
 
-  /**
-   * Counts the entries since the latest snapshot twice. Their rows may add to the next snapshot,
-   * and may still be in the store's write buffer, which a snapshot flushes.
-   */
+  /// Counts the entries since the latest snapshot twice. Their rows may add to the next snapshot,
+  /// and may still be in the store's write buffer, which a snapshot flushes.
   public long nextSnapshotBytes() {
     return sizeOf(directory.getLatestSnapshot()) + 2 * bytesAfterSnapshot.get();
   }
@@ -186,7 +176,7 @@ public final class Snapshotter implements AutoCloseable {
     return bytesAfterSnapshot.get();
   }
 
-  /** The size of the snapshot that is being written, and of those that have been replaced. */
+  /// The size of the snapshot that is being written, and of those that have been replaced.
   public long extraSnapshotBytes() {
     return tempFile.toFile().length() + directory.oldSnapshotBytes();
   }
@@ -195,12 +185,10 @@ public final class Snapshotter implements AutoCloseable {
     return snapshot == null ? 0 : snapshot.getFile().getFileSize();
   }
 
-  /**
-   * Returns whether the log may be purged up to a snapshot. A leader keeps the entries that a
-   * responsive follower lacks. Under write load, that follower would otherwise need another
-   * snapshot each time that it had received one. The exceptions are a requested snapshot, whose
-   * purpose is to purge, and a log that has outgrown the snapshot or the heap.
-   */
+  /// Returns whether the log may be purged up to a snapshot. A leader keeps the entries that a
+  /// responsive follower lacks. Under write load, that follower would otherwise need another
+  /// snapshot each time that it had received one. The exceptions are a requested snapshot, whose
+  /// purpose is to purge, and a log that has outgrown the snapshot or the heap.
   private boolean mayPurge(SingleFileSnapshotInfo snapshot, long appliedIndex) {
     return lowestMatchIndex.applyAsLong(FOLLOWER_TIMEOUT) >= snapshot.getIndex()
         || requestedIndex.get() > reportedIndex()
@@ -208,11 +196,9 @@ public final class Snapshotter implements AutoCloseable {
         || appliedIndex - reportedIndex() >= LogLimit.maxRetainedEntries(HEAP_BYTES);
   }
 
-  /**
-   * Returns a snapshot of every entry that has been applied so far. If an older one is in progress,
-   * another follows it. A recent failure does not delay it, because the operator may just have
-   * freed space.
-   */
+  /// Returns a snapshot of every entry that has been applied so far. If an older one is in
+  /// progress, another follows it. A recent failure does not delay it, because the operator may
+  /// just have freed space.
   public synchronized CompletableFuture<LogPosition> take() {
     long index = applier.lastApplied().position().index();
     if (index == 0) {
@@ -230,11 +216,9 @@ public final class Snapshotter implements AutoCloseable {
         });
   }
 
-  /**
-   * Returns whether the reported snapshot is current, but the log has not been purged up to it, as
-   * when a restart came in between. Ratis purges only when it switches to a later snapshot, and
-   * there can be none without a later entry.
-   */
+  /// Returns whether the reported snapshot is current, but the log has not been purged up to it, as
+  /// when a restart came in between. Ratis purges only when it switches to a later snapshot, and
+  /// there can be none without a later entry.
   CompletableFuture<Boolean> needsEntryToPurge() {
     long index = reportedIndex();
     return applier.lastApplied().position().index() > index
@@ -242,14 +226,11 @@ public final class Snapshotter implements AutoCloseable {
         : CompletableFuture.supplyAsync(() -> !isPurgedUpTo(index), executor);
   }
 
-  /**
-   * Waits until Ratis has purged the log up to a requested snapshot, and deletes the older
-   * snapshots. A follower that is still receiving one would need the latest anyway.
-   *
-   * @param requestPoll asks Ratis to call {@link #poll}. It is repeated, because Ratis may answer
-   *     with a poll that began earlier, and a restarted member reports nothing until it has a
-   *     leader
-   */
+  /// Waits until Ratis has purged the log up to a requested snapshot, and deletes the older
+  /// snapshots. A follower that is still receiving one would need the latest anyway.
+  ///
+  /// @param requestPoll asks Ratis to call [#poll]. It is repeated, because Ratis may answer with a
+  ///   poll that began earlier, and a restarted member reports nothing until it has a leader
   CompletableFuture<LogPosition> purge(LogPosition snapshot, Runnable requestPoll) {
     return CompletableFuture.supplyAsync(
         () -> {
@@ -260,7 +241,7 @@ public final class Snapshotter implements AutoCloseable {
         executor);
   }
 
-  /** Ratis deletes the segments in the background, and does not report when it has finished. */
+  /// Ratis deletes the segments in the background, and does not report when it has finished.
   private void awaitPurge(long index, Runnable requestPoll) {
     long deadline = System.nanoTime() + PURGE_TIMEOUT.toNanos();
     while (reportedIndex() < index || !isPurgedUpTo(index)) {
@@ -272,10 +253,8 @@ public final class Snapshotter implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns whether the segments before an index are gone. The segment that contains the index may
-   * remain, because it may have been open during the purge.
-   */
+  /// Returns whether the segments before an index are gone. The segment that contains the index may
+  /// remain, because it may have been open during the purge.
   private boolean isPurgedUpTo(long index) {
     try {
       return !storedLog.hasSegmentBefore(index);
@@ -284,10 +263,8 @@ public final class Snapshotter implements AutoCloseable {
     }
   }
 
-  /**
-   * Deletes the older snapshots, unless the latest has yet to be reported. Until then, Ratis still
-   * uses an older one.
-   */
+  /// Deletes the older snapshots, unless the latest has yet to be reported. Until then, Ratis still
+  /// uses an older one.
   private void deleteReplaced() {
     try {
       if (directory.latestIndex() == reportedIndex()) {
@@ -304,7 +281,7 @@ public final class Snapshotter implements AutoCloseable {
     }
   }
 
-  /** Starts a snapshot, unless one is in progress. */
+  /// Starts a snapshot, unless one is in progress.
   private synchronized CompletableFuture<LogPosition> startIfIdle() {
     if (running.isDone()) {
       // A failure is recorded before the future completes, so that no snapshot starts in between.
@@ -323,10 +300,8 @@ public final class Snapshotter implements AutoCloseable {
     return CompletableFuture.failedFuture(cause);
   }
 
-  /**
-   * Writes and publishes a snapshot on the calling thread. Before Ratis has started, it replaces an
-   * existing one at the same position.
-   */
+  /// Writes and publishes a snapshot on the calling thread. Before Ratis has started, it replaces
+  /// an existing one at the same position.
   public LogPosition write() {
     synchronized (snapshotLock) {
       try {
@@ -344,14 +319,14 @@ public final class Snapshotter implements AutoCloseable {
     }
   }
 
-  /** Replaces the state with a snapshot, after waiting for any snapshot in progress. */
+  /// Replaces the state with a snapshot, after waiting for any snapshot in progress.
   public void read(Path snapshot) {
     synchronized (snapshotLock) {
       SnapshotDirectory.install(snapshot, applier, snapshots::readSnapshot);
     }
   }
 
-  /** Waits a limited time for a snapshot in progress to finish. */
+  /// Waits a limited time for a snapshot in progress to finish.
   @Override
   public void close() {
     isClosed = true;

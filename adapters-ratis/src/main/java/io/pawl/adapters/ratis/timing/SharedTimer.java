@@ -10,12 +10,10 @@ import java.util.concurrent.Executor;
 import org.apache.ratis.util.TimeoutExecutor;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The delayed tasks of all logs in the JVM. Many of them cannot be canceled, so they are run early
- * once the last log has closed. It uses the monotonic clock. Thread-safe.
- */
+/// The delayed tasks of all logs in the JVM. Many of them cannot be canceled, so they are run early
+/// once the last log has closed. It uses the monotonic clock. Thread-safe.
 public final class SharedTimer {
-  /** Ratis has as many timers, because its timeouts may wait for the server's lock. */
+  /// Ratis has as many timers, because its timeouts may wait for the server's lock.
   private static final int TIMEOUT_THREADS = TimeoutExecutor.MAXIMUM_POOL_SIZE;
 
   @GuardedBy("SharedTimer.class")
@@ -37,12 +35,12 @@ public final class SharedTimer {
 
   private SharedTimer() {}
 
-  /** Returns an executor that runs each task after a delay. The tasks may block. */
+  /// Returns an executor that runs each task after a delay. The tasks may block.
   public static Executor after(Duration delay) {
     return task -> pending().schedule(task, delay, Timers.WORKERS);
   }
 
-  /** Runs one of Ratis' own timeouts. It has one for every request, so they share a few threads. */
+  /// Runs one of Ratis' own timeouts. It has one for every request, so they share a few threads.
   public static void scheduleTimeout(Runnable task, Duration delay) {
     Pending current = pending();
     current.schedule(task, delay, current.timeouts());
@@ -56,7 +54,7 @@ public final class SharedTimer {
     return pending;
   }
 
-  /** Runs the pending tasks now, so that nothing waits for them in vain, and ends the threads. */
+  /// Runs the pending tasks now, so that nothing waits for them in vain, and ends the threads.
   public static void drain() {
     Pending drained = detach();
     if (drained != null) {

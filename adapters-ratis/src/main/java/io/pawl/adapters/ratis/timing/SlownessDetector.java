@@ -3,52 +3,45 @@ package io.pawl.adapters.ratis.timing;
 
 import java.time.Duration;
 
-/**
- * Decides whether log entries take too long for proposals to meet their deadlines, and whether
- * another leader would do better.
- *
- * <p>The verdict depends only on the samples, and time is measured by counting them. A paused
- * process takes no samples, so a pause is not mistaken for a slow disk. Not thread-safe.
- */
+/// Decides whether log entries take too long for proposals to meet their deadlines, and whether
+/// another leader would do better.
+///
+/// The verdict depends only on the samples, and time is measured by counting them. A paused process
+/// takes no samples, so a pause is not mistaken for a slow disk. Not thread-safe.
 public final class SlownessDetector {
   public static final Duration SAMPLE_INTERVAL = Timeouts.ENTRY.dividedBy(10);
 
   private static final long ENTRY = Timeouts.ENTRY.dividedBy(SAMPLE_INTERVAL);
   private static final long TOLERANCE = Timeouts.TOLERANCE.dividedBy(SAMPLE_INTERVAL);
 
-  /**
-   * After a slow entry, followers count as slow for this multiple of the time that they took, up to
-   * {@link #MAX_DISTRUST}.
-   */
+  /// After a slow entry, followers count as slow for this multiple of the time that they took, up
+  /// to [#MAX_DISTRUST].
   private static final long DISTRUST_FACTOR = 8;
 
   private static final long MAX_DISTRUST = 4 * TOLERANCE;
 
   public enum Activity {
     IDLE,
-    /**
-     * Using the CPU. This does not count as slowness, because another leader would be just as busy.
-     */
+    /// Using the CPU. This does not count as slowness, because another leader would be just as
+    /// busy.
     COMPUTING,
     WAITING
   }
 
   public enum Verdict {
     ON_TIME,
-    /** Entries are late because of other members, or the network. */
+    /// Entries are late because of other members, or the network.
     SLOW_QUORUM,
     SLOW_DISK,
-    /** The disk is slow, and the followers would do better. Given at most once per term. */
+    /// The disk is slow, and the followers would do better. Given at most once per term.
     STEP_DOWN
   }
 
-  /**
-   * A member's state at one moment.
-   *
-   * @param activity what this member is doing to store or apply an entry
-   * @param replicated on the leader, the last index that a quorum without it has stored, or -1 if
-   *     too few followers respond
-   */
+  /// A member's state at one moment.
+  ///
+  /// @param activity what this member is doing to store or apply an entry
+  /// @param replicated on the leader, the last index that a quorum without it has stored, or -1 if
+  ///   too few followers respond
   public record Sample(
       long term,
       boolean hasLeader,
@@ -66,10 +59,10 @@ public final class SlownessDetector {
   private long lastAtStartOfTerm;
   private boolean hasSteppedDown;
 
-  /** The number of samples until the followers count as healthy. */
+  /// The number of samples until the followers count as healthy.
   private long distrust;
 
-  /** Must be called once per {@link #SAMPLE_INTERVAL}. */
+  /// Must be called once per [#SAMPLE_INTERVAL].
   public Verdict observe(Sample now) {
     if (now.term() != term) {
       term = now.term();
@@ -104,12 +97,10 @@ public final class SlownessDetector {
     return isPending ? Activity.WAITING : Activity.IDLE;
   }
 
-  /**
-   * Updates how long the followers count as slow, during which the leader does not step down. They
-   * are healthy if they need less than half of {@link Timeouts#ENTRY}. That margin keeps leadership
-   * from moving between similar disks. Slow followers look idle while they wait for an even slower
-   * leader, so their slowness is remembered while the leader is waiting or late.
-   */
+  /// Updates how long the followers count as slow, during which the leader does not step down. They
+  /// are healthy if they need less than half of [Timeouts#ENTRY]. That margin keeps leadership from
+  /// moving between similar disks. Slow followers look idle while they wait for an even slower
+  /// leader, so their slowness is remembered while the leader is waiting or late.
   private void updateDistrust() {
     boolean isLeaderOnTime = disk.waited <= 1 && disk.lateness == 0;
     long remembered = isLeaderOnTime ? 0 : Math.max(0, distrust - 1);
@@ -117,11 +108,9 @@ public final class SlownessDetector {
     distrust = Math.min(MAX_DISTRUST, Math.max(remembered, observed));
   }
 
-  /**
-   * Tracks the lateness of one step in processing entries. Time spent on late entries increases the
-   * lateness, and idle time or timely entries reduce it. The stage becomes slow when its lateness
-   * reaches the tolerance, and stays slow until the lateness is back at zero.
-   */
+  /// Tracks the lateness of one step in processing entries. Time spent on late entries increases
+  /// the lateness, and idle time or timely entries reduce it. The stage becomes slow when its
+  /// lateness reaches the tolerance, and stays slow until the lateness is back at zero.
   private static final class Stage {
     private long position;
     private long waited;

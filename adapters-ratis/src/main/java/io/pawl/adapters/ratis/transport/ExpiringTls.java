@@ -29,14 +29,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Server-side TLS that closes a connection when data arrives after the peer's certificate has
- * expired, limits unfinished handshakes, and logs why they fail.
- *
- * <p>TLS checks a certificate only during a full handshake, and an AppendEntries stream lasts for a
- * whole term. Rejecting calls in a gRPC interceptor is not enough: Ratis would keep the connection,
- * so the peer would never present its renewed certificate.
- */
+/// Server-side TLS that closes a connection when data arrives after the peer's certificate has
+/// expired, limits unfinished handshakes, and logs why they fail.
+///
+/// TLS checks a certificate only during a full handshake, and an AppendEntries stream lasts for a
+/// whole term. Rejecting calls in a gRPC interceptor is not enough: Ratis would keep the
+/// connection, so the peer would never present its renewed certificate.
 public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNegotiator {
   private static final Logger LOG = LoggerFactory.getLogger(ExpiringTls.class);
   private static final int MAX_HANDSHAKES = 256;
@@ -44,13 +42,11 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
   private final InternalProtocolNegotiator.ProtocolNegotiator tls;
   private final InstantSource clock;
 
-  /** Limits the warnings, because anyone could flood the log with failed handshakes. */
+  /// Limits the warnings, because anyone could flood the log with failed handshakes.
   private final WarningLimit warnings = new WarningLimit();
 
-  /**
-   * Limits the unfinished handshakes, because anyone can start one and make it buffer tens of
-   * kilobytes.
-   */
+  /// Limits the unfinished handshakes, because anyone can start one and make it buffer tens of
+  /// kilobytes.
   private final FairSet<InetAddress, Channel> handshakes = new FairSet<>(MAX_HANDSHAKES);
 
   public ExpiringTls(SslContext context, InstantSource clock) {
@@ -105,7 +101,7 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
     tls.close();
   }
 
-  /** Sits behind the TLS handler, so the handshake is complete before it receives data. */
+  /// Sits behind the TLS handler, so the handshake is complete before it receives data.
   private final class ExpiryCheck extends ChannelInboundHandlerAdapter {
     private final SSLEngine engine;
     private @Nullable Instant expiry;

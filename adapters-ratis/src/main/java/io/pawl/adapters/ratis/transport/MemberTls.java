@@ -10,7 +10,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.IdentityCipherSuiteFilte
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.JdkSslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 
-/** Mutual TLS on the member port. Ratis' own TLS settings do not accept an {@link SSLContext}. */
+/// Mutual TLS on the member port. Ratis' own TLS settings do not accept an [SSLContext].
 public final class MemberTls {
   private MemberTls() {}
 

@@ -3,12 +3,10 @@ package io.pawl.adapters.ratis.transport;
 
 import io.pawl.ports.log.ReplicatedLog;
 
-/** Limits what members send each other, and what waits to be sent. */
+/// Limits what members send each other, and what waits to be sent.
 public final class MessageLimits {
-  /**
-   * The largest entry that Ratis replicates: a proposal, its envelope and Ratis' framing. Appending
-   * a larger one makes the leader step down.
-   */
+  /// The largest entry that Ratis replicates: a proposal, its envelope and Ratis' framing.
+  /// Appending a larger one makes the leader step down.
   public static final int MAX_ENTRY_BYTES = ReplicatedLog.MAX_PROPOSAL_BYTES + (1 << 10);
 
   public static final int MAX_MESSAGE_BYTES = 8 << 20;

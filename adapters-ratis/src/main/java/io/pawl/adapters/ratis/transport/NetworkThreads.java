@@ -25,27 +25,25 @@ import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory
 import org.apache.ratis.util.MemoizedSupplier;
 import org.apache.ratis.util.NettyUtils;
 
-/**
- * The threads that serve all connections of one member.
- *
- * <p>By default, gRPC shares its event loops across the JVM, and never stops them once a server has
- * failed to start. Ratis' own settings would create a separate group for each direction, and those
- * take two seconds to shut down.
- */
+/// The threads that serve all connections of one member.
+///
+/// By default, gRPC shares its event loops across the JVM, and never stops them once a server has
+/// failed to start. Ratis' own settings would create a separate group for each direction, and those
+/// take two seconds to shut down.
 public final class NetworkThreads implements AutoCloseable {
   private static final long SHUTDOWN_TIMEOUT_SECONDS = 5;
 
-  /** Created on first use, because a standalone member has no connections. */
+  /// Created on first use, because a standalone member has no connections.
   private final MemoizedSupplier<EventLoopGroup> eventLoops =
       MemoizedSupplier.valueOf(NetworkThreads::newEventLoops);
 
-  /** Keeps gRPC from shutting down the pool for callbacks while a channel is being replaced. */
+  /// Keeps gRPC from shutting down the pool for callbacks while a channel is being replaced.
   private final Executor callbacks = SharedResourceHolder.get(GrpcUtil.SHARED_CHANNEL_EXECUTOR);
 
   private final ThreadOwner owner = new ThreadOwner();
   private final Executor blockingCalls = owner.pool(ThreadRole.MEMBER_CALL, ThreadOwner.UNLIMITED);
 
-  /** One loop per two cores, and at most four, since a member has few connections. */
+  /// One loop per two cores, and at most four, since a member has few connections.
   private static EventLoopGroup newEventLoops() {
     int size = Ints.constrainToRange(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
     ThreadFactory threads =
@@ -59,7 +57,7 @@ public final class NetworkThreads implements AutoCloseable {
     return eventLoops.get();
   }
 
-  /** Runs the incoming calls that may block. */
+  /// Runs the incoming calls that may block.
   public Executor blockingCalls() {
     return blockingCalls;
   }
@@ -78,7 +76,7 @@ public final class NetworkThreads implements AutoCloseable {
         .eventLoopGroup(eventLoops());
   }
 
-  /** Closes any connection that is still open. Must be called only once. */
+  /// Closes any connection that is still open. Must be called only once.
   @Override
   public void close() {
     if (eventLoops.isInitialized()) {
@@ -90,10 +88,8 @@ public final class NetworkThreads implements AutoCloseable {
     SharedResourceHolder.release(GrpcUtil.SHARED_CHANNEL_EXECUTOR, callbacks);
   }
 
-  /**
-   * A call's handler may still be running when the event loops stop. Whatever it then asks of its
-   * connection is rejected, which gRPC would log as a severe error.
-   */
+  /// A call's handler may still be running when the event loops stop. Whatever it then asks of its
+  /// connection is rejected, which gRPC would log as a severe error.
   private final class QuietShutdown implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(

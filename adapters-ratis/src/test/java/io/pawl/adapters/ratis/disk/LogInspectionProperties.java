@@ -30,7 +30,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** Damages a log with entries 1 to 5 in a closed segment, and 6 to 12 in the open one. */
+/// Damages a log with entries 1 to 5 in a closed segment, and 6 to 12 in the open one.
 final class LogInspectionProperties {
   private static final int FIRST_OPEN = 6;
   private static final int LAST = 12;
@@ -89,7 +89,7 @@ final class LogInspectionProperties {
     }
   }
 
-  /** A power failure can persist any subset of the pages that were not yet synced. */
+  /// A power failure can persist any subset of the pages that were not yet synced.
   @Property
   void a_segment_that_is_cut_at_any_byte_keeps_its_complete_entries_if_the_mark_allows(
       @ForAll @IntRange(max = 1000) int position,
@@ -120,7 +120,7 @@ final class LogInspectionProperties {
     assertThat(indexes()).isEqualTo(range(3, LAST));
   }
 
-  /** A crash could leave such a file behind, and the next start would take it for the log. */
+  /// A crash could leave such a file behind, and the next start would take it for the log.
   @Example
   void a_repair_creates_no_temporary_file_that_is_named_like_a_segment()
       throws IOException, InterruptedException {
@@ -222,7 +222,7 @@ final class LogInspectionProperties {
     return LongStream.rangeClosed(first, last).boxed().toList();
   }
 
-  /** Reads the log as strictly as Ratis does. */
+  /// Reads the log as strictly as Ratis does.
   private List<Long> indexes() throws IOException {
     List<Long> indexes = new ArrayList<>();
     log.read(

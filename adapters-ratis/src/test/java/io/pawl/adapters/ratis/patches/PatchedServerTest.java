@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
-/** Only Raft RPCs addressed to this member reach the server. */
+/// Only Raft RPCs addressed to this member reach the server.
 final class PatchedServerTest {
   private static final Set<String> ALLOWED =
       Set.of(
@@ -37,7 +37,7 @@ final class PatchedServerTest {
           "installSnapshot",
           "startLeaderElection");
 
-  /** Enumerates the interface, so it also covers methods that future versions of Ratis add. */
+  /// Enumerates the interface, so it also covers methods that future versions of Ratis add.
   @ParameterizedTest(name = "{0}")
   @MethodSource("methods")
   void methods_outside_the_allowlist_are_rejected(String name, Method method) {
@@ -81,7 +81,7 @@ final class PatchedServerTest {
         .contains("WARN", "Refused the call start");
   }
 
-  /** A new node at the same address knows nothing of the previous member's votes or log. */
+  /// A new node at the same address knows nothing of the previous member's votes or log.
   @Test
   void requests_for_a_previous_member_at_this_address_are_rejected() {
     RaftServer server =

@@ -29,13 +29,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A channel to a real gRPC server, whose responses the test controls. */
+/// A channel to a real gRPC server, whose responses the test controls.
 @Execution(ExecutionMode.CONCURRENT)
 final class RelayChannelTest {
   private static final Bytes FIRST = Bytes.utf8("first");
   private static final Bytes SECOND = Bytes.utf8("second");
 
-  /** For each request, the call that it arrived on. */
+  /// For each request, the call that it arrived on.
   private final Queue<ServerCall<Bytes, Bytes>> requests = new ConcurrentLinkedQueue<>();
 
   private final Server server;
@@ -84,7 +84,7 @@ final class RelayChannelTest {
     assertThat(slow.join()).isEqualTo(FIRST);
   }
 
-  /** Its late read index could precede a write that the next read must see. */
+  /// Its late read index could precede a write that the next read must see.
   @Test
   void a_call_that_has_timed_out_is_not_used_again() {
     CompletableFuture<Bytes> lost = channel.send(READ_INDEX, FIRST);
@@ -118,7 +118,7 @@ final class RelayChannelTest {
     await(() -> busy.isCancelled() && idle.isCancelled());
   }
 
-  /** Echoes a message, and returns the call that carried it. */
+  /// Echoes a message, and returns the call that carried it.
   private ServerCall<Bytes, Bytes> roundTrip(Bytes message) {
     CompletableFuture<Bytes> response = channel.send(READ_INDEX, message);
     ServerCall<Bytes, Bytes> call = nextRequest();

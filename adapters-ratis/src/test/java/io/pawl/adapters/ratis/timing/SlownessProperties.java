@@ -18,7 +18,7 @@ import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
-/** What the members of a cluster under load decide about their disks, in virtual time. */
+/// What the members of a cluster under load decide about their disks, in virtual time.
 @PropertyDefaults(tries = 50)
 final class SlownessProperties {
   private static final int ENTRY = (int) Timeouts.ENTRY.toMillis();
@@ -26,7 +26,7 @@ final class SlownessProperties {
   private static final Latency HUNG = Latency.of(Integer.MAX_VALUE - 1);
   private static final Duration A_WHILE = Duration.ofMinutes(1);
 
-  /** Long enough for the tolerance, even if only whole entries count, and for an election. */
+  /// Long enough for the tolerance, even if only whole entries count, and for an election.
   private static final Duration FAILOVER = Timeouts.TOLERANCE.multipliedBy(2);
 
   @Provide
@@ -34,7 +34,7 @@ final class SlownessProperties {
     return Arbitraries.of(3, 5);
   }
 
-  /** From just above the time that an entry may take, to beyond every other timeout. */
+  /// From just above the time that an entry may take, to beyond every other timeout.
   @Provide
   Arbitrary<Latency> slow() {
     return Arbitraries.integers()
@@ -167,7 +167,7 @@ final class SlownessProperties {
     assertThat(cluster.stepDowns()).isZero();
   }
 
-  /** After a restart, every configuration in the log is applied again, which takes two syncs. */
+  /// After a restart, every configuration in the log is applied again, which takes two syncs.
   @Example
   void a_new_leader_with_slow_followers_stays_while_it_applies_its_backlog() {
     SlownessDetector detector = new SlownessDetector();

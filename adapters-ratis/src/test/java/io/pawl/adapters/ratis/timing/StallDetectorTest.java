@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** When a leader counts as stalled, in virtual time. */
+/// When a leader counts as stalled, in virtual time.
 final class StallDetectorTest {
   private static final long TOLERANCE =
       Timeouts.TOLERANCE.dividedBy(SlownessDetector.SAMPLE_INTERVAL);

@@ -10,16 +10,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/**
- * A model of a cluster's timing, in which every member runs a real {@link SlownessDetector}. The
- * leader, at first member 0, appends an entry as soon as it has applied the previous one. The
- * network is instantaneous, and so are elections.
- */
+/// A model of a cluster's timing, in which every member runs a real [SlownessDetector]. The leader,
+/// at first member 0, appends an entry as soon as it has applied the previous one. The network is
+/// instantaneous, and so are elections.
 final class VirtualCluster {
   private static final int TICK_MILLIS = 50;
   private static final long SAMPLE_MILLIS = SlownessDetector.SAMPLE_INTERVAL.toMillis();
 
-  /** A uniformly distributed number of milliseconds. */
+  /// A uniformly distributed number of milliseconds.
   record Latency(int min, int max) {
     static Latency of(int millis) {
       return new Latency(millis, millis);
@@ -57,7 +55,7 @@ final class VirtualCluster {
     return members.stream().map(member -> member.verdict).toList();
   }
 
-  /** Gives all disks a new latency, and completes the syncs in progress. */
+  /// Gives all disks a new latency, and completes the syncs in progress.
   void repairDisks(Latency sync) {
     for (Node member : members) {
       member.sync = sync;
@@ -106,7 +104,7 @@ final class VirtualCluster {
     return random.nextInt(latency.min(), latency.max() + 1);
   }
 
-  /** A member. To apply an entry, it first computes, and then waits for its store. */
+  /// A member. To apply an entry, it first computes, and then waits for its store.
   final class Node {
     Latency sync;
     Latency cpu = Latency.of(0);

@@ -20,16 +20,14 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** The bank's tables and transactions. */
+/// The bank's tables and transactions.
 public final class Bank {
-  /** How far an account may be overdrawn. Every account starts at zero. */
+  /// How far an account may be overdrawn. Every account starts at zero.
   public static final long CREDIT_LIMIT = 100;
 
   private static final Table<String, Long> BALANCES = Table.of("balance", Codec.UTF_8, Codec.LONG);
 
-  /**
-   * Each run of a transfer's function has its own receipt, so a second commit adds a second row.
-   */
+  /// Each run of a transfer's function has its own receipt, so a second commit adds a second row.
   private static final Table<String, Transfer> LEDGER =
       Table.of(
           "ledger",
@@ -38,11 +36,11 @@ public final class Bank {
 
   private static final Table<String, String> EMAILS = Table.of("email", Codec.UTF_8, Codec.UTF_8);
 
-  /** Its keys also name the customer, so only protection from phantoms keeps an email unique. */
+  /// Its keys also name the customer, so only protection from phantoms keeps an email unique.
   private static final Table<Pair<String, String>, String> BY_EMAIL =
       Table.of("by-email", Codec.pair(Codec.UTF_8, Codec.UTF_8), Codec.UTF_8);
 
-  /** Gives other transactions time to commit between two reads. */
+  /// Gives other transactions time to commit between two reads.
   static final Duration THINK_TIME = Duration.ofMillis(10);
 
   private final Database database;
@@ -55,25 +53,23 @@ public final class Bank {
 
   public record Account(String name, long balance) {}
 
-  /** All accounts, and some or all entries of the ledger. */
+  /// All accounts, and some or all entries of the ledger.
   public record Statement(List<Account> accounts, List<Entry> entries) {}
 
-  /**
-   * What a member's watch has last seen.
-   *
-   * @param entries the length of the ledger
-   * @param hasGoneBack whether any result has had fewer entries than the one before it
-   */
+  /// What a member's watch has last seen.
+  ///
+  /// @param entries the length of the ledger
+  /// @param hasGoneBack whether any result has had fewer entries than the one before it
   public record Watched(List<Account> accounts, long entries, boolean hasGoneBack) {}
 
   public record Customer(String name, String email) {}
 
-  /** The customers according to their table, and according to its index. */
+  /// The customers according to their table, and according to its index.
   public record Customers(List<Customer> table, List<Customer> index) {}
 
-  /** A request would break one of the bank's rules. */
+  /// A request would break one of the bank's rules.
   public static final class Declined extends Exception {
-    /** The HTTP status, which none of Pawl's errors has. */
+    /// The HTTP status, which none of Pawl's errors has.
     public static final int STATUS = 402;
 
     private static final long serialVersionUID = 1;
@@ -92,7 +88,7 @@ public final class Bank {
     watched = new Watched(next.accounts(), next.entries(), hasGoneBack);
   }
 
-  /** Fails if the watch has ended. */
+  /// Fails if the watch has ended.
   CompletableFuture<Watched> watched() {
     return watch
         .failure()
@@ -100,7 +96,7 @@ public final class Bank {
         .orElse(completedFuture(watched));
   }
 
-  /** Checks the credit limit last, so that a declined transfer has writes to discard. */
+  /// Checks the credit limit last, so that a declined transfer has writes to discard.
   CompletableFuture<Entry> transfer(Transfer transfer) {
     return database
         .withTimeout(Duration.ofMillis(transfer.timeoutMillis()))
@@ -121,7 +117,7 @@ public final class Bank {
     return tx.get(BALANCES, account).orElse(0L);
   }
 
-  /** Reads the accounts, and the entries whose receipts start with a prefix. */
+  /// Reads the accounts, and the entries whose receipts start with a prefix.
   CompletableFuture<Statement> statement(String prefix) {
     return database
         .async()
@@ -145,7 +141,7 @@ public final class Bank {
     return accounts;
   }
 
-  /** Adds a customer or changes their email, unless the email is taken. */
+  /// Adds a customer or changes their email, unless the email is taken.
   CompletableFuture<Void> save(Customer customer) {
     return database
         .async()

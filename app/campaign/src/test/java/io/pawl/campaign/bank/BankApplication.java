@@ -8,16 +8,14 @@ import io.pawl.core.KekSource;
 import io.pawl.core.Node;
 import java.util.List;
 
-/** Sets up the {@link Bank} on a cluster. */
+/// Sets up the [Bank] on a cluster.
 public final class BankApplication {
   private BankApplication() {}
 
-  /**
-   * Installs the bank on every machine, and starts the first member with a database. The others
-   * start later, so that faults can strike the first join.
-   *
-   * @return what the clients do
-   */
+  /// Installs the bank on every machine, and starts the first member with a database. The others
+  /// start later, so that faults can strike the first join.
+  ///
+  /// @return what the clients do
   public static List<Workload> start(Testbed cluster) {
     Machine first = cluster.nextMember();
     String database =

@@ -28,10 +28,8 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 
-/**
- * The bank rotates both keys and retires the old ones. No operator compacts the logs, because
- * {@code Keys.retire} must do that.
- */
+/// The bank rotates both keys and retires the old ones. No operator compacts the logs, because
+/// `Keys.retire` must do that.
 public final class BankKeyRetirement implements Transition {
   private static final Pattern SNAPSHOT = Pattern.compile("/sm/snapshot\\.\\d+_\\d+$");
 
@@ -52,7 +50,7 @@ public final class BankKeyRetirement implements Transition {
     retired.forEach(id -> operator.run("POST", "/keys/retire", id.toString()));
   }
 
-  /** The keys are gone. The workloads then read all of their rows without them. */
+  /// The keys are gone. The workloads then read all of their rows without them.
   @Override
   public void conclude() {
     assertThat(retired).hasSizeGreaterThanOrEqualTo(2);
@@ -70,7 +68,7 @@ public final class BankKeyRetirement implements Transition {
     }
   }
 
-  /** Returns false for a snapshot that has just been replaced, or that awaits its repair. */
+  /// Returns false for a snapshot that has just been replaced, or that awaits its repair.
   private boolean checkIfReadable(Path snapshot) {
     Map<Bytes, Bytes> rows = new HashMap<>();
     try (Kek kek = new KekLocation.InFile(cluster.kek()).open()) {

@@ -27,9 +27,9 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/** One member of the bank, which exits with the codes of the {@code pawl} command. */
+/// One member of the bank, which exits with the codes of the `pawl` command.
 public final class BankProcess {
-  /** A restart cannot fix the errors with these codes. */
+  /// A restart cannot fix the errors with these codes.
   private static final ImmutableSet<Integer> FINAL_EXIT_CODES =
       ImmutableSet.of(
           ExitCode.USAGE.code(),
@@ -38,7 +38,7 @@ public final class BankProcess {
           ExitCode.INTEGRITY.code(),
           ExitCode.HALTED.code());
 
-  /** The only argument of the process, as JSON. */
+  /// The only argument of the process, as JSON.
   public record Settings(
       String name,
       String data,
@@ -80,7 +80,7 @@ public final class BankProcess {
     }
   }
 
-  /** The PEM files for connections between members. Clients always use plain HTTP. */
+  /// The PEM files for connections between members. Clients always use plain HTTP.
   public record Tls(String certificate, String key, String membersCa) {
     public static Tls issue(TestCa membersCa, String host) {
       TlsFiles files = membersCa.issueForHost(host);
@@ -129,7 +129,7 @@ public final class BankProcess {
     node.awaitReady(Duration.ofDays(1));
   }
 
-  /** Configures a node, which ends the process if it halts. */
+  /// Configures a node, which ends the process if it halts.
   public static NodeBuilder builder(Settings settings) {
     NodeBuilder builder =
         Node.builder()

@@ -29,10 +29,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The bank's HTTP API. It also has the routes through which the campaign probes and operates a
- * member.
- */
+/// The bank's HTTP API. It also has the routes through which the campaign probes and operates a
+/// member.
 public final class BankRoutes {
   private static final String VALUES_PATH = "/v1/values/";
   private static final Table<String, String> VALUES = Table.of("value", Codec.UTF_8, Codec.UTF_8);
@@ -43,7 +41,7 @@ public final class BankRoutes {
   private final PeerClient peers;
   private final String peerAddress;
 
-  /** The ids of the keys that are in the key ring, but no longer active. */
+  /// The ids of the keys that are in the key ring, but no longer active.
   public record OldKeys(List<Long> ids) {
     static OldKeys of(List<DataKey> keys) {
       return new OldKeys(keys.stream().filter(it -> !it.isActive()).map(DataKey::id).toList());
@@ -114,7 +112,7 @@ public final class BankRoutes {
     };
   }
 
-  /** Asks this node as a peer would, because {@link Database#members} needs a leader. */
+  /// Asks this node as a peer would, because [Database#members] needs a leader.
   private CompletableFuture<MemberApi.MemberReport> status() {
     return peers
         .statuses(List.of(peerAddress))

@@ -27,36 +27,32 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ThreadLocalRandom;
 
-/**
- * The bank's clients move money between a few accounts. Every read sees the same total. A transfer
- * takes effect exactly once if it was acknowledged, never if it has failed, and at most once if its
- * outcome is unknown. Each member's watch sees that total too, and ends with the whole ledger.
- */
+/// The bank's clients move money between a few accounts. Every read sees the same total. A transfer
+/// takes effect exactly once if it was acknowledged, never if it has failed, and at most once if
+/// its outcome is unknown. Each member's watch sees that total too, and ends with the whole ledger.
 public final class Transfers implements Workload {
   private static final int ACCOUNTS = 4;
   private static final int READS_PER_SECOND = 5;
 
-  /** Some expire in the middle of a healthy commit, and some outlast an election. */
+  /// Some expire in the middle of a healthy commit, and some outlast an election.
   private static final ImmutableList<Integer> TIMEOUT_MILLIS =
       ImmutableList.of(10, 30, 100, 300, 2000, 15_000, 15_000);
 
-  /** How much longer than its timeout a client waits for the outcome of a transfer. */
+  /// How much longer than its timeout a client waits for the outcome of a transfer.
   private static final Duration RESPONSE_TIME = Duration.ofSeconds(3);
 
-  /** About how long a statement takes to read all accounts. */
+  /// About how long a statement takes to read all accounts.
   private static final Duration READ_TIME = Bank.THINK_TIME.multipliedBy(ACCOUNTS);
 
   private final Deque<Bank.Entry> acknowledged = new ConcurrentLinkedDeque<>();
   private final Set<Bank.Transfer> failed = ConcurrentHashMap.newKeySet();
 
-  /**
-   * Two transfers race. Reads continue meanwhile, because a member that cannot commit might serve
-   * them stale.
-   *
-   * <p>The transfers start at a random point of the first read. If they started with it, a fast
-   * machine would commit them before the read reached its first account, and few reads would
-   * overlap a commit.
-   */
+  /// Two transfers race. Reads continue meanwhile, because a member that cannot commit might serve
+  /// them stale.
+  ///
+  /// The transfers start at a random point of the first read. If they started with it, a fast
+  /// machine would commit them before the read reached its first account, and few reads would
+  /// overlap a commit.
   @Override
   @SuppressWarnings("DistinctVarargsChecker") // Each call starts another transfer.
   public void step(MemberClient member) {
@@ -173,7 +169,7 @@ public final class Transfers implements Workload {
         .toList();
   }
 
-  /** Failures do not count, because a member that cannot commit must not appear to serve. */
+  /// Failures do not count, because a member that cannot commit must not appear to serve.
   @Override
   public long operations() {
     return acknowledged.size();

@@ -12,17 +12,15 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * The bank's customers compete for the same email. In every read, no two of them have the same one,
- * and the index matches its table.
- */
+/// The bank's customers compete for the same email. In every read, no two of them have the same
+/// one, and the index matches its table.
 public final class UniqueIndex implements Workload {
-  /** Few enough that even a short round changes an email. */
+  /// Few enough that even a short round changes an email.
   private static final int CUSTOMERS = 5;
 
   private final AtomicLong saved = new AtomicLong();
 
-  /** The clients of all members ask for this email, until one of them learns that it is taken. */
+  /// The clients of all members ask for this email, until one of them learns that it is taken.
   private final AtomicLong contested = new AtomicLong();
 
   @Override

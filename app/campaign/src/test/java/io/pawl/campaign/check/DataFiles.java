@@ -16,12 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Checks the files in members' data directories. */
+/// Checks the files in members' data directories.
 public final class DataFiles {
   private static final String MEMBER = "n\\d-\\p{XDigit}+";
   private static final String GROUP = MEMBER + "/log/[-\\p{XDigit}]+";
 
-  /** The files of a member at rest. Any other is temporary, and must go away by itself. */
+  /// The files of a member at rest. Any other is temporary, and must go away by itself.
   private static final Pattern PERMANENT =
       Pattern.compile(
           String.join(
@@ -36,7 +36,7 @@ public final class DataFiles {
 
   private DataFiles() {}
 
-  /** Waits until a running member has no temporary files. */
+  /// Waits until a running member has no temporary files.
   public static void awaitNoLeftovers(Path data) {
     Deadline.await(
         () -> "these files are deleted from %s: %s".formatted(data, leftovers(data)),
@@ -60,7 +60,7 @@ public final class DataFiles {
     }
   }
 
-  /** Lists the files under a directory, and tolerates that a running member deletes some. */
+  /// Lists the files under a directory, and tolerates that a running member deletes some.
   public static List<Path> list(Path directory) {
     return Streams.stream(
             com.google.common.io.Files.fileTraverser().breadthFirst(directory.toFile()))
@@ -69,7 +69,7 @@ public final class DataFiles {
         .toList();
   }
 
-  /** Asserts that the logs of stopped members pass {@code check-nonces}, which decrypts them. */
+  /// Asserts that the logs of stopped members pass `check-nonces`, which decrypts them.
   public static void assertAuthenticLogs(List<Path> paths, Path kek) {
     NonceReport report = NonceReport.of(paths, new KekLocation.InFile(kek));
     // The last entry may have triggered a compaction, which leaves no command to check.
@@ -78,7 +78,7 @@ public final class DataFiles {
         .allMatch(problem -> problem.detail().startsWith("Nothing in"));
   }
 
-  /** Asserts that a file, or the files under a directory, contain none of the clients' values. */
+  /// Asserts that a file, or the files under a directory, contain none of the clients' values.
   public static void assertNoPlaintext(Path path) throws IOException {
     assertThat(TestDirectories.filesContaining(Workload.SECRET, path))
         .as("Files with plaintext")

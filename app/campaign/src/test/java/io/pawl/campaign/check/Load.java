@@ -12,12 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Runs one client for each workload and member, until it is closed. */
+/// Runs one client for each workload and member, until it is closed.
 public final class Load implements AutoCloseable {
-  /** Short enough that new reads keep reaching a paused member, which might serve them stale. */
+  /// Short enough that new reads keep reaching a paused member, which might serve them stale.
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** Leaves most of the CPU to the members. */
+  /// Leaves most of the CPU to the members.
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   private final List<CompletableFuture<Void>> clients = new ArrayList<>();
@@ -40,14 +40,14 @@ public final class Load implements AutoCloseable {
     }
   }
 
-  /** Waits until the clients have been at work for a moment, so that a fault has writes to lose. */
+  /// Waits until the clients have been at work for a moment, so that a fault has writes to lose.
   public void awaitWarmUp() {
     Deadline.await(
         () -> "the clients have started",
         () -> steps.get() >= 2 * clients.size() || clients.stream().anyMatch(Future::isDone));
   }
 
-  /** Stops the clients, and throws if one of them has failed. */
+  /// Stops the clients, and throws if one of them has failed.
   @Override
   public void close() {
     closed = true;

@@ -23,22 +23,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Checks that no two commands in the members' logs share a key and a nonce. It remembers what it
- * has read, because compaction soon removes those commands, and no other file has their nonces.
- */
+/// Checks that no two commands in the members' logs share a key and a nonce. It remembers what it
+/// has read, because compaction soon removes those commands, and no other file has their nonces.
 public final class LoggedNonces implements LogVisitor {
   private final Map<Use, Envelope> envelopes = new HashMap<>();
 
-  /** Leaves out the salt, which would hide a failure of the writer registry. */
+  /// Leaves out the salt, which would hide a failure of the writer registry.
   private record Use(DekId key, Nonce nonce) {}
 
-  /** Reads the logs of members, which may be running. Their disks must be free of faults. */
+  /// Reads the logs of members, which may be running. Their disks must be free of faults.
   public void check(List<Machine> members) {
     members.forEach(member -> DataFiles.list(member.data()).forEach(this::readIfSegment));
   }
 
-  /** Fails if the checks so far have had nothing to compare. */
+  /// Fails if the checks so far have had nothing to compare.
   public void assertAnyFound() {
     assertThat(envelopes).as("The nonces in the logs").isNotEmpty();
   }
@@ -73,7 +71,7 @@ public final class LoggedNonces implements LogVisitor {
         .isEqualTo(envelope);
   }
 
-  /** A running member may be in the middle of a write. */
+  /// A running member may be in the middle of a write.
   @Override
   public void damaged(long offset, String reason) {}
 }

@@ -11,17 +11,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * How long a cluster took to recover by itself, from the end of a fault.
- *
- * @param writable until a member acknowledged a write
- * @param ready until all members were ready as well
- */
+/// How long a cluster took to recover by itself, from the end of a fault.
+///
+/// @param writable until a member acknowledged a write
+/// @param ready until all members were ready as well
 public record Recovery(Duration writable, Duration ready) {
-  /** Allows for a few split votes, but not for candidates that keep giving up on their voters. */
+  /// Allows for a few split votes, but not for candidates that keep giving up on their voters.
   private static final int MAX_TERMS_PER_ELECTION = 5;
 
-  /** Waits for a cluster whose faults have just ended. */
+  /// Waits for a cluster whose faults have just ended.
   public static Recovery await(List<Machine> members) {
     Stopwatch elapsed = Stopwatch.createStarted();
     Duration writable = awaitWrite(members);
@@ -29,7 +27,7 @@ public record Recovery(Duration writable, Duration ready) {
     return new Recovery(writable, elapsed.elapsed());
   }
 
-  /** Waits until a new leader acknowledges a write, and returns how long that took. */
+  /// Waits until a new leader acknowledges a write, and returns how long that took.
   public static Duration awaitElection(List<Machine> members) {
     long before = highestTerm(members);
     Duration elapsed = awaitWrite(members);
@@ -47,7 +45,7 @@ public record Recovery(Duration writable, Duration ready) {
         .orElseThrow();
   }
 
-  /** Waits until one of the members acknowledges a new write, and returns how long that took. */
+  /// Waits until one of the members acknowledges a new write, and returns how long that took.
   public static Duration awaitWrite(List<Machine> members) {
     Stopwatch elapsed = Stopwatch.createStarted();
     CompletableFuture<Duration> acknowledged = new CompletableFuture<>();

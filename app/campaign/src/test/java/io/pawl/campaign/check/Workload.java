@@ -5,27 +5,24 @@ import io.pawl.core.harness.MemberClient;
 import java.time.Duration;
 import java.util.List;
 
-/** Requests that clients send during faults, and the property that their outcomes must have. */
+/// Requests that clients send during faults, and the property that their outcomes must have.
 public interface Workload {
-  /** Clients include this in what they write, and it must appear in no member's files. */
+  /// Clients include this in what they write, and it must appear in no member's files.
   String SECRET = "s3cret-Vq8x-";
 
-  /**
-   * The TTL of anything that clients create and that can expire. It is much longer than a campaign
-   * runs, and only the clocks of a minority are wrong by more than that.
-   */
+  /// The TTL of anything that clients create and that can expire. It is much longer than a campaign
+  /// runs, and only the clocks of a minority are wrong by more than that.
   Duration TTL = Duration.ofDays(30);
 
-  /** Sends a few requests to a member, which may be unavailable. Called concurrently. */
+  /// Sends a few requests to a member, which may be unavailable. Called concurrently.
   void step(MemberClient member);
 
-  /**
-   * Checks everything that has happened so far. No step is running, and the members have recovered.
-   *
-   * @throws AssertionError if the property is violated
-   */
+  /// Checks everything that has happened so far. No step is running, and the members have
+  /// recovered.
+  ///
+  /// @throws AssertionError if the property is violated
   void verify(List<MemberClient> members);
 
-  /** Returns the number of operations that have had a definite outcome. */
+  /// Returns the number of operations that have had a definite outcome.
   long operations();
 }

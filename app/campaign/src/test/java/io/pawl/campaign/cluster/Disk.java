@@ -13,15 +13,15 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
-/** A member's own ext4 file system, on a loop device that is released when it is unmounted. */
+/// A member's own ext4 file system, on a loop device that is released when it is unmounted.
 public final class Disk {
 
   private static final int BLOCK_SIZE = 4096;
 
-  /** More than the blocks that ext4 needs to record the allocation of a large file. */
+  /// More than the blocks that ext4 needs to record the allocation of a large file.
   private static final int HEADROOM = 64 * BLOCK_SIZE;
 
-  /** Keeps the kernel from making anything durable that Pawl has not synced. */
+  /// Keeps the kernel from making anything durable that Pawl has not synced.
   private static final String MOUNT_OPTIONS = "loop,noatime,noauto_da_alloc,commit=600";
 
   private static final Duration REFILL_INTERVAL = Duration.ofMillis(10);
@@ -33,7 +33,7 @@ public final class Disk {
   private CompletableFuture<Void> filler = CompletableFuture.completedFuture(null);
   private volatile Runnable stopStuttering = () -> {};
 
-  /** Formats a disk, and mounts it at {@code root}. */
+  /// Formats a disk, and mounts it at `root`.
   public Disk(Path root, long bytes) throws IOException {
     this.root = Files.createDirectory(root);
     this.image = Path.of(root + ".img");
@@ -50,16 +50,14 @@ public final class Disk {
     Programs.run("mount", "-o", MOUNT_OPTIONS, image, root);
   }
 
-  /** Blocks all writes and syncs until {@link #thaw}. */
+  /// Blocks all writes and syncs until [#thaw].
   public void freeze() {
     Programs.run("fsfreeze", "--freeze", root);
     frozen = true;
   }
 
-  /**
-   * Makes every write wait for up to {@code delay}, until {@link #thaw}. The disk is frozen, and
-   * thaws at that interval for just long enough to admit the writes that are waiting.
-   */
+  /// Makes every write wait for up to `delay`, until [#thaw]. The disk is frozen, and thaws at that
+  /// interval for just long enough to admit the writes that are waiting.
   public void slowDown(Duration delay) {
     freeze();
     CountDownLatch stopped = new CountDownLatch(1);
@@ -86,18 +84,18 @@ public final class Disk {
     }
   }
 
-  /** Drops everything that was not synced, and fails all I/O until {@link #remount}. */
+  /// Drops everything that was not synced, and fails all I/O until [#remount].
   public void fail() {
     Programs.run("xfs_io", "-x", "-c", "shutdown", root);
   }
 
-  /** Mounts the disk again, as a reboot does. No process may be using it. */
+  /// Mounts the disk again, as a reboot does. No process may be using it.
   public void remount() {
     Programs.run("umount", root);
     mount();
   }
 
-  /** Takes all free space, and any that is freed later, as another program's log file would. */
+  /// Takes all free space, and any that is freed later, as another program's log file would.
   public void fill() {
     long bulk = root.toFile().getUsableSpace() - HEADROOM;
     try {
@@ -127,7 +125,7 @@ public final class Disk {
     }
   }
 
-  /** Returns the space that {@link #fill} took. */
+  /// Returns the space that [#fill] took.
   public void free() {
     stopFilling();
     Programs.run("rm", fillerFile());
@@ -144,7 +142,7 @@ public final class Disk {
     return root.resolve("filler");
   }
 
-  /** Unmounts the disk, which must not be frozen. */
+  /// Unmounts the disk, which must not be frozen.
   public void unmount() {
     stopFilling();
     Programs.run("umount", "--lazy", root);

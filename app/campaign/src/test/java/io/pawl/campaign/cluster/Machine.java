@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A machine that runs one member, with its own disk and clock. */
+/// A machine that runs one member, with its own disk and clock.
 public final class Machine {
   public static final long RESERVE_BYTES = 16 << 20;
   public static final Duration SCRUB_INTERVAL = Duration.ofSeconds(2);
@@ -27,10 +27,10 @@ public final class Machine {
 
   private static final long DISK_BYTES = 256 << 20;
 
-  /** The attach socket in /tmp is named after a PID, which is not unique in the sandbox. */
+  /// The attach socket in /tmp is named after a PID, which is not unique in the sandbox.
   public static final String DISABLE_ATTACH = "-XX:+DisableAttachMechanism";
 
-  /** Leaves time to retry a request that a fault has swallowed. */
+  /// Leaves time to retry a request that a fault has swallowed.
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
   private final int index;
@@ -70,12 +70,12 @@ public final class Machine {
     client = program.client().withTimeout(REQUEST_TIMEOUT);
   }
 
-  /** The member's position in the cluster and in its {@link Network}. */
+  /// The member's position in the cluster and in its [Network].
   public int index() {
     return index;
   }
 
-  /** The name of both the node and its host. */
+  /// The name of both the node and its host.
   public String name() {
     return "n" + (index + 1);
   }
@@ -88,17 +88,17 @@ public final class Machine {
     return raftPort;
   }
 
-  /** The port of the routes that members call on each other. */
+  /// The port of the routes that members call on each other.
   public int httpPort() {
     return httpPort;
   }
 
-  /** The address that the node advertises for its {@link #raftPort}. */
+  /// The address that the node advertises for its [#raftPort].
   public String raftAddress() {
     return name() + ":" + raftPort;
   }
 
-  /** The address that the node advertises for its {@link #httpPort}. */
+  /// The address that the node advertises for its [#httpPort].
   public String httpAddress() {
     return name() + ":" + httpPort;
   }
@@ -111,12 +111,12 @@ public final class Machine {
     return disk.root().resolve("backups");
   }
 
-  /** Contains the {@link #output} and the temporary files. No fault affects it. */
+  /// Contains the [#output] and the temporary files. No fault affects it.
   public Path home() {
     return home;
   }
 
-  /** The file with everything that the processes have printed. */
+  /// The file with everything that the processes have printed.
   public Path output() {
     return home.resolve("output");
   }
@@ -137,14 +137,14 @@ public final class Machine {
     return service;
   }
 
-  /** Fails if the process has exited in a way that needs an operator. */
+  /// Fails if the process has exited in a way that needs an operator.
   public void assertNotHalted() {
     assertThat(service.finalExitCode())
         .as("%s has exited with a code after which systemd does not restart it", this)
         .isEmpty();
   }
 
-  /** Waits until the node is ready, through any restarts by its {@link Service}. */
+  /// Waits until the node is ready, through any restarts by its [Service].
   public void awaitReady() {
     Deadline.await(
         () -> "%s is ready: %s".formatted(this, http().attempt("GET", "/readyz", "")),
@@ -154,7 +154,7 @@ public final class Machine {
         });
   }
 
-  /** Waits until the node has also deleted what a repair has left behind. */
+  /// Waits until the node has also deleted what a repair has left behind.
   public void awaitSettled() {
     awaitReady();
     DataDirectories.awaitSettled(data());

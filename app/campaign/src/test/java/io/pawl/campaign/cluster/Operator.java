@@ -18,10 +18,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/**
- * Runs routine administrative commands. It retries a command that a fault interrupts, as the guides
- * advise, but never repairs anything.
- */
+/// Runs routine administrative commands. It retries a command that a fault interrupts, as the
+/// guides advise, but never repairs anything.
 public final class Operator {
   private static final int ATTEMPTS_PER_SECOND = 5;
 
@@ -32,13 +30,13 @@ public final class Operator {
     this.members = members;
   }
 
-  /** Repeats an action until it succeeds, slowly enough not to add to the cluster's load. */
+  /// Repeats an action until it succeeds, slowly enough not to add to the cluster's load.
   public static void retry(Supplier<String> description, BooleanSupplier action) {
     RateLimiter pace = RateLimiter.create(ATTEMPTS_PER_SECOND);
     Deadline.await(description, () -> pace.tryAcquire() && action.getAsBoolean());
   }
 
-  /** Sends a request once, to the member whose turn it is. */
+  /// Sends a request once, to the member whose turn it is.
   @CanIgnoreReturnValue
   public Attempt attempt(String method, String target, String body) {
     List<MemberClient> clients = members.get();
@@ -46,7 +44,7 @@ public final class Operator {
     return clients.get(turn.getAndIncrement() % clients.size()).attempt(method, target, body);
   }
 
-  /** Sends a request to one member after another, until it succeeds. */
+  /// Sends a request to one member after another, until it succeeds.
   @CanIgnoreReturnValue
   public Attempt run(String method, String target, String body) {
     AtomicReference<Attempt> last = new AtomicReference<>();

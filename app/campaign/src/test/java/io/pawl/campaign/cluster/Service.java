@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Restarts a node when its process exits, as systemd does. */
+/// Restarts a node when its process exits, as systemd does.
 public final class Service {
-  /** Shorter than a real unit's delay, which would only add a constant to the recovery time. */
+  /// Shorter than a real unit's delay, which would only add a constant to the recovery time.
   private static final Executor AFTER_RESTART_DELAY =
       CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
@@ -28,7 +28,7 @@ public final class Service {
   private Supplier<List<String>> command = List::of;
   private Set<Integer> finalExitCodes = Set.of();
 
-  /** Null while the service is meant to be stopped. */
+  /// Null while the service is meant to be stopped.
   private @Nullable Process process;
 
   private int restarts;
@@ -70,7 +70,7 @@ public final class Service {
     }
   }
 
-  /** Returns the exit code if the process has exited, and only an operator would restart it. */
+  /// Returns the exit code if the process has exited, and only an operator would restart it.
   public synchronized Optional<Integer> finalExitCode() {
     return Optional.ofNullable(process)
         .filter(it -> !it.isAlive())
@@ -78,17 +78,17 @@ public final class Service {
         .filter(finalExitCodes::contains);
   }
 
-  /** Returns how often the process has exited by itself and was restarted. */
+  /// Returns how often the process has exited by itself and was restarted.
   public synchronized int restarts() {
     return restarts;
   }
 
-  /** Sends SIGTERM, and waits for the process to exit. */
+  /// Sends SIGTERM, and waits for the process to exit.
   public void stop() {
     end("TERM");
   }
 
-  /** Sends SIGKILL, and waits for the process to exit. */
+  /// Sends SIGKILL, and waits for the process to exit.
   public void kill() {
     end("KILL");
   }
@@ -101,7 +101,7 @@ public final class Service {
     }
   }
 
-  /** Sends a signal, such as {@code STOP} or {@code CONT}, if the process is running. */
+  /// Sends a signal, such as `STOP` or `CONT`, if the process is running.
   public synchronized void signal(String name) {
     if (process != null && process.isAlive()) {
       note("sending SIG" + name);
@@ -110,7 +110,7 @@ public final class Service {
     }
   }
 
-  /** Adds a line to the node's output. */
+  /// Adds a line to the node's output.
   public void note(String event) {
     try {
       Files.writeString(

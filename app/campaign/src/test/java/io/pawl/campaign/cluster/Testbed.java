@@ -22,7 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** The machines of one cluster, their network and their credentials. */
+/// The machines of one cluster, their network and their credentials.
 public final class Testbed implements AutoCloseable {
   private final Path directory;
   private final List<Machine> machines = new ArrayList<>();
@@ -33,7 +33,7 @@ public final class Testbed implements AutoCloseable {
   private volatile Path kek;
   private volatile Optional<Path> oldKek = Optional.empty();
 
-  /** Prepares one machine per storage engine in a new directory, and starts none of them. */
+  /// Prepares one machine per storage engine in a new directory, and starts none of them.
   public Testbed(Path directory, List<String> engines, boolean tls) throws IOException {
     this.directory = Files.createDirectory(directory);
     for (String engine : engines) {
@@ -56,22 +56,22 @@ public final class Testbed implements AutoCloseable {
     return file;
   }
 
-  /** Determines what each machine runs. */
+  /// Determines what each machine runs.
   public void install(Function<Machine, Program> programs) {
     machines.forEach(machine -> machine.install(programs.apply(machine), network));
   }
 
-  /** Returns a new path on the operator's machine, which no fault affects. */
+  /// Returns a new path on the operator's machine, which no fault affects.
   public Path newFile() {
     return directory.resolve(UUID.randomUUID().toString());
   }
 
-  /** Returns the machine that {@link #grow} starts next. */
+  /// Returns the machine that [#grow] starts next.
   public Machine nextMember() {
     return machines.get(members.size());
   }
 
-  /** Starts the next machine, which joins by itself. */
+  /// Starts the next machine, which joins by itself.
   @CanIgnoreReturnValue
   public Machine grow() {
     Machine member = nextMember();
@@ -80,7 +80,7 @@ public final class Testbed implements AutoCloseable {
     return member;
   }
 
-  /** Starts all remaining machines at once, and waits until they have joined. */
+  /// Starts all remaining machines at once, and waits until they have joined.
   public void growToFullSize() {
     while (members.size() < machines.size()) {
       grow();
@@ -88,12 +88,12 @@ public final class Testbed implements AutoCloseable {
     members.forEach(Machine::awaitReady);
   }
 
-  /** Returns all machines, including those that have not been started. */
+  /// Returns all machines, including those that have not been started.
   public List<Machine> machines() {
     return List.copyOf(machines);
   }
 
-  /** Returns the machines that have been started, whether or not they are running now. */
+  /// Returns the machines that have been started, whether or not they are running now.
   public List<Machine> members() {
     return List.copyOf(members);
   }
@@ -102,7 +102,7 @@ public final class Testbed implements AutoCloseable {
     return members.stream().map(Machine::http).toList();
   }
 
-  /** Waits until all members agree on a leader. */
+  /// Waits until all members agree on a leader.
   public Machine leader() {
     List<Machine> found = new ArrayList<>();
     Deadline.await(
@@ -115,7 +115,7 @@ public final class Testbed implements AutoCloseable {
     return found.get(0);
   }
 
-  /** An empty name stands for a member that knows no leader. */
+  /// An empty name stands for a member that knows no leader.
   private Set<String> reportedLeaders() {
     return members.stream()
         .filter(member -> member.service().isRunning())
@@ -124,7 +124,7 @@ public final class Testbed implements AutoCloseable {
         .collect(toSet());
   }
 
-  /** Restarts the members one at a time. */
+  /// Restarts the members one at a time.
   public void restartInTurn() {
     for (Machine member : members) {
       member.service().stop();
@@ -133,13 +133,13 @@ public final class Testbed implements AutoCloseable {
     }
   }
 
-  /** Gives members a new KEK in addition to the current one, from their next start. */
+  /// Gives members a new KEK in addition to the current one, from their next start.
   public void addKek() {
     oldKek = Optional.of(kek);
     kek = newKek();
   }
 
-  /** Takes the previous KEK away from the members, from their next start. */
+  /// Takes the previous KEK away from the members, from their next start.
   public void removeOldKek() {
     oldKek = Optional.empty();
   }
@@ -148,12 +148,12 @@ public final class Testbed implements AutoCloseable {
     return kek;
   }
 
-  /** Returns the previous KEK during a replacement. */
+  /// Returns the previous KEK during a replacement.
   public Optional<Path> oldKek() {
     return oldKek;
   }
 
-  /** Returns the CA for the members' certificates, if the cluster uses TLS. */
+  /// Returns the CA for the members' certificates, if the cluster uses TLS.
   public Optional<TestCa> membersCa() {
     return membersCa;
   }
@@ -166,7 +166,7 @@ public final class Testbed implements AutoCloseable {
     return operator;
   }
 
-  /** Kills all members and deletes their files, whatever faults are in effect. */
+  /// Kills all members and deletes their files, whatever faults are in effect.
   @Override
   public void close() throws IOException {
     for (Machine machine : machines) {

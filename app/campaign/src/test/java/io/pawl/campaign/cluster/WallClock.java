@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The wall clock of one process, shifted by libfaketime. Its monotonic clock is not affected. */
+/// The wall clock of one process, shifted by libfaketime. Its monotonic clock is not affected.
 public final class WallClock {
   private static final String LIBRARY = findLibrary();
   private static final Duration CACHE_DURATION = Duration.ofSeconds(1);
@@ -26,7 +26,7 @@ public final class WallClock {
     write(Duration.ZERO);
   }
 
-  /** The dynamic linker ignores a missing library, which would leave the clock as it is. */
+  /// The dynamic linker ignores a missing library, which would leave the clock as it is.
   private static String findLibrary() {
     return Stream.concat(Stream.of("."), Stream.of(requireNonNull(new File("/usr/lib").list())))
         .map(architecture -> Path.of("/usr/lib", architecture, "faketime/libfaketimeMT.so.1"))
@@ -36,7 +36,7 @@ public final class WallClock {
         .orElseThrow(() -> new IllegalStateException("libfaketime is missing. Install faketime."));
   }
 
-  /** Returns the environment variables that make a process use this clock. */
+  /// Returns the environment variables that make a process use this clock.
   List<String> environment() {
     return List.of(
         "LD_PRELOAD=" + LIBRARY,
@@ -47,7 +47,7 @@ public final class WallClock {
         "NO_FAKE_STAT=1");
   }
 
-  /** Sets the difference from the real time, and returns once the process sees it. */
+  /// Sets the difference from the real time, and returns once the process sees it.
   public void setOffset(Duration offset) {
     write(offset);
     Uninterruptibles.sleepUninterruptibly(CACHE_DURATION);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Real processes with their own disks and clocks, which can be made to fail from the outside. */
+/// Real processes with their own disks and clocks, which can be made to fail from the outside.
 @NullMarked
 package io.pawl.campaign.cluster;
 

@@ -20,30 +20,28 @@ import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
 
-/**
- * The resources that one member uses over time, and the rule that decides whether they leak.
- *
- * <p>The first third of the samples is the warm-up. The last third is compared with the middle one.
- * Most resources rise and fall with snapshots and compactions, so the rule compares the later
- * median with the earlier upper quartile. Steady growth exceeds that, and a cycle does not.
- */
+/// The resources that one member uses over time, and the rule that decides whether they leak.
+///
+/// The first third of the samples is the warm-up. The last third is compared with the middle one.
+/// Most resources rise and fall with snapshots and compactions, so the rule compares the later
+/// median with the earlier upper quartile. Steady growth exceeds that, and a cycle does not.
 final class Footprint {
   private static final double MIB = 1 << 20;
 
   enum Resource {
     THREADS(2),
     DESCRIPTORS(2),
-    /** Reveals leaks of native memory, because the resident size of the heap is constant. */
+    /// Reveals leaks of native memory, because the resident size of the heap is constant.
     RESIDENT_MIB(8),
     LIVE_HEAP_MIB(4),
     LOG_MIB(4),
     STORE_MIB(4),
     SNAPSHOTS_MIB(1),
     BACKUPS_MIB(1),
-    /** The rest of the disk, including files that are deleted but still open. */
+    /// The rest of the disk, including files that are deleted but still open.
     OTHER_DISK_MIB(1);
 
-    /** Allows for the steps in which the resource is allocated. */
+    /// Allows for the steps in which the resource is allocated.
     private final int allowance;
 
     Resource(int allowance) {
@@ -51,7 +49,7 @@ final class Footprint {
     }
   }
 
-  /** What a member measures about itself. Linux also counts native threads, such as RocksDB's. */
+  /// What a member measures about itself. Linux also counts native threads, such as RocksDB's.
   record ProcessUsage(int threads, int descriptors, long residentBytes, long liveHeapBytes) {
     static ProcessUsage ofThisProcess() throws IOException {
       return new ProcessUsage(
@@ -75,7 +73,7 @@ final class Footprint {
       return Long.parseLong(kibibytes) << 10;
     }
 
-    /** Runs a full collection, and returns the bytes that survived it. */
+    /// Runs a full collection, and returns the bytes that survived it.
     private static long collectGarbage() {
       System.gc();
       return ManagementFactory.getMemoryPoolMXBeans().stream()
@@ -93,7 +91,7 @@ final class Footprint {
     this.member = member;
   }
 
-  /** Measures every resource, and prints the results. */
+  /// Measures every resource, and prints the results.
   void sample() {
     ProcessUsage process = member.http().attempt("GET", "/usage", "").as(ProcessUsage.class);
     StringBuilder line = new StringBuilder(member.name());
@@ -125,7 +123,7 @@ final class Footprint {
     return (disk.getTotalSpace() - disk.getFreeSpace()) / MIB;
   }
 
-  /** Returns the MiB in the files whose paths on the member's disk contain any of the parts. */
+  /// Returns the MiB in the files whose paths on the member's disk contain any of the parts.
   private double sizeOfFiles(String... parts) {
     Path disk = member.disk().root();
     return DataFiles.list(disk).stream()
@@ -136,7 +134,7 @@ final class Footprint {
         / MIB;
   }
 
-  /** Asserts that no resource keeps growing, and prints the figures. */
+  /// Asserts that no resource keeps growing, and prints the figures.
   void assertFlat(SoftAssertions softly) {
     samples.forEach((resource, values) -> {
       int third = values.size() / 3;

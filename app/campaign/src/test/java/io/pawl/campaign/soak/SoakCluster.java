@@ -23,12 +23,10 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The members of a soak test, and its checks. No faults are injected, so every request must succeed
- * at the first attempt.
- */
+/// The members of a soak test, and its checks. No faults are injected, so every request must
+/// succeed at the first attempt.
 final class SoakCluster implements AutoCloseable {
-  /** Outlasts a member's own deadline, so that the member can report what it was waiting for. */
+  /// Outlasts a member's own deadline, so that the member can report what it was waiting for.
   private static final Duration REQUEST_TIMEOUT = Deadline.TIMEOUT.plusSeconds(30);
 
   private final Testbed testbed;
@@ -36,17 +34,15 @@ final class SoakCluster implements AutoCloseable {
   private int archivedRows;
   private int rounds;
 
-  /** Prepares one machine per storage engine in a new directory. The members use TLS. */
+  /// Prepares one machine per storage engine in a new directory. The members use TLS.
   SoakCluster(Path directory, String... engines) throws IOException {
     testbed = new Testbed(directory, List.of(engines), /* tls= */ true);
     footprints = testbed.machines().stream().map(Footprint::new).toList();
   }
 
-  /**
-   * Creates a database, and starts the members.
-   *
-   * @param overlay classes that replace those under test
-   */
+  /// Creates a database, and starts the members.
+  ///
+  /// @param overlay classes that replace those under test
   void start(Schedule schedule, Path... overlay) {
     Machine first = testbed.nextMember();
     String database = builder(first.data()).name(first.name()).store(first.engine()).create();
@@ -60,7 +56,7 @@ final class SoakCluster implements AutoCloseable {
     archivedRows = rows;
   }
 
-  /** Runs a round of the {@link SoakLoad} on all members at the same time. */
+  /// Runs a round of the [SoakLoad] on all members at the same time.
   void runRound(int messageBytes) {
     int number = ++rounds;
     Background.forEach(
@@ -76,7 +72,7 @@ final class SoakCluster implements AutoCloseable {
     post(first(), "/rotation", purpose.name());
   }
 
-  /** Waits until the first member has written a scheduled backup of the current state. */
+  /// Waits until the first member has written a scheduled backup of the current state.
   void awaitNextBackup() {
     post(first(), "/next-backup", "");
   }
@@ -85,7 +81,7 @@ final class SoakCluster implements AutoCloseable {
     footprints.forEach(Footprint::sample);
   }
 
-  /** Asserts that every member reads what the rounds have written. */
+  /// Asserts that every member reads what the rounds have written.
   void assertContents() {
     testbed.members().forEach(member -> post(member, "/check", Json.write(progress())));
   }
@@ -103,7 +99,7 @@ final class SoakCluster implements AutoCloseable {
     }
   }
 
-  /** Kills the members, and asserts that a scheduled backup restores what the rounds wrote. */
+  /// Kills the members, and asserts that a scheduled backup restores what the rounds wrote.
   void assertLastBackupRestores() {
     awaitNextBackup();
     testbed.members().forEach(member -> member.service().kill());

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows that each check of the {@link SoakTest} fails on a member with the matching bug. */
+/// Shows that each check of the [SoakTest] fails on a member with the matching bug.
 @Tag("controls")
 @EnabledOnOs(value = LINUX, disabledReason = "Needs /proc and loop devices")
 final class SoakControlsTest {
@@ -24,17 +24,15 @@ final class SoakControlsTest {
   private static final int CONTENDED_ROUNDS = 5;
   private static final int SMALL_MESSAGE = 1;
 
-  /** A round writes enough entries for a snapshot, so that each sample follows a new one. */
+  /// A round writes enough entries for a snapshot, so that each sample follows a new one.
   private static final Schedule SCHEDULE =
       new Schedule(/* snapshotEvery= */ 25, Machine.BACKUP_INTERVAL);
 
-  /** Large enough that a round leaks in seconds what the soak's messages would in minutes. */
+  /// Large enough that a round leaks in seconds what the soak's messages would in minutes.
   private static final int LARGE_MESSAGE = 300_000;
 
-  /**
-   * Each snapshot logs an error, and leaks threads. Each of those holds on to heap, native memory
-   * and a file that is deleted but open.
-   */
+  /// Each snapshot logs an error, and leaks threads. Each of those holds on to heap, native memory
+  /// and a file that is deleted but open.
   private static final Patch LEAKY_SNAPSHOTS =
       Patch.of(
           "StoreApplier",
@@ -62,14 +60,14 @@ final class SoakControlsTest {
   private static final Patch UNPURGED_LOG =
       Patch.of("RatisProperties", "setPurgeGap(properties, 1)", "setPurgeGap(properties, 1 << 30)");
 
-  /** A read loses the first byte of any value that is longer than a number. */
+  /// A read loses the first byte of any value that is longer than a number.
   private static final Patch TRUNCATED_READS =
       Patch.of(
           "TypedView",
           "flatMap(run::get)",
           "flatMap(run::get).map(it -> it.length() > Long.BYTES ? it.suffix(1) : it)");
 
-  /** Every scheduled backup is a copy of the first one, which is authentic but outdated. */
+  /// Every scheduled backup is a copy of the first one, which is authentic but outdated.
   private static final Patch STALE_BACKUPS =
       Patch.of(
           "ScheduledBackups",

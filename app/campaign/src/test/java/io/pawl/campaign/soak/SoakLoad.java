@@ -21,20 +21,18 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
-/**
- * The transactions of the soak test, which run in rounds.
- *
- * <p>In each round, every member overwrites its own values while it watches them, passes messages
- * through a queue, and competes with the other members for a counter. A round leaves the amount of
- * data unchanged, so any lasting growth is a leak. The contents of the database depend only on the
- * number of rounds, so they can be checked without a record of the writes.
- */
+/// The transactions of the soak test, which run in rounds.
+///
+/// In each round, every member overwrites its own values while it watches them, passes messages
+/// through a queue, and competes with the other members for a counter. A round leaves the amount of
+/// data unchanged, so any lasting growth is a leak. The contents of the database depend only on the
+/// number of rounds, so they can be checked without a record of the writes.
 final class SoakLoad {
   private static final int VALUES_PER_MEMBER = 10;
   private static final int VALUE_BYTES = 1024;
   private static final int ARCHIVED_ROWS_PER_COMMIT = 100;
 
-  /** Reads are cheap, so a small leak in each one shows much sooner than one in each write. */
+  /// Reads are cheap, so a small leak in each one shows much sooner than one in each write.
   private static final int READS_PER_VALUE = 20;
 
   private static final Table<String, String> VALUES = Table.of("value", Codec.UTF_8, Codec.UTF_8);
@@ -48,10 +46,10 @@ final class SoakLoad {
   private final Database database;
   private final Database blocking;
 
-  /** One member's part in a round. The first round has the number 1. */
+  /// One member's part in a round. The first round has the number 1.
   record Round(int number, String member, int messageBytes) {}
 
-  /** The work that has been acknowledged so far. */
+  /// The work that has been acknowledged so far.
   record Progress(int archivedRows, int rounds, List<String> members) {}
 
   SoakLoad(Database database) {
@@ -59,7 +57,7 @@ final class SoakLoad {
     this.blocking = database.withTimeout(TIMEOUT);
   }
 
-  /** Adds rows that no round changes. Each rotation of the storage key rewrites them. */
+  /// Adds rows that no round changes. Each rotation of the storage key rewrites them.
   void fillArchive(int rows) {
     List<Integer> ids = IntStream.range(0, rows).boxed().toList();
     for (List<Integer> batch : Lists.partition(ids, ARCHIVED_ROWS_PER_COMMIT)) {
@@ -75,7 +73,7 @@ final class SoakLoad {
     }
   }
 
-  /** Opens a new watch each time, so that a closed watch which is not released shows as a leak. */
+  /// Opens a new watch each time, so that a closed watch which is not released shows as a leak.
   private void overwrite(String key, String content) {
     AtomicReference<Optional<String>> watched = new AtomicReference<>(Optional.empty());
     try (Watch watch = database.watch(view -> view.get(VALUES, key), watched::set)) {
@@ -90,7 +88,7 @@ final class SoakLoad {
     }
   }
 
-  /** Adds a row under a key that is never used again, and removes it. Both commits are counted. */
+  /// Adds a row under a key that is never used again, and removes it. Both commits are counted.
   private void passMessage(int length) {
     UUID id = UUID.randomUUID();
     blocking.run(tx -> {
@@ -111,7 +109,7 @@ final class SoakLoad {
     return view.get(COUNTERS, COUNTER).orElse(0L);
   }
 
-  /** Asserts that the database holds exactly what the rounds have written. None may be running. */
+  /// Asserts that the database holds exactly what the rounds have written. None may be running.
   void assertContents(Progress progress) {
     for (String member : progress.members()) {
       for (int slot = 0; slot < VALUES_PER_MEMBER; slot++) {

@@ -28,10 +28,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executors;
 
-/**
- * One member in the soak test. It configures its node as the bank does, and runs the {@link
- * SoakLoad} when the test asks for it over HTTP.
- */
+/// One member in the soak test. It configures its node as the bank does, and runs the [SoakLoad]
+/// when the test asks for it over HTTP.
 final class SoakProcess {
   private static final List<String> JVM_OPTIONS =
       List.of(
@@ -44,20 +42,16 @@ final class SoakProcess {
           "-Dlogback.configurationFile=bank-logback.xml",
           "-Dsun.net.httpserver.nodelay=true");
 
-  /**
-   * With its default number of arenas, glibc retains more and more of the memory that RocksDB has
-   * freed, which looks like a leak.
-   */
+  /// With its default number of arenas, glibc retains more and more of the memory that RocksDB has
+  /// freed, which looks like a leak.
   private static final String FEW_ARENAS = "MALLOC_ARENA_MAX=2";
 
-  /** One for a round, and one for a rotation at the same time. */
+  /// One for a round, and one for a rotation at the same time.
   private static final int HTTP_THREADS = 2;
 
-  /**
-   * How often a member takes snapshots and backups.
-   *
-   * @param snapshotEvery the number of log entries between snapshots
-   */
+  /// How often a member takes snapshots and backups.
+  ///
+  /// @param snapshotEvery the number of log entries between snapshots
   record Schedule(int snapshotEvery, Duration backupInterval) {}
 
   private final Node node;
@@ -68,11 +62,9 @@ final class SoakProcess {
     this.load = new SoakLoad(node.database());
   }
 
-  /**
-   * Returns the program for a machine.
-   *
-   * @param overlay classes that replace those under test
-   */
+  /// Returns the program for a machine.
+  ///
+  /// @param overlay classes that replace those under test
   static Program program(
       Testbed cluster, Machine machine, String database, Schedule schedule, List<Path> overlay) {
     int port = PortRange.OF_THIS_JVM.next();
@@ -101,7 +93,7 @@ final class SoakProcess {
         /* finalExitCodes= */ Set.of());
   }
 
-  /** The arguments are the settings as JSON, and the two parts of the {@link Schedule}. */
+  /// The arguments are the settings as JSON, and the two parts of the [Schedule].
   public static void main(String[] args) throws IOException {
     BankProcess.Settings settings = Json.read(args[0], BankProcess.Settings.class);
     Node node =
@@ -148,7 +140,7 @@ final class SoakProcess {
     return "";
   }
 
-  /** Waits for a scheduled backup that begins after this call. */
+  /// Waits for a scheduled backup that begins after this call.
   private void awaitNextBackup() {
     Instant now = Instant.now();
     Deadline.await(

@@ -19,11 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Keeps three members under a steady {@link SoakLoad}, while they rotate keys, take snapshots and
- * write scheduled backups, and follows the {@link Footprint} of each. {@code
- * docs/design/testing.md} describes how to run it.
- */
+/// Keeps three members under a steady [SoakLoad], while they rotate keys, take snapshots and write
+/// scheduled backups, and follows the [Footprint] of each. `docs/design/testing.md` describes how
+/// to run it.
 @Tag("soak")
 @EnabledOnOs(value = LINUX, disabledReason = "Needs /proc and loop devices")
 final class SoakTest {
@@ -33,14 +31,12 @@ final class SoakTest {
   private static final int ROUNDS_PER_SECOND = 1;
   private static final int MESSAGE_BYTES = 8192;
 
-  /**
-   * A member logs an error if a backup outlasts its interval. On two busy cores, a backup of this
-   * much data takes several seconds.
-   */
+  /// A member logs an error if a backup outlasts its interval. On two busy cores, a backup of this
+  /// much data takes several seconds.
   private static final Schedule SCHEDULE =
       new Schedule(/* snapshotEvery= */ 500, /* backupInterval= */ Duration.ofSeconds(45));
 
-  /** More data than MVStore buffers in memory. With less, it would never write to its file. */
+  /// More data than MVStore buffers in memory. With less, it would never write to its file.
   private static final int ARCHIVED_ROWS = 5000;
 
   private final RateLimiter pace = RateLimiter.create(ROUNDS_PER_SECOND);
@@ -73,7 +69,7 @@ final class SoakTest {
     }
   }
 
-  /** Rotates the storage key and the raft key in turn, in the background. */
+  /// Rotates the storage key and the raft key in turn, in the background.
   private static CompletableFuture<Void> startRotationIfDue(SoakCluster cluster, int sample) {
     if (sample % SAMPLES_PER_ROTATION != 0) {
       return CompletableFuture.completedFuture(null);

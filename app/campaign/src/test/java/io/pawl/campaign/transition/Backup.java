@@ -19,12 +19,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * An operator downloads backups, while the members write theirs on a schedule. Every file that
- * appears is complete.
- */
+/// An operator downloads backups, while the members write theirs on a schedule. Every file that
+/// appears is complete.
 public record Backup(Testbed cluster, Machine source) implements Transition {
-  /** Earlier backups may need a KEK that has been replaced. */
+  /// Earlier backups may need a KEK that has been replaced.
   @Override
   public void prepare() {
     for (Machine member : cluster.members()) {
@@ -43,7 +41,7 @@ public record Backup(Testbed cluster, Machine source) implements Transition {
     } while (!trigger.hasStruck());
   }
 
-  /** Every member resumes its schedule, and has published nothing incomplete. */
+  /// Every member resumes its schedule, and has published nothing incomplete.
   @Override
   public void conclude() {
     for (Machine member : cluster.members()) {
@@ -75,7 +73,7 @@ public record Backup(Testbed cluster, Machine source) implements Transition {
     }
   }
 
-  /** Retries until it has a backup. */
+  /// Retries until it has a backup.
   public Path download() {
     AtomicReference<Path> latest = new AtomicReference<>();
     Operator.retry(
@@ -86,7 +84,7 @@ public record Backup(Testbed cluster, Machine source) implements Transition {
     return file;
   }
 
-  /** Asks the source for a backup in a new file. Returns false if a fault has interrupted that. */
+  /// Asks the source for a backup in a new file. Returns false if a fault has interrupted that.
   private boolean tryBackUp(Path file) {
     return source.http().attempt("POST", "/backup", file.toString()).isSuccess();
   }

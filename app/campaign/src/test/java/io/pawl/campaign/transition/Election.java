@@ -7,9 +7,9 @@ import io.pawl.campaign.cluster.Testbed;
 import io.pawl.core.harness.Network;
 import java.time.Duration;
 
-/** The leader is partitioned for a few seconds. The faults strike while the others replace it. */
+/// The leader is partitioned for a few seconds. The faults strike while the others replace it.
 public record Election(Testbed cluster, Machine leader) implements Transition {
-  /** The longest election timeout, and some time for the votes. */
+  /// The longest election timeout, and some time for the votes.
   private static final Duration WINDOW = Duration.ofMillis(1500);
 
   private static final Duration PARTITION = Duration.ofSeconds(3);

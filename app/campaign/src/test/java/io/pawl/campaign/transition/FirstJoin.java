@@ -14,12 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/**
- * The second member joins. The faults strike when the leader has appended the first configuration
- * that names it, and that entry is still on its way.
- */
+/// The second member joins. The faults strike when the leader has appended the first configuration
+/// that names it, and that entry is still on its way.
 public record FirstJoin(Testbed cluster, Machine leader, Machine joiner) implements Transition {
-  /** The leader writes an entry while it sends it, so the entry must travel longer than that. */
+  /// The leader writes an entry while it sends it, so the entry must travel longer than that.
   private static final Duration LATENCY = Duration.ofMillis(100);
 
   @Override
@@ -40,7 +38,7 @@ public record FirstJoin(Testbed cluster, Machine leader, Machine joiner) impleme
     delay.remove();
   }
 
-  /** Configuration entries are not encrypted. */
+  /// Configuration entries are not encrypted.
   private boolean isJoinerInLog() {
     return DataFiles.list(leader.data()).stream()
         .filter(file -> file.toString().contains("log_inprogress"))

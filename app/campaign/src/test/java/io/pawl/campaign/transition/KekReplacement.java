@@ -4,10 +4,8 @@ package io.pawl.campaign.transition;
 import io.pawl.campaign.cluster.Testbed;
 import java.time.Duration;
 
-/**
- * The KEK is replaced. The faults strike while the keys are being rewrapped or replaced, or the
- * members' files rewritten. Afterwards, every member must start without the old KEK.
- */
+/// The KEK is replaced. The faults strike while the keys are being rewrapped or replaced, or the
+/// members' files rewritten. Afterwards, every member must start without the old KEK.
 public record KekReplacement(Testbed cluster) implements Transition {
 
   @Override

@@ -11,12 +11,11 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 
-/**
- * Every key is replaced. Afterwards, a thief with the KEK must find only the new keys on each disk.
- */
+/// Every key is replaced. Afterwards, a thief with the KEK must find only the new keys on each
+/// disk.
 public record Rekey(Testbed cluster) implements Transition {
 
-  /** Leaves more than two keys, so that their number shows whether any old one remains. */
+  /// Leaves more than two keys, so that their number shows whether any old one remains.
   @Override
   public void prepare() {
     cluster.operator().rotate(Purpose.STORAGE);

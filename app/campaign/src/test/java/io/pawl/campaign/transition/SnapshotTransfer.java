@@ -10,15 +10,13 @@ import io.pawl.domain.key.Purpose;
 import io.pawl.ports.testkit.Deadline;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * A follower returns after the others have rotated the raft key and compacted their logs. The
- * faults strike when it has received a part of the snapshot.
- */
+/// A follower returns after the others have rotated the raft key and compacted their logs. The
+/// faults strike when it has received a part of the snapshot.
 public record SnapshotTransfer(Testbed cluster, Machine follower) implements Transition {
   private static final int VALUES = 6;
   private static final int VALUE_SIZE = 1_000_000;
 
-  /** Much more than the follower receives before the snapshot begins. */
+  /// Much more than the follower receives before the snapshot begins.
   private static final int MIN_RECEIVED = 200_000;
 
   @Override
@@ -31,7 +29,7 @@ public record SnapshotTransfer(Testbed cluster, Machine follower) implements Tra
     Operator.retry(() -> "all members but " + follower + " have compacted", this::compactOthers);
   }
 
-  /** The command fails, but only after it has compacted on every member that it can reach. */
+  /// The command fails, but only after it has compacted on every member that it can reach.
   private boolean compactOthers() {
     Attempt response = cluster.operator().attempt("POST", "/v1/compaction", "");
     return response.body().contains("\"detail\":\"%s is unreachable.\"".formatted(follower));

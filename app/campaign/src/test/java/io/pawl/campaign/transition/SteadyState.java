@@ -3,7 +3,7 @@ package io.pawl.campaign.transition;
 
 import java.time.Duration;
 
-/** No transition: the cluster only serves its clients. */
+/// No transition: the cluster only serves its clients.
 public final class SteadyState implements Transition {
 
   @Override

@@ -5,15 +5,13 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Lets a transition choose the moment at which the faults strike. Only the first firing counts. */
+/// Lets a transition choose the moment at which the faults strike. Only the first firing counts.
 public final class Trigger {
   private final double aim;
   private final CompletableFuture<Void> fired = new CompletableFuture<>();
   private final CompletableFuture<Void> struck = new CompletableFuture<>();
 
-  /**
-   * @param aim how far into the transition the faults should strike, from 0 to 1
-   */
+  /// @param aim how far into the transition the faults should strike, from 0 to 1
   public Trigger(double aim) {
     this.aim = aim;
   }
@@ -22,13 +20,13 @@ public final class Trigger {
     return aim;
   }
 
-  /** Blocks until the faults are in effect, so that the caller can hold a message back. */
+  /// Blocks until the faults are in effect, so that the caller can hold a message back.
   void fire() {
     fired.complete(null);
     struck.join();
   }
 
-  /** Makes the faults strike at some point in a window that starts now. Does not block. */
+  /// Makes the faults strike at some point in a window that starts now. Does not block.
   public void fireWithin(Duration window) {
     fired.completeOnTimeout(null, (long) (aim * window.toNanos()), TimeUnit.NANOSECONDS);
   }
@@ -37,7 +35,7 @@ public final class Trigger {
     return struck.isDone();
   }
 
-  /** Waits until the trigger fires, and then injects the faults. Throws if the transition fails. */
+  /// Waits until the trigger fires, and then injects the faults. Throws if the transition fails.
   public void onFire(CompletableFuture<Void> transition, Runnable inject) {
     try {
       transition.exceptionally(failure -> {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The transitions that the campaign aims its faults at. */
+/// The transitions that the campaign aims its faults at.
 @NullMarked
 package io.pawl.campaign.transition;
 

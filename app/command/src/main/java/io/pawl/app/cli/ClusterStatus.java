@@ -13,12 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.IExitCodeGenerator;
 
-/**
- * The state of a cluster, as its members report it.
- *
- * @param leader empty without a quorum
- * @param problems why nodes are not ready
- */
+/// The state of a cluster, as its members report it.
+///
+/// @param leader empty without a quorum
+/// @param problems why nodes are not ready
 record ClusterStatus(
     boolean quorum,
     String database,
@@ -80,12 +78,12 @@ record ClusterStatus(
             labeled("Warning:", warnings));
   }
 
-  /** Describes a cluster that has a quorum. */
+  /// Describes a cluster that has a quorum.
   private static String serving(Optional<String> writesRefused) {
     return writesRefused.map(reason -> "serving reads. " + reason).orElse("serving");
   }
 
-  /** Formats lines that continue a status, each under the same label. */
+  /// Formats lines that continue a status, each under the same label.
   private static String labeled(String label, List<String> lines) {
     return lines.stream().map(line -> "\n%-11s%s".formatted(label, line)).collect(joining());
   }

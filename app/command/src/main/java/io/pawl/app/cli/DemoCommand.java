@@ -17,13 +17,13 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;
 import picocli.CommandLine.ParentCommand;
 
-/** Runs the demo, which in turn runs commands as a user would. */
+/// Runs the demo, which in turn runs commands as a user would.
 @Command(
     description =
         "Show an attack on a repeated nonce, how the registry prevents it, and what a temporary cluster survives.",
     footer = "pawl demo")
 final class DemoCommand extends PawlCommand {
-  /** Runs another command, and returns its exit code. */
+  /// Runs another command, and returns its exit code.
   interface Dispatcher {
     int dispatch(Console console, String... args);
   }

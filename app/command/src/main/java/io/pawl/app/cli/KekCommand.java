@@ -132,9 +132,7 @@ final class KekCommand extends PawlCommand {
       footer = "pawl kek replace")
   static final class Replace extends ClusterCommand {
 
-    /**
-     * @param outcome {@code unchanged} if the replacement had finished before the command began
-     */
+    /// @param outcome `unchanged` if the replacement had finished before the command began
     private record Replaced(String outcome, String kek, List<String> members) {
       @Override
       public String toString() {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands that manage data encryption keys and list the writers registered under them. */
+/// Commands that manage data encryption keys and list the writers registered under them.
 final class KeyCommands {
   private KeyCommands() {}
 

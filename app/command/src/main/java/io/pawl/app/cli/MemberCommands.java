@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Parameters;
 
-/** Commands that manage a cluster's members. */
+/// Commands that manage a cluster's members.
 final class MemberCommands {
   private MemberCommands() {}
 
@@ -39,7 +39,7 @@ final class MemberCommands {
     return ClusterId.parse(cluster).database().toString();
   }
 
-  /** Returns the reachable members that have the most recent log, by last term and then index. */
+  /// Returns the reachable members that have the most recent log, by last term and then index.
   private static List<MemberApi.MemberReport> withNewestLog(List<MemberApi.MemberReport> members) {
     Optional<LogPosition> newest =
         members.stream().flatMap(member -> member.last().stream()).max(LogPosition.BY_RECENCY);
@@ -126,7 +126,7 @@ final class MemberCommands {
       }
     }
 
-    /** Without a quorum, {@code newest} names the members whose logs are the most recent. */
+    /// Without a quorum, `newest` names the members whose logs are the most recent.
     private record ClusterStatus(
         @Nullable String leader,
         boolean quorum,
@@ -202,7 +202,7 @@ final class MemberCommands {
         return lines.toString();
       }
 
-      /** Picks one report of a condition that concerns the whole cluster. */
+      /// Picks one report of a condition that concerns the whole cluster.
       private Optional<String> firstReported(Function<Member, @Nullable String> condition) {
         return members.stream().map(condition).filter(Objects::nonNull).findFirst();
       }

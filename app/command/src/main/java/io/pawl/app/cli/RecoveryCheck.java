@@ -18,15 +18,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Applies Pawl's rules for a recovery to what every address reports. A node applies them too, but
- * only to the members that it can reach, which may be fewer than the operator can.
- *
- * @param cluster the cluster to recover
- */
+/// Applies Pawl's rules for a recovery to what every address reports. A node applies them too, but
+/// only to the members that it can reach, which may be fewer than the operator can.
+///
+/// @param cluster the cluster to recover
 record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
 
-  /** Returns the leader, if the cluster has a quorum. */
+  /// Returns the leader, if the cluster has a quorum.
   Optional<String> leader(OperatorClient operator) {
     // Members briefly remember a dead leader, so confirm a minority's claim with a read.
     Optional<String> claimed =
@@ -34,7 +32,7 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
     return cluster.list().leader().or(() -> claimed.filter(any -> operator.hasQuorum(cluster)));
   }
 
-  /** Returns a refusal if enough members are running to elect a leader. */
+  /// Returns a refusal if enough members are running to elect a leader.
   Optional<Fault> runningMajority() {
     return Survey.runningMajority(
         cluster.list().members().stream()
@@ -42,27 +40,25 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
             .toList());
   }
 
-  /**
-   * Checks that no other cluster has taken the place of this member's.
-   *
-   * @throws Fault {@code ALREADY_RECOVERED}
-   */
+  /// Checks that no other cluster has taken the place of this member's.
+  ///
+  /// @throws Fault `ALREADY_RECOVERED`
   void requireNoSuccessor(MemberStatus member) {
     Fault.throwIfPresent(seenFrom(member).requireNotRecovered().runningSuccessor());
   }
 
-  /** Returns why a recovery on this member could lose an acknowledged write. */
+  /// Returns why a recovery on this member could lose an acknowledged write.
   Optional<String> riskOn(MemberStatus member) {
     return Recovery.predictRisk(seenFrom(member));
   }
 
-  /** Returns a refusal if another member has a complete log that is newer than this one's. */
+  /// Returns a refusal if another member has a complete log that is newer than this one's.
   Optional<Fault> newerLogThan(MemberStatus member) {
     return Recovery.predictRiskDespiteForce(seenFrom(member))
         .map(ClusterError.RECOVERY_UNSAFE::fault);
   }
 
-  /** The names of the members that no node has reached. */
+  /// The names of the members that no node has reached.
   List<String> missing() {
     return cluster.list().members().stream()
         .filter(it -> it.state().equals("down"))
@@ -70,7 +66,7 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
         .toList();
   }
 
-  /** The addresses that the other members advertise now, which this one may not know. */
+  /// The addresses that the other members advertise now, which this one may not know.
   List<String> peersOf(MemberStatus member) {
     return cluster.reachable().stream()
         .map(MemberStatus::member)
@@ -79,7 +75,7 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
         .toList();
   }
 
-  /** Lists a member's URL, and then the others that were asked, in the syntax of {@code --addr}. */
+  /// Lists a member's URL, and then the others that were asked, in the syntax of `--addr`.
   String urlsStartingWith(MemberStatus member) {
     String first = cluster.urls().get(0).getScheme() + "://" + member.member().httpAddress();
     return Stream.concat(Stream.of(first), survey.urls().stream().map(URI::toString))
@@ -87,7 +83,7 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
         .collect(joining(","));
   }
 
-  /** The survey that a member would take if it could reach every node that was found. */
+  /// The survey that a member would take if it could reach every node that was found.
   private Survey seenFrom(MemberStatus member) {
     return Survey.of(
         member,

@@ -10,14 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/**
- * The result of a dry run: the member to recover from, and whether that could lose a write.
- *
- * @param addr the value of {@code --addr} that recovers on this member, and still asks all others
- * @param damaged the members that have later entries, which may not be readable
- * @param risk empty if a recovery without loss is possible
- * @param problems what is wrong at the addresses that have no member
- */
+/// The result of a dry run: the member to recover from, and whether that could lose a write.
+///
+/// @param addr the value of `--addr` that recovers on this member, and still asks all others
+/// @param damaged the members that have later entries, which may not be readable
+/// @param risk empty if a recovery without loss is possible
+/// @param problems what is wrong at the addresses that have no member
 record RecoveryPlan(
     String member,
     String address,
@@ -30,12 +28,10 @@ record RecoveryPlan(
   private static final Comparator<MemberStatus> BY_LOG =
       Comparator.comparing(it -> it.log().last(), LogPosition.BY_RECENCY);
 
-  /**
-   * Prefers a member from which a recovery loses nothing. Next, it prefers a complete log, because
-   * only a replay shows how much a damaged member has.
-   *
-   * @throws Fault {@code ALREADY_RECOVERED}
-   */
+  /// Prefers a member from which a recovery loses nothing. Next, it prefers a complete log, because
+  /// only a replay shows how much a damaged member has.
+  ///
+  /// @throws Fault `ALREADY_RECOVERED`
   static RecoveryPlan of(RecoveryCheck check) {
     List<MemberStatus> reachable = check.cluster().reachable();
     Comparator<MemberStatus> bySuitability =

@@ -7,13 +7,13 @@ import io.pawl.app.cli.offline.CheckNoncesCommand;
 import io.pawl.app.cli.offline.InspectCommand;
 import java.util.List;
 
-/** The commands of {@code pawl}. */
+/// The commands of `pawl`.
 final class Subcommands {
   private static final String CLUSTER = "Cluster";
   private static final String KEYS = "The cluster's keys";
   private static final String TOOLS = "Tools";
 
-  /** In the order in which {@code --help} lists them. */
+  /// In the order in which `--help` lists them.
   static final List<Subcommand> ALL =
       List.of(
           new Subcommand(CLUSTER, "status", ClusterStatusCommand.class),
@@ -36,11 +36,9 @@ final class Subcommands {
           new Subcommand(TOOLS, "generate-completion", Pawl.Completion.class),
           new Subcommand(TOOLS, "help", Pawl.HelpCommand.class));
 
-  /**
-   * A top-level command, such as {@code rotate} in {@code pawl rotate}.
-   *
-   * @param heading the section of {@code pawl --help} that lists it
-   */
+  /// A top-level command, such as `rotate` in `pawl rotate`.
+  ///
+  /// @param heading the section of `pawl --help` that lists it
   record Subcommand(String heading, String name, Class<? extends PawlCommand> type) {}
 
   private Subcommands() {}

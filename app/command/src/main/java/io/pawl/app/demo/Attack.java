@@ -15,29 +15,27 @@ import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
 import javax.crypto.SecretKey;
 
-/**
- * Tries to recover a password without the key. AES-GCM XORs a plaintext with a keystream that
- * depends only on the key and the nonce, so one known message reveals any other with its nonce.
- *
- * <p>The victim is the {@link Writer} of {@code app/registry}. Unlike the library, it uses no salt,
- * so nothing but a registry can protect it.
- *
- * @param epochFile is all that the writer has on its disk
- * @param startup what the writer asks for an epoch, which is all that a defense may change
- */
+/// Tries to recover a password without the key. AES-GCM XORs a plaintext with a keystream that
+/// depends only on the key and the nonce, so one known message reveals any other with its nonce.
+///
+/// The victim is the [Writer] of `app/registry`. Unlike the library, it uses no salt, so nothing
+/// but a registry can protect it.
+///
+/// @param epochFile is all that the writer has on its disk
+/// @param startup what the writer asks for an epoch, which is all that a defense may change
 record Attack(Path epochFile, SecretKey key, Startup startup, Transcript transcript) {
   static final NodeName WRITER = new NodeName("alpha");
 
   private static final String PASSWORD = "tr0ub4dor&3";
   private static final String KNOWN = "hello world";
 
-  /** Supplies the registry for one start of the writer, and shows that event. */
+  /// Supplies the registry for one start of the writer, and shows that event.
   @FunctionalInterface
   interface Startup {
     Writer.Registry registryFor(String event);
   }
 
-  /** Restores a backup of the writer's disk, and returns whether the password leaked. */
+  /// Restores a backup of the writer's disk, and returns whether the password leaked.
   boolean afterRestore() throws IOException {
     Path backup = copyDisk("backup");
     transcript.say("Back up the writer's disk");
@@ -47,7 +45,7 @@ record Attack(Path epochFile, SecretKey key, Startup startup, Transcript transcr
     return recovers(password, start("Restore the backup, and start", epochFile));
   }
 
-  /** Runs the writer beside a clone of its disk, and returns whether the password leaked. */
+  /// Runs the writer beside a clone of its disk, and returns whether the password leaked.
   boolean afterClone() throws IOException {
     Path clone = copyDisk("clone");
     transcript.say("Clone the writer's disk");
@@ -81,7 +79,7 @@ record Attack(Path epochFile, SecretKey key, Startup startup, Transcript transcr
     return leaked;
   }
 
-  /** Returns the message without its tag, which the attack does not need. */
+  /// Returns the message without its tag, which the attack does not need.
   private Message encrypt(String action, Writer writer, String text) {
     Bytes plaintext = Bytes.utf8(text);
     Message message = writer.encrypt(plaintext);

@@ -38,19 +38,17 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The demo's last part: a stopped leader, a key rotation, an engine swap and a tampered store. It
- * makes the calls that an application would, and shows a result only after verifying it.
- */
+/// The demo's last part: a stopped leader, a key rotation, an engine swap and a tampered store. It
+/// makes the calls that an application would, and shows a result only after verifying it.
 record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript) {
   private static final Table<String, String> NOTES = Table.of("note", Codec.UTF_8, Codec.UTF_8);
 
-  /** The prefix of every value, which must never appear on disk. */
+  /// The prefix of every value, which must never appear on disk.
   private static final String SECRET = "open sesame";
 
   private static final String NEW_SECRET = SECRET + ", again";
 
-  /** A row's key, which must not appear on disk either. */
+  /// A row's key, which must not appear on disk either.
   private static final String PASSWORD = "the cave's password";
 
   private static final int ROWS = 100;
@@ -183,7 +181,7 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
         "%s commits, %s reused nonces".formatted(check.envelopes(), check.repeated()));
   }
 
-  /** Returns the database as one node serves it. A node reads from its own store. */
+  /// Returns the database as one node serves it. A node reads from its own store.
   private Database on(String node) {
     return cluster.node(node).database();
   }
@@ -235,10 +233,8 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
     return hashes;
   }
 
-  /**
-   * Decrypts the backup and hashes its rows. They include the registry and the key ring, which an
-   * application cannot read.
-   */
+  /// Decrypts the backup and hashes its rows. They include the registry and the key ring, which an
+  /// application cannot read.
   private HashCode hashRows(Path backup) {
     Hasher hasher = Hashing.sha256().newHasher();
     try (Kek kek = openKek()) {

@@ -7,10 +7,8 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/**
- * Shows an attack on a repeated nonce, how the writer registry prevents it, and what the library
- * around the registry survives. Every result comes from the run, which fails if a defense does.
- */
+/// Shows an attack on a repeated nonce, how the writer registry prevents it, and what the library
+/// around the registry survives. Every result comes from the run, which fails if a defense does.
 public final class Demo {
   private final AtomicBoolean isInterrupted = new AtomicBoolean();
   private final Transcript transcript;
@@ -19,7 +17,7 @@ public final class Demo {
     this.transcript = transcript;
   }
 
-  /** Runs the demo on temporary clusters. */
+  /// Runs the demo on temporary clusters.
   public static void play(Shell shell, Consumer<Line> listener) throws IOException {
     new Demo(new Transcript(listener)).play(shell);
   }
@@ -50,7 +48,7 @@ public final class Demo {
     transcript.show("Browse the documentation", "docs/README.md");
   }
 
-  /** Deletes a cluster's files even if the user interrupts the demo. */
+  /// Deletes a cluster's files even if the user interrupts the demo.
   private <T extends Closeable> T closeAtExit(T cluster) throws IOException {
     try {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(cluster)));

@@ -16,17 +16,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The certificates of the demo's members and of its operator, whom a node serves only over TLS.
- *
- * <p>A real cluster gets its certificates from {@code pawl certs generate}. That command needs
- * Bouncy Castle, which no process with a node has on its class path, so the demo uses the JDK's
- * {@code keytool}. Each certificate is self-signed, and the CA file lists them all.
- */
+/// The certificates of the demo's members and of its operator, whom a node serves only over TLS.
+///
+/// A real cluster gets its certificates from `pawl certs generate`. That command needs Bouncy
+/// Castle, which no process with a node has on its class path, so the demo uses the JDK's
+/// `keytool`. Each certificate is self-signed, and the CA file lists them all.
 record DemoCertificates(Path directory) {
   static final String OPERATOR = "operator";
 
-  /** A placeholder that PKCS#12 requires. Only its owner can enter the demo's directory. */
+  /// A placeholder that PKCS#12 requires. Only its owner can enter the demo's directory.
   private static final String PASSWORD = "changeit";
 
   Path certificate(String name) {
@@ -41,7 +39,7 @@ record DemoCertificates(Path directory) {
     return directory.resolve("members-ca.pem");
   }
 
-  /** Writes the files of these members and of the operator. */
+  /// Writes the files of these members and of the operator.
   void generate(List<String> members) throws IOException {
     Files.createDirectory(directory);
     Map<String, Process> keytools = new LinkedHashMap<>();

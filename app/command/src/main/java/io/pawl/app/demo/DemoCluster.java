@@ -18,10 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Three nodes of an application, in this process and on loopback. They keep their data in a
- * temporary directory, which closing the cluster deletes.
- */
+/// Three nodes of an application, in this process and on loopback. They keep their data in a
+/// temporary directory, which closing the cluster deletes.
 final class DemoCluster implements Closeable {
   static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -38,7 +36,7 @@ final class DemoCluster implements Closeable {
 
   private record Addresses(String raft, String http) {}
 
-  /** Configures the nodes without starting them. */
+  /// Configures the nodes without starting them.
   DemoCluster() throws IOException {
     KekSource.generate(home.kek());
     String[] peers = addresses.values().stream().map(Addresses::http).toArray(String[]::new);
@@ -56,7 +54,7 @@ final class DemoCluster implements Closeable {
                 .tls(certificates.certificate(name), certificates.key(name), certificates.ca())));
   }
 
-  /** Creates a database on n1, and waits until the other nodes have joined it. */
+  /// Creates a database on n1, and waits until the other nodes have joined it.
   void start() throws IOException {
     createDatabase();
     names().forEach(this::launch);
@@ -70,13 +68,13 @@ final class DemoCluster implements Closeable {
     builders.values().forEach(builder -> builder.database(id));
   }
 
-  /** Starts a node that has been stopped, and waits until it is ready. */
+  /// Starts a node that has been stopped, and waits until it is ready.
   void start(String name) {
     launch(name);
     node(name).awaitReady(TIMEOUT);
   }
 
-  /** Starts a node on another storage engine, which rebuilds its store from the log. */
+  /// Starts a node on another storage engine, which rebuilds its store from the log.
   void start(String name, String engine) {
     builder(name).store(engine);
     start(name);
@@ -91,7 +89,7 @@ final class DemoCluster implements Closeable {
     requireNonNull(running.remove(name)).close();
   }
 
-  /** Stops all nodes in parallel, because each waits for its open connections. */
+  /// Stops all nodes in parallel, because each waits for its open connections.
   synchronized void stop() {
     running.values().parallelStream().forEach(Node::close);
     running.clear();
@@ -101,12 +99,12 @@ final class DemoCluster implements Closeable {
     return FIRST_ENGINES.keySet().asList();
   }
 
-  /** Returns a running node. */
+  /// Returns a running node.
   Node node(String name) {
     return requireNonNull(running.get(name));
   }
 
-  /** The URLs of all nodes, for {@code --addr}. */
+  /// The URLs of all nodes, for `--addr`.
   String urls() {
     return addresses.values().stream().map(node -> "https://" + node.http()).collect(joining(","));
   }
@@ -119,7 +117,7 @@ final class DemoCluster implements Closeable {
     return home;
   }
 
-  /** Stops all nodes and deletes their data. A shutdown hook may call this too. */
+  /// Stops all nodes and deletes their data. A shutdown hook may call this too.
   @Override
   public synchronized void close() throws IOException {
     stop();

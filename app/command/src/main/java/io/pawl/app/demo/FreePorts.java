@@ -8,11 +8,11 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks the operating system for loopback ports that nothing listens on. */
+/// Asks the operating system for loopback ports that nothing listens on.
 final class FreePorts {
   private FreePorts() {}
 
-  /** Keeps every socket open until the end, so that the ports are distinct. */
+  /// Keeps every socket open until the end, so that the ports are distinct.
   static List<Integer> find(int count) throws IOException {
     List<Integer> ports = new ArrayList<>();
     try (ResourceStack sockets = new ResourceStack()) {

@@ -10,13 +10,13 @@ import io.pawl.domain.registry.NodeName;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs {@code pawl} commands against the demo's cluster, and parses their results. */
+/// Runs `pawl` commands against the demo's cluster, and parses their results.
 record Operator(Shell shell, DemoCluster cluster) {
 
-  /** A running member, as {@code pawl members list} describes it. */
+  /// A running member, as `pawl members list` describes it.
   record ListedMember(String name, String id, String cluster, String engine) {}
 
-  /** A row of the registry, as {@code pawl writers list} describes it. */
+  /// A row of the registry, as `pawl writers list` describes it.
   record ListedWriter(String slot, String nodeId, int firstSeen, int lastSeen) {
     @Override
     public String toString() {
@@ -24,26 +24,26 @@ record Operator(Shell shell, DemoCluster cluster) {
     }
   }
 
-  /** The counts that {@code pawl check-nonces} reports. */
+  /// The counts that `pawl check-nonces` reports.
   record NonceCheck(long envelopes, int repeated) {}
 
   private record MemberList(List<ListedMember> members) {}
 
   private record WriterList(List<ListedWriter> writers) {}
 
-  /** Requires every member to be running. */
+  /// Requires every member to be running.
   List<ListedMember> listMembers() {
     return runOnCluster(MemberList.class, "members", "list").members();
   }
 
-  /** Returns a writer's row under a key, which must exist. */
+  /// Returns a writer's row under a key, which must exist.
   ListedWriter findWriter(NodeName name, long key) {
     return runOnCluster(WriterList.class, "writers", "list", "--dek=" + key).writers().stream()
         .filter(writer -> writer.nodeId().equals(NodeId.of(name).toString()))
         .collect(MoreCollectors.onlyElement());
   }
 
-  /** Requires every member to be stopped. Fails if a nonce was reused, or a file is unreadable. */
+  /// Requires every member to be stopped. Fails if a nonce was reused, or a file is unreadable.
   NonceCheck checkNonces() {
     String directory = cluster.home().path().toString();
     String kek = cluster.home().kek().toString();

@@ -30,10 +30,8 @@ import java.util.stream.IntStream;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * The demo's first two parts, which run on the application in {@code app/registry}. They attack its
- * writer twice: first without the registry, and then with it.
- */
+/// The demo's first two parts, which run on the application in `app/registry`. They attack its
+/// writer twice: first without the registry, and then with it.
 final class RegistryTour implements Closeable {
   private static final List<String> ENGINES = List.of("rocksdb", "mvstore", "rocksdb");
 
@@ -45,7 +43,7 @@ final class RegistryTour implements Closeable {
     this.transcript = transcript;
   }
 
-  /** Without a registry, the writer gets whichever epoch its file suggests. */
+  /// Without a registry, the writer gets whichever epoch its file suggests.
   void attack() throws IOException {
     transcript.say("A nonce is slot | epoch | counter, and must never repeat under one key.");
     Attack.Startup trustTheFile =
@@ -91,13 +89,13 @@ final class RegistryTour implements Closeable {
     return cluster;
   }
 
-  /** Ignores the first response, as if it had been lost. */
+  /// Ignores the first response, as if it had been lost.
   private RegistrationOutcome registerAndRetry(Registration request) {
     register("Start", request);
     return register("  Retry, as after a lost response", request);
   }
 
-  /** Shows a writer's first registration beside the event, and any others as its recovery. */
+  /// Shows a writer's first registration beside the event, and any others as its recovery.
   private Writer.Registry registryFor(String event) {
     AtomicReference<String> label = new AtomicReference<>(event);
     return request -> register(label.getAndSet("  Recover: skip the used epochs"), request);
@@ -115,7 +113,7 @@ final class RegistryTour implements Closeable {
     return outcome;
   }
 
-  /** Registers another name with the same 16-bit slot. Finding one takes about 65,536 tries. */
+  /// Registers another name with the same 16-bit slot. Finding one takes about 65,536 tries.
   private void collide() {
     NodeSlot slot = rowOfWriter().slot();
     NodeName other =
@@ -147,7 +145,7 @@ final class RegistryTour implements Closeable {
     return new WriterKey(ClusterKey.ID, NodeId.of(WRITER).slot());
   }
 
-  /** Stops the members in parallel, and deletes their data. A shutdown hook may call this too. */
+  /// Stops the members in parallel, and deletes their data. A shutdown hook may call this too.
   @Override
   public synchronized void close() throws IOException {
     members.parallelStream().forEach(RegistryMember::close);

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The directory in which the demo keeps the KEK and the data of its temporary nodes. */
+/// The directory in which the demo keeps the KEK and the data of its temporary nodes.
 record TemporaryHome(Path path) implements AutoCloseable {
 
   static TemporaryHome create() {
@@ -28,7 +28,7 @@ record TemporaryHome(Path path) implements AutoCloseable {
     return path.resolve("kek");
   }
 
-  /** The data directory of a node. */
+  /// The data directory of a node.
   Path data(String node) {
     return path.resolve(node);
   }
@@ -37,7 +37,7 @@ record TemporaryHome(Path path) implements AutoCloseable {
     return Files.exists(path);
   }
 
-  /** Deletes the directory with all that it contains. Idempotent. */
+  /// Deletes the directory with all that it contains. Idempotent.
   @Override
   public void close() throws IOException {
     if (exists()) {

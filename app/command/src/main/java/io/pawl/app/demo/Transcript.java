@@ -4,7 +4,7 @@ package io.pawl.app.demo;
 import io.pawl.app.demo.Line.Tone;
 import java.util.function.Consumer;
 
-/** Lays out the demo's output, in at most 100 columns. */
+/// Lays out the demo's output, in at most 100 columns.
 record Transcript(Consumer<Line> listener) {
   void skipLine() {
     listener.accept(new Line(Tone.PLAIN, ""));
@@ -23,7 +23,7 @@ record Transcript(Consumer<Line> listener) {
     listener.accept(new Line(tone, "   " + text));
   }
 
-  /** Shows an action beside its result. */
+  /// Shows an action beside its result.
   void show(String action, String result) {
     show(Tone.PLAIN, action, result);
   }

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * The script of {@code pawl demo}, and the temporary clusters on which it runs. {@code
- * RegistryTour} runs the application in {@code app/registry}. {@code DemoCluster} and {@code
- * ClusterTour} use the library as an application does.
- */
+/// The script of `pawl demo`, and the temporary clusters on which it runs. `RegistryTour` runs the
+/// application in `app/registry`. `DemoCluster` and `ClusterTour` use the library as an application
+/// does.
 @NullMarked
 package io.pawl.app.demo;
 

@@ -11,7 +11,7 @@ import static io.pawl.checks.architecture.Uses.neverDependOn;
 import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.checks.architecture.ClientRules;
 
-/** What the operator's client and the {@code pawl} command may use. */
+/// What the operator's client and the `pawl` command may use.
 final class CommandRules {
   static final ArchRule modules_depend_only_on_lower_ones =
       layeredArchitecture()
@@ -45,7 +45,7 @@ final class CommandRules {
           .whereLayer("command")
           .mayOnlyAccessLayers("shared", "node", "registry", "operator");
 
-  /** The offline commands read a member's log. */
+  /// The offline commands read a member's log.
   static final ArchRule only_the_subcommands_depend_on_adapters =
       classes()
           .that()
@@ -55,7 +55,7 @@ final class CommandRules {
   static final ArchRule the_client_does_not_reach_the_state_machine =
       ClientRules.doNotReachTheStateMachine("io.pawl.operator..");
 
-  /** The launcher puts it on the class path only for {@code pawl certs}. */
+  /// The launcher puts it on the class path only for `pawl certs`.
   static final ArchRule only_the_certs_command_uses_bouncy_castle =
       classes()
           .that(

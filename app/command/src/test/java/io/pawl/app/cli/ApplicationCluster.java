@@ -24,13 +24,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** An application's nodes in this JVM, with TLS, and an operator who runs commands against them. */
+/// An application's nodes in this JVM, with TLS, and an operator who runs commands against them.
 public final class ApplicationCluster implements AutoCloseable {
   final Path kek;
   final TestCa ca;
   final TlsFiles operator;
 
-  /** The addresses that a command tries first. */
+  /// The addresses that a command tries first.
   final List<String> addressesBeforeNode0 = new ArrayList<>();
 
   private final Path home;
@@ -42,7 +42,7 @@ public final class ApplicationCluster implements AutoCloseable {
 
   String database;
 
-  /** Creates the database with the command line, and starts no node. */
+  /// Creates the database with the command line, and starts no node.
   public ApplicationCluster(Path home, int size) {
     this.home = home;
     this.kek = home.resolve("kek");
@@ -74,7 +74,7 @@ public final class ApplicationCluster implements AutoCloseable {
     return id.group(1);
   }
 
-  /** Returns a builder that has everything but TLS. */
+  /// Returns a builder that has everything but TLS.
   NodeBuilder unprotected(int node) {
     return QuickRecovery.builder()
         .store("mvstore")
@@ -92,7 +92,7 @@ public final class ApplicationCluster implements AutoCloseable {
     return unprotected(node).tls(own.certificate(), own.key(), ca.file());
   }
 
-  /** Restarts all nodes, and waits until each is ready. */
+  /// Restarts all nodes, and waits until each is ready.
   public void startAll(IntFunction<NodeBuilder> builders) {
     close();
     IntStream.range(0, http.size()).forEach(n -> running.put(n, builders.apply(n).start()));
@@ -107,7 +107,7 @@ public final class ApplicationCluster implements AutoCloseable {
     running.put(node, builder(node).start());
   }
 
-  /** Starts a node like a pod with a new IP address, which is in nobody's list of peers. */
+  /// Starts a node like a pod with a new IP address, which is in nobody's list of peers.
   void startAtNewAddresses(int node) {
     List<String> free = addresses(2);
     raft.set(node, free.get(0));
@@ -127,12 +127,12 @@ public final class ApplicationCluster implements AutoCloseable {
     return http.get(node);
   }
 
-  /** Runs a command as the operator, against node 0. */
+  /// Runs a command as the operator, against node 0.
   public Output run(String... command) {
     return runAs(operator, command);
   }
 
-  /** Runs a command as the operator, with the address of every node. */
+  /// Runs a command as the operator, with the address of every node.
   Output runOnAll(String... command) {
     return runOn(http, operator, command);
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the {@code pawl} command makes of the files of an application. */
+/// What the `pawl` command makes of the files of an application.
 @Tag("faults")
 final class ApplicationFilesTest {
   @TempDir private static Path home;

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** The {@code pawl} command operates a running application, which has no code for that. */
+/// The `pawl` command operates a running application, which has no code for that.
 @Tag("faults")
 final class ApplicationOperatorTest {
   private static final String KEY = "a-secret-key";
@@ -280,7 +280,7 @@ final class ApplicationOperatorTest {
     return HttpRequest.newBuilder(URI.create("https://" + cluster.http(0) + target));
   }
 
-  /** Sends a request as the operator, and returns the body of the response. */
+  /// Sends a request as the operator, and returns the body of the response.
   @CanIgnoreReturnValue
   private static String send(ApplicationCluster cluster, HttpRequest.Builder request)
       throws IOException, InterruptedException {

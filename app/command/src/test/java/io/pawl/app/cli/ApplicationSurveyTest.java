@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands judge an application's cluster by every address, and not by the first. */
+/// The commands judge an application's cluster by every address, and not by the first.
 @Tag("faults")
 final class ApplicationSurveyTest {
   private ApplicationCluster cluster;

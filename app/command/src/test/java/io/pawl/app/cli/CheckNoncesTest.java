@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Makes a real node repeat its nonces, by rolling back its disk. */
+/// Makes a real node repeat its nonces, by rolling back its disk.
 @Execution(ExecutionMode.CONCURRENT)
 final class CheckNoncesTest {
   private static final Pattern PRINTED_COMMAND = Pattern.compile("`pawl ([^`]+)`");
@@ -84,12 +84,10 @@ final class CheckNoncesTest {
         .doesNotContain("kept the keystreams apart");
   }
 
-  /**
-   * Rolls the member's files back in place, which no node can detect, so it registers the same
-   * epochs again. Returns a copy of the data directory from just before the rollback.
-   *
-   * @param put starts the node, writes a key, and stops the node
-   */
+  /// Rolls the member's files back in place, which no node can detect, so it registers the same
+  /// epochs again. Returns a copy of the data directory from just before the rollback.
+  ///
+  /// @param put starts the node, writes a key, and stops the node
   private Path writeAroundRollback(Consumer<String> put) throws IOException {
     new LedgerNode(directory).close();
     Path member = memberDirectory();

@@ -26,10 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/**
- * Operates real nodes from their first certificate to a restore, with nothing but {@code pawl}. The
- * test fails unless every subcommand succeeds on the way, so a new one needs a step here.
- */
+/// Operates real nodes from their first certificate to a restore, with nothing but `pawl`. The test
+/// fails unless every subcommand succeeds on the way, so a new one needs a step here.
 @Tag("faults")
 final class EverySubcommandTest {
   private final Set<String> succeeded = new HashSet<>();
@@ -134,7 +132,7 @@ final class EverySubcommandTest {
     }
   }
 
-  /** A member is suspended on a copy of its directory, because the original might still run. */
+  /// A member is suspended on a copy of its directory, because the original might still run.
   private void recoverFromCopy(String database, Path data) throws IOException {
     Path copy = home.resolve("copy");
     TestDirectories.copy(data, copy);
@@ -204,7 +202,7 @@ final class EverySubcommandTest {
     return home.resolve("certs").resolve(file);
   }
 
-  /** Runs a command against n1 with the operator's certificate, and returns its output. */
+  /// Runs a command against n1 with the operator's certificate, and returns its output.
   @CanIgnoreReturnValue
   private String operate(Object... command) {
     Stream<String> connection =
@@ -226,7 +224,7 @@ final class EverySubcommandTest {
     return output;
   }
 
-  /** Only a child process has Bouncy Castle on its class path. */
+  /// Only a child process has Bouncy Castle on its class path.
   private void runCerts(String arguments) {
     new Shell(home).run("pawl certs " + arguments);
     recordSuccess(("certs " + arguments).split(" ", -1));

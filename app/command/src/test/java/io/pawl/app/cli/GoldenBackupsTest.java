@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every release restores every backup since Pawl 5.1. */
+/// Every release restores every backup since Pawl 5.1.
 final class GoldenBackupsTest {
   private static final Path BACKUPS = Path.of("src/test/golden/backups");
   private static final Path CORE_FILES = Path.of("../core/api/src/test/golden");
@@ -44,11 +44,9 @@ final class GoldenBackupsTest {
   private final Path data;
   private final Path kek;
 
-  /**
-   * A backup that a release took.
-   *
-   * @param export the file with the output of that release's {@code pawl backup export}
-   */
+  /// A backup that a release took.
+  ///
+  /// @param export the file with the output of that release's `pawl backup export`
   private record Golden(Path directory, Path export) {
     static Golden in(String name) {
       Path directory = BACKUPS.resolve(name);
@@ -196,7 +194,7 @@ final class GoldenBackupsTest {
         .hasMessageContaining("The rows after the restore");
   }
 
-  /** Starts the restored node, adds a row, and exports a backup of this release. */
+  /// Starts the restored node, adds a row, and exports a backup of this release.
   private void assertRestored(Golden golden) throws IOException {
     Path backup = home.resolve("new.backup");
     try (Node node = builder().database(Node.databaseIdOf(data).orElseThrow()).start()) {

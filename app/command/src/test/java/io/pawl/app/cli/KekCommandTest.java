@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests generating and checking a KEK. */
+/// Tests generating and checking a KEK.
 final class KekCommandTest {
   @TempDir private Path directory;
 

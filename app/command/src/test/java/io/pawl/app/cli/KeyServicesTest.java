@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a node and the {@code pawl} command with a KEK in Vault, or in an emulator of AWS KMS. */
+/// Runs a node and the `pawl` command with a KEK in Vault, or in an emulator of AWS KMS.
 @Tag("external")
 final class KeyServicesTest {
   private final String http = "127.0.0.1:" + PortRange.OF_THIS_JVM.next();
@@ -109,7 +109,7 @@ final class KeyServicesTest {
     }
   }
 
-  /** Sets the variables that EKS gives a pod whose service account has an IAM role. */
+  /// Sets the variables that EKS gives a pod whose service account has an IAM role.
   @Test
   void an_aws_web_identity_token_is_enough_and_no_credential_is_logged() throws IOException {
     try (Moto moto = new Moto(home)) {
@@ -145,7 +145,7 @@ final class KeyServicesTest {
     return Node.builder().store("mvstore").data(home.resolve("data")).kek(kek);
   }
 
-  /** Unlike a standalone node, a node with peers returns from its start before it is ready. */
+  /// Unlike a standalone node, a node with peers returns from its start before it is ready.
   private NodeBuilder createClusterOfOne(KekSource kek, TestCa members) {
     TlsFiles tls = members.issueForServer("n1");
     NodeBuilder builder =
@@ -178,7 +178,7 @@ final class KeyServicesTest {
     return node;
   }
 
-  /** Writes, reads, and takes a snapshot. */
+  /// Writes, reads, and takes a snapshot.
   private static void assertServes(Node node, String key) {
     join(Ledger.put(node.database(), key, key));
     assertThat(join(Ledger.get(node.database(), key))).contains(key);

@@ -19,9 +19,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The only member of an application's cluster, with its files below one directory. */
+/// The only member of an application's cluster, with its files below one directory.
 final class LedgerNode implements AutoCloseable {
-  /** The start of every value, which no command may print. */
+  /// The start of every value, which no command may print.
   static final String SECRET = "distinctive-plaintext";
 
   final Path data;
@@ -31,7 +31,7 @@ final class LedgerNode implements AutoCloseable {
   private final TestCa ca;
   private final Node node;
 
-  /** Starts the node, and creates its database first if the directory has none. */
+  /// Starts the node, and creates its database first if the directory has none.
   LedgerNode(Path home) {
     this.data = dataIn(home);
     this.kek = kekIn(home);
@@ -55,7 +55,7 @@ final class LedgerNode implements AutoCloseable {
     node.awaitReady(Deadline.TIMEOUT);
   }
 
-  /** The Raft and HTTP addresses, which a restart keeps, so that the cluster's record is right. */
+  /// The Raft and HTTP addresses, which a restart keeps, so that the cluster's record is right.
   private static List<String> addressesIn(Path home) {
     Path file = home.resolve("addresses");
     try {
@@ -82,7 +82,7 @@ final class LedgerNode implements AutoCloseable {
     join(Ledger.put(node.database(), key, SECRET + key));
   }
 
-  /** Runs a command against this node as an operator, and asserts that it succeeds. */
+  /// Runs a command against this node as an operator, and asserts that it succeeds.
   void run(String command) {
     TlsFiles operator = ca.issueForOperator("alice");
     Output output =
@@ -101,7 +101,7 @@ final class LedgerNode implements AutoCloseable {
     node.close();
   }
 
-  /** Starts the node in the directory that the first argument names, and writes the second one. */
+  /// Starts the node in the directory that the first argument names, and writes the second one.
   public static void main(String[] args) {
     try (LedgerNode node = new LedgerNode(Path.of(args[0]))) {
       node.put(args[1]);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lists more writers than one response holds. */
+/// Lists more writers than one response holds.
 @Tag("faults")
 final class ManyWritersTest {
   private static final Incarnation INCARNATION = new Incarnation(1, 2);
@@ -57,7 +57,7 @@ final class ManyWritersTest {
     }
   }
 
-  /** An empty list would make a mistyped ID pass for a key that nobody has used. */
+  /// An empty list would make a mistyped ID pass for a key that nobody has used.
   @Test
   void a_key_that_never_existed_is_refused(@TempDir Path home) {
     try (ApplicationCluster cluster = new ApplicationCluster(home, 1)) {

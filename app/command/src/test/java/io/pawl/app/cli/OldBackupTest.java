@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the commands make of a backup at cluster version 5, which even Pawl 5.1 refused. */
+/// What the commands make of a backup at cluster version 5, which even Pawl 5.1 refused.
 final class OldBackupTest {
   private static final Path GOLDEN = Path.of("src/test/golden/backups/too-old");
 

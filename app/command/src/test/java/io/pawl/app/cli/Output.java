@@ -6,10 +6,10 @@ import io.pawl.ports.testkit.Deadline;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** The exit code and output of a command that was run in-process. */
+/// The exit code and output of a command that was run in-process.
 public record Output(int code, String out, String err) {
 
-  /** Replaces the default timeout of a command, which a busy machine can exceed. */
+  /// Replaces the default timeout of a command, which a busy machine can exceed.
   public static final String UNTIL_DEADLINE = "--timeout=" + Deadline.TIMEOUT.toSeconds();
 
   public static Output of(String... command) {

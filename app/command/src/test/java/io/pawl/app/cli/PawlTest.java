@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** The behavior that all commands share: help, options, error reporting and output failures. */
+/// The behavior that all commands share: help, options, error reporting and output failures.
 final class PawlTest {
   private static Stream<CommandLine> withSubcommands(CommandLine commandLine) {
     return Stream.concat(
@@ -37,7 +37,7 @@ final class PawlTest {
     return String.join(" ", commandLine.getCommandSpec().usageMessage().footer());
   }
 
-  /** Returns the rows that the table of commands in the reference must have, in order. */
+  /// Returns the rows that the table of commands in the reference must have, in order.
   private static Stream<String> referenceRows() {
     return withSubcommands(Pawl.commandLine())
         .skip(1)
@@ -97,7 +97,7 @@ final class PawlTest {
         });
   }
 
-  /** picocli's default label is the field name, so renaming a field would change the help. */
+  /// picocli's default label is the field name, so renaming a field would change the help.
   @Test
   void every_argument_has_an_explicit_label() {
     assertThat(

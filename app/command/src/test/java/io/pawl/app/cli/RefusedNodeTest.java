@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node of Pawl 5.1 cannot join, and its error tells the operator to install this release. */
+/// A node of Pawl 5.1 cannot join, and its error tells the operator to install this release.
 @Tag("faults")
 final class RefusedNodeTest {
   @Test

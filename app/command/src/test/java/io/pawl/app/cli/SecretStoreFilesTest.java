@@ -24,10 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The secret store of Pawl 5.1 wrote files in the same formats as an application did. Whatever is
- * given such a file refuses it, leaves it as it is, and says which release can read it.
- */
+/// The secret store of Pawl 5.1 wrote files in the same formats as an application did. Whatever is
+/// given such a file refuses it, leaves it as it is, and says which release can read it.
 final class SecretStoreFilesTest {
   private static final Path GOLDEN = Path.of("src/test/golden/secret-store");
   private static final String ADVICE = "stay on Pawl 5.1.0";

@@ -13,13 +13,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs bash scripts the way a reader of the docs would, with this build on the PATH as {@code
- * pawl}.
- *
- * @param home the working directory
- * @param environment additional environment variables
- */
+/// Runs bash scripts the way a reader of the docs would, with this build on the PATH as `pawl`.
+///
+/// @param home the working directory
+/// @param environment additional environment variables
 public record Shell(Path home, Map<String, String> environment) {
   private static final long TIMEOUT_MINUTES = 10;
 
@@ -27,9 +24,9 @@ public record Shell(Path home, Map<String, String> environment) {
     this(home, Map.of());
   }
 
-  /** A running script. Closing it kills the script and the processes that it started. */
+  /// A running script. Closing it kills the script and the processes that it started.
   public record Job(Process process, Path log) implements AutoCloseable {
-    /** Returns the combined output so far. */
+    /// Returns the combined output so far.
     public String output() {
       try {
         return Files.readString(log);
@@ -45,7 +42,7 @@ public record Shell(Path home, Map<String, String> environment) {
     }
   }
 
-  /** Runs a script, asserts that it succeeds, and returns its combined output. */
+  /// Runs a script, asserts that it succeeds, and returns its combined output.
   @CanIgnoreReturnValue
   public String run(String script) {
     try (Job job = start(script)) {
@@ -57,7 +54,7 @@ public record Shell(Path home, Map<String, String> environment) {
     }
   }
 
-  /** Starts a script without waiting for it. */
+  /// Starts a script without waiting for it.
   public Job start(String script) {
     try {
       installPawl();

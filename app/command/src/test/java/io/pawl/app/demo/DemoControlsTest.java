@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** For each result that the demo shows as safe, plants a bug that must make the demo fail. */
+/// For each result that the demo shows as safe, plants a bug that must make the demo fail.
 final class DemoControlsTest {
   @TempDir Path directory;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands in the guides. */
+/// Runs the commands in the guides.
 @Tag("long")
 final class CoreGuidesTest {
   @TempDir private Path home;

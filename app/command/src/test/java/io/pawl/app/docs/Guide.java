@@ -15,14 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * The shell commands of a page, with the output that it documents. {@code docs/CONTRIBUTING.md}
- * describes the markup.
- */
+/// The shell commands of a page, with the output that it documents. `docs/CONTRIBUTING.md`
+/// describes the markup.
 public record Guide(List<Step> steps) {
   private static final String END_OF_STEP = "--- end of step ---";
 
-  /** Stops at the first failure. {@code wait} is exempt, as it reports how a killed job ended. */
+  /// Stops at the first failure. `wait` is exempt, as it reports how a killed job ended.
   private static final String PROLOGUE =
       """
       set -e -o pipefail
@@ -31,7 +29,7 @@ public record Guide(List<Step> steps) {
       trap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT
       """;
 
-  /** A block of commands, and lines that they must print in this order, among others. */
+  /// A block of commands, and lines that they must print in this order, among others.
   public record Step(String commands, String output) {
     void check(String actual) {
       String lines = output.lines().map(Step::pattern).collect(joining("$(?s:.*?)^", "(?m)^", "$"));
@@ -52,7 +50,7 @@ public record Guide(List<Step> steps) {
     }
   }
 
-  /** Reads a page, given its path from the root of the repository. */
+  /// Reads a page, given its path from the root of the repository.
   public static Guide of(String page) {
     return of(Page.read(Path.of(page)));
   }
@@ -65,15 +63,13 @@ public record Guide(List<Step> steps) {
             .toList());
   }
 
-  /**
-   * Runs the steps as one script, in a directory that has {@code docs/}, and checks their output.
-   * Background jobs are stopped afterward.
-   */
+  /// Runs the steps as one script, in a directory that has `docs/`, and checks their output.
+  /// Background jobs are stopped afterward.
   public void run(Shell shell) throws IOException {
     runThen(shell, "");
   }
 
-  /** Like {@link #run}, followed by more commands in the same script. Returns their output. */
+  /// Like [#run], followed by more commands in the same script. Returns their output.
   @CanIgnoreReturnValue
   public String runThen(Shell shell, String more) throws IOException {
     assertThat(steps).as("shell blocks").isNotEmpty();

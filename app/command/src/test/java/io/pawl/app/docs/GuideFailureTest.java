@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shows that a guide passes only if its commands work as documented. */
+/// Shows that a guide passes only if its commands work as documented.
 final class GuideFailureTest {
   @TempDir private Path home;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Runs the commands in the guides. See {@code docs/CONTRIBUTING.md}. */
+/// Runs the commands in the guides. See `docs/CONTRIBUTING.md`.
 @NullMarked
 package io.pawl.app.docs;
 

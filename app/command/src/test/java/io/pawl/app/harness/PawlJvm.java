@@ -8,18 +8,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Command lines that run {@code pawl} from the classes under test. */
+/// Command lines that run `pawl` from the classes under test.
 public final class PawlJvm {
   private static final StartupCache CACHE = new StartupCache(WarmUp.class);
 
   private PawlJvm() {}
 
-  /** Returns the {@code pawl} command, without arguments. */
+  /// Returns the `pawl` command, without arguments.
   public static List<String> pawl() {
     return pawl(List.of(), List.of());
   }
 
-  /** Like {@link #pawl()}, with the libraries that the launcher adds for {@code pawl certs}. */
+  /// Like [#pawl()], with the libraries that the launcher adds for `pawl certs`.
   public static List<String> pawlForCerts() {
     String jar = System.getProperty("pawl.bouncycastle", "%s.jar");
     return pawl(
@@ -29,7 +29,7 @@ public final class PawlJvm {
             .toList());
   }
 
-  /** Like {@link #pawl()}, with more JVM options, and classes that replace those under test. */
+  /// Like [#pawl()], with more JVM options, and classes that replace those under test.
   public static List<String> pawl(List<String> options, List<Path> overlay) {
     return overlay.isEmpty()
         ? CACHE.withoutTestClasses(Pawl.class, options)

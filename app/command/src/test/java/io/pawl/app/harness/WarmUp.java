@@ -3,7 +3,7 @@ package io.pawl.app.harness;
 
 import io.pawl.app.cli.Pawl;
 
-/** Loads the classes of {@code pawl} for the startup cache, by running the demo. */
+/// Loads the classes of `pawl` for the startup cache, by running the demo.
 final class WarmUp {
   private WarmUp() {}
 

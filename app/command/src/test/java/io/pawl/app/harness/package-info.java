@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Runs {@code pawl} in child processes. */
+/// Runs `pawl` in child processes.
 @NullMarked
 package io.pawl.app.harness;
 

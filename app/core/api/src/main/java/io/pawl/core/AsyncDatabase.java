@@ -8,25 +8,22 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The operations of a {@link Database}, as methods that return a future. Get one from {@link
- * Database#async()}. Thread-safe.
- *
- * <pre>{@code
- * CompletableFuture<Long> visits = database.async().transact(tx -> {
- *   long count = tx.get(VISITS, page).orElse(0L) + 1;
- *   tx.put(VISITS, page, count);
- *   return count;
- * });
- * }</pre>
- *
- * <p>No method blocks. Functions and callbacks run on Pawl's threads, and may block. A future fails
- * with what the blocking method would throw, so <b>a future that is ignored loses its failure.</b>
- * Canceling a future stops the call's retries, and leaves its outcome unknown.
- *
- * <p>A node has at most 10,000 calls in progress. A further one fails at once, with {@code
- * OVERLOADED}.
- */
+/// The operations of a [Database], as methods that return a future. Get one from
+/// [Database#async()]. Thread-safe.
+///
+/// ```java
+/// CompletableFuture<Long> visits = database.async().transact(tx -> {
+///   long count = tx.get(VISITS, page).orElse(0L) + 1;
+///   tx.put(VISITS, page, count);
+///   return count;
+/// });
+/// ```
+///
+/// No method blocks. Functions and callbacks run on Pawl's threads, and may block. A future fails
+/// with what the blocking method would throw, so **a future that is ignored loses its failure.**
+/// Canceling a future stops the call's retries, and leaves its outcome unknown.
+///
+/// A node has at most 10,000 calls in progress. A further one fails at once, with `OVERLOADED`.
 public final class AsyncDatabase {
   private final ClusterCalls cluster;
   private final Calls calls;
@@ -36,52 +33,52 @@ public final class AsyncDatabase {
     this.calls = cluster.calls();
   }
 
-  /** See {@link Database#transact}. */
+  /// See [Database#transact].
   public <T> CompletableFuture<T> transact(CheckedFunction<Transaction, T, ?> function) {
     return calls.transact(TypedTransaction.adapt(function));
   }
 
-  /** See {@link Database#run}. */
+  /// See [Database#run].
   public CompletableFuture<Void> run(CheckedConsumer<Transaction, ?> action) {
     return transact(Conversions.returningNull(action));
   }
 
-  /** See {@link Database#read}. */
+  /// See [Database#read].
   public <T> CompletableFuture<T> read(CheckedFunction<View, T, ?> function) {
     return calls.read(TypedView.adaptQuery(function));
   }
 
-  /** See {@link Database#readStale}. The result <b>may be stale.</b> */
+  /// See [Database#readStale]. The result **may be stale.**
   public <T> CompletableFuture<T> readStale(CheckedFunction<View, T, ?> function) {
     return calls.readStale(TypedView.adaptQuery(function));
   }
 
-  /** See {@link Database#tables}. */
+  /// See [Database#tables].
   public CompletableFuture<SortedMap<String, Long>> tables() {
     return calls.read(Run::countByTable);
   }
 
-  /** The keys that encrypt this database. */
+  /// The keys that encrypt this database.
   public AsyncKeys keys() {
     return new AsyncKeys(calls);
   }
 
-  /** See {@link Database#members}. */
+  /// See [Database#members].
   public CompletableFuture<List<Member>> members() {
     return Conversions.map(cluster.members(), Member::listOf);
   }
 
-  /** See {@link Database#removeMember}. */
+  /// See [Database#removeMember].
   public CompletableFuture<Void> removeMember(String id) {
     return cluster.removeMember(id);
   }
 
-  /** See {@link Database#compact}. */
+  /// See [Database#compact].
   public CompletableFuture<Void> compact() {
     return Conversions.withoutValue(cluster.compact());
   }
 
-  /** See {@link Database#upgrade}. */
+  /// See [Database#upgrade].
   public CompletableFuture<Integer> upgrade() {
     return Conversions.map(cluster.upgrade(), upgraded -> upgraded.version().value());
   }

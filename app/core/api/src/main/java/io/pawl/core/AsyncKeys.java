@@ -22,10 +22,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/**
- * The operations of {@link Keys}, as methods that return a future, like those of {@link
- * AsyncDatabase}. A listener runs on Pawl's threads, and never concurrently. Thread-safe.
- */
+/// The operations of [Keys], as methods that return a future, like those of [AsyncDatabase]. A
+/// listener runs on Pawl's threads, and never concurrently. Thread-safe.
 public final class AsyncKeys {
   private final KeyCalls calls;
 
@@ -33,23 +31,23 @@ public final class AsyncKeys {
     this.calls = new KeyCalls(calls);
   }
 
-  /** See {@link Keys#list}. */
+  /// See [Keys#list].
   public CompletableFuture<List<DataKey>> list() {
     return Conversions.map(
         calls.list(), ring -> ring.keys().stream().map(AsyncKeys::describe).toList());
   }
 
-  /** See {@link Keys#active}. */
+  /// See [Keys#active].
   public CompletableFuture<Long> active(DataKey.Purpose purpose) {
     return Conversions.map(calls.active(toDomain(purpose)), DekId::value);
   }
 
-  /** See {@link Keys#rotate}. */
+  /// See [Keys#rotate].
   public CompletableFuture<Long> rotate(DataKey.Purpose purpose) {
     return Conversions.map(calls.rotate(toDomain(purpose)), key -> key.id().value());
   }
 
-  /** See {@link Keys#scheduleRotation}. */
+  /// See [Keys#scheduleRotation].
   public CompletableFuture<Void> scheduleRotation(Duration period) {
     checkArgument(
         period.isZero() || period.toHours() >= 1,
@@ -58,38 +56,38 @@ public final class AsyncKeys {
     return Conversions.withoutValue(calls.scheduleRotation(period));
   }
 
-  /** See {@link Keys#rotationPeriod}. */
+  /// See [Keys#rotationPeriod].
   public CompletableFuture<Duration> rotationPeriod() {
     return Conversions.map(calls.list(), ring -> ring.rotationPeriod());
   }
 
-  /** See {@link Keys#retire}. */
+  /// See [Keys#retire].
   public CompletableFuture<Void> retire(long id) {
     return Conversions.withoutValue(calls.retire(new DekId(id)));
   }
 
-  /** See {@link Keys#rekey()}. */
+  /// See [Keys#rekey()].
   public CompletableFuture<Void> rekey() {
     return rekey(progress -> {});
   }
 
-  /** See {@link Keys#rekey(Consumer)}. */
+  /// See [Keys#rekey(Consumer)].
   public CompletableFuture<Void> rekey(Consumer<RekeyProgress> listener) {
     requireNonNull(listener);
     return Conversions.withoutValue(calls.rekey(progress -> listener.accept(describe(progress))));
   }
 
-  /** See {@link Keys#kekStatus}. */
+  /// See [Keys#kekStatus].
   public CompletableFuture<Optional<KekStatus>> kekStatus() {
     return Conversions.map(calls.list(), ring -> ring.kek().map(AsyncKeys::describe));
   }
 
-  /** See {@link Keys#replaceKek()}. */
+  /// See [Keys#replaceKek()].
   public CompletableFuture<Void> replaceKek() {
     return replaceKek(progress -> {});
   }
 
-  /** See {@link Keys#replaceKek(Consumer)}. */
+  /// See [Keys#replaceKek(Consumer)].
   public CompletableFuture<Void> replaceKek(Consumer<RekeyProgress> listener) {
     requireNonNull(listener);
     return Conversions.withoutValue(

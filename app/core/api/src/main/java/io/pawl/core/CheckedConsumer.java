@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
-/** Like a {@link CheckedFunction}, without a result. */
+/// Like a [CheckedFunction], without a result.
 @FunctionalInterface
 public interface CheckedConsumer<A, X extends Exception> {
   void accept(A input) throws X;

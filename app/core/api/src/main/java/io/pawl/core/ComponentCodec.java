@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/**
- * Encodes one component of a {@linkplain RecordKeyCodec record key} with the built-in codec for its
- * type. It checks the type of each value, because the compiler cannot check the arguments of {@link
- * KeyRange#withLeading}.
- */
+/// Encodes one component of a [record key][RecordKeyCodec] with the built-in codec for its type. It
+/// checks the type of each value, because the compiler cannot check the arguments of
+/// [KeyRange#withLeading].
 final class ComponentCodec extends Codec<Object> {
-  /** Has no enums, which would sort by name, or else change their keys when they are reordered. */
+  /// Has no enums, which would sort by name, or else change their keys when they are reordered.
   private static final Map<Class<?>, Codec<?>> BUILT_IN =
       Map.of(
           String.class, Codec.UTF_8,
@@ -37,12 +35,10 @@ final class ComponentCodec extends Codec<Object> {
     this.component = component;
   }
 
-  /**
-   * Returns the codec for a component's declared type.
-   *
-   * @param enclosing the records that contain the component, directly or not
-   * @throws IllegalArgumentException if a key cannot have a component of this type
-   */
+  /// Returns the codec for a component's declared type.
+  ///
+  /// @param enclosing the records that contain the component, directly or not
+  /// @throws IllegalArgumentException if a key cannot have a component of this type
   @SuppressWarnings("unchecked") // The codec receives only values of its type.
   static ComponentCodec of(Component component, List<Class<?>> enclosing) {
     Class<?> type = Primitives.wrap(component.accessor().getReturnType());
@@ -55,7 +51,7 @@ final class ComponentCodec extends Codec<Object> {
     return new ComponentCodec(component, type, (Codec<Object>) codec);
   }
 
-  /** Encodes this component of a key. */
+  /// Encodes this component of a key.
   byte[] toBytesIn(Object key) throws Exception {
     Object value = component.heldBy(key);
     if (value == null) {
@@ -83,14 +79,14 @@ final class ComponentCodec extends Codec<Object> {
     }
   }
 
-  /** Returns the error for stored bytes that are not a value of the component. */
+  /// Returns the error for stored bytes that are not a value of the component.
   static MismatchException misfit(Component component) {
     return new MismatchException(
         "a stored key has no valid %s. Declare the components with which the table was written, in the same order. To change them, move the rows to a new table.",
         component);
   }
 
-  /** The component's name, such as {@code Seat.row}. */
+  /// The component's name, such as `Seat.row`.
   @Override
   public String toString() {
     return component.toString();

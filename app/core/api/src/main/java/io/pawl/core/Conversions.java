@@ -6,11 +6,11 @@ import static java.util.Objects.requireNonNull;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Converts between the futures and functions of the API and those of internal calls. */
+/// Converts between the futures and functions of the API and those of internal calls.
 final class Conversions {
   private Conversions() {}
 
-  /** Like {@code thenApply}, but canceling the returned future also stops the call's retries. */
+  /// Like `thenApply`, but canceling the returned future also stops the call's retries.
   static <T, R> CompletableFuture<R> map(CompletableFuture<T> call, Function<T, R> conversion) {
     CompletableFuture<R> converted = call.thenApply(conversion);
     converted.whenComplete((value, thrown) -> call.cancel(false));

@@ -15,47 +15,43 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * An application's encrypted, replicated tables. Every call works on any member. Thread-safe.
- *
- * <pre>{@code
- * static final Table<String, Long> BALANCES = Table.of("balance", Codec.UTF_8, Codec.LONG);
- *
- * void withdraw(String account, long amount) throws InsufficientFunds {
- *   database.run(tx -> {
- *     long balance = tx.get(BALANCES, account).orElse(0L);
- *     if (balance < amount) {
- *       throw new InsufficientFunds();
- *     }
- *     tx.put(BALANCES, account, balance - amount);
- *   });
- * }
- * }</pre>
- *
- * <p>A call blocks until it has ended. Its function runs on the calling thread, so it sees that
- * thread's variables, and its exception reaches the caller unwrapped. For futures, use {@link
- * #async()}.
- *
- * <h2>Failures</h2>
- *
- * <p>A call is retried during conflicts, elections, repairs and key rotations until its {@linkplain
- * #withTimeout timeout}, and then fails with a {@link Fault}. <b>A transaction that has failed had
- * no effect, unless the fault is {@code OUTCOME_UNKNOWN}.</b>
- *
- * <p>An interrupt cancels a call, and the thread keeps its flag. The call then fails with {@code
- * INTERRUPTED}, or with {@code OUTCOME_UNKNOWN} if its commit is under way. If the function itself
- * throws {@link InterruptedException}, so does the call. Neither an interrupt nor a timeout can
- * stop a function that is running, but its next read or write throws, and it commits nothing.
- *
- * <h2>Threads</h2>
- *
- * <p>Call from as many threads as you like, virtual or not. A node has at most 10,000 calls in
- * progress, and further callers wait for their turn until their timeout.
- *
- * <p>Pawl starts no virtual thread. But yours take some of its locks, and one that then gets no
- * carrier can hold up the node. Keep long computations off virtual threads, or use {@link
- * #async()}.
- */
+/// An application's encrypted, replicated tables. Every call works on any member. Thread-safe.
+///
+/// ```java
+/// static final Table<String, Long> BALANCES = Table.of("balance", Codec.UTF_8, Codec.LONG);
+///
+/// void withdraw(String account, long amount) throws InsufficientFunds {
+///   database.run(tx -> {
+///     long balance = tx.get(BALANCES, account).orElse(0L);
+///     if (balance < amount) {
+///       throw new InsufficientFunds();
+///     }
+///     tx.put(BALANCES, account, balance - amount);
+///   });
+/// }
+/// ```
+///
+/// A call blocks until it has ended. Its function runs on the calling thread, so it sees that
+/// thread's variables, and its exception reaches the caller unwrapped. For futures, use [#async()].
+///
+/// ## Failures
+///
+/// A call is retried during conflicts, elections, repairs and key rotations until its
+/// [timeout][#withTimeout], and then fails with a [Fault]. **A transaction that has failed had no
+/// effect, unless the fault is `OUTCOME_UNKNOWN`.**
+///
+/// An interrupt cancels a call, and the thread keeps its flag. The call then fails with
+/// `INTERRUPTED`, or with `OUTCOME_UNKNOWN` if its commit is under way. If the function itself
+/// throws [InterruptedException], so does the call. Neither an interrupt nor a timeout can stop a
+/// function that is running, but its next read or write throws, and it commits nothing.
+///
+/// ## Threads
+///
+/// Call from as many threads as you like, virtual or not. A node has at most 10,000 calls in
+/// progress, and further callers wait for their turn until their timeout.
+///
+/// Pawl starts no virtual thread. But yours take some of its locks, and one that then gets no
+/// carrier can hold up the node. Keep long computations off virtual threads, or use [#async()].
 public final class Database {
   private final ClusterCalls cluster;
   private final Calls calls;
@@ -69,148 +65,128 @@ public final class Database {
     this.calls = cluster.calls();
   }
 
-  /**
-   * Runs a function as a strictly serializable transaction, and returns its value. The transaction
-   * takes effect at most once, at one instant during this call. If it only reads, it writes no log
-   * entry.
-   *
-   * <p>The function runs only on this member, and may use clocks and randomness. If it throws,
-   * nothing is written. <b>It may run several times,</b> and a discarded run may have read stale
-   * rows, so act on its return value instead of causing side effects in it.
-   *
-   * <p>A transaction that keeps conflicting gets a turn, during which others that might conflict
-   * with it wait. A turn lasts for at most one second plus twice the function's last run, and never
-   * more than ten seconds.
-   *
-   * @throws IllegalStateException if called from the function of another call
-   */
+  /// Runs a function as a strictly serializable transaction, and returns its value. The transaction
+  /// takes effect at most once, at one instant during this call. If it only reads, it writes no log
+  /// entry.
+  ///
+  /// The function runs only on this member, and may use clocks and randomness. If it throws,
+  /// nothing is written. **It may run several times,** and a discarded run may have read stale
+  /// rows, so act on its return value instead of causing side effects in it.
+  ///
+  /// A transaction that keeps conflicting gets a turn, during which others that might conflict with
+  /// it wait. A turn lasts for at most one second plus twice the function's last run, and never
+  /// more than ten seconds.
+  ///
+  /// @throws IllegalStateException if called from the function of another call
   public <T, X extends Exception> T transact(CheckedFunction<Transaction, T, X> function) throws X {
     return this.<T, X>runAndWait(CallMode.TRANSACT, TypedTransaction.adapt(function));
   }
 
-  /** Like {@link #transact}, for a function without a result. */
+  /// Like [#transact], for a function without a result.
   public <X extends Exception> void run(CheckedConsumer<Transaction, X> action) throws X {
     transact(Conversions.returningNull(action));
   }
 
-  /**
-   * Runs a function on one unchanging state, which includes every write that was acknowledged
-   * before this call. The function can {@linkplain View#stream stream} tables of any size. It
-   * neither conflicts with writes nor delays them, but fails with {@code READ_EXPIRED} once the
-   * changes since its first read exceed 64 MiB. Each row that is put or removed in any table counts
-   * as its key, its old value, its new value and 400 bytes, and each commit as another 400 bytes.
-   * It also fails that way ten minutes after a change to the keys has replaced its member's store.
-   *
-   * <p>The function rarely runs more than once. It does if its member installs a snapshot, is
-   * repaired, or is short of memory.
-   *
-   * @throws IllegalStateException if called from the function of another call
-   */
+  /// Runs a function on one unchanging state, which includes every write that was acknowledged
+  /// before this call. The function can [stream][View#stream] tables of any size. It neither
+  /// conflicts with writes nor delays them, but fails with `READ_EXPIRED` once the changes since
+  /// its first read exceed 64 MiB. Each row that is put or removed in any table counts as its key,
+  /// its old value, its new value and 400 bytes, and each commit as another 400 bytes. It also
+  /// fails that way ten minutes after a change to the keys has replaced its member's store.
+  ///
+  /// The function rarely runs more than once. It does if its member installs a snapshot, is
+  /// repaired, or is short of memory.
+  ///
+  /// @throws IllegalStateException if called from the function of another call
   public <T, X extends Exception> T read(CheckedFunction<View, T, X> function) throws X {
     return this.<T, X>runAndWait(CallMode.READ, TypedView.adaptQuery(function));
   }
 
-  /**
-   * Like {@link #read}, but needs no quorum, and <b>may return a stale result.</b> The function
-   * sees one state, which may lack any number of acknowledged writes, even the caller's own. On one
-   * node, that state is never older than that of an earlier read.
-   *
-   * <p>After a crash or a repair, the node must therefore usually reach a quorum once. So must a
-   * node that was closed during a write. Until then, the call waits, and fails at its deadline. A
-   * node cannot tell by itself that its files have been rolled back or deleted.
-   */
+  /// Like [#read], but needs no quorum, and **may return a stale result.** The function sees one
+  /// state, which may lack any number of acknowledged writes, even the caller's own. On one node,
+  /// that state is never older than that of an earlier read.
+  ///
+  /// After a crash or a repair, the node must therefore usually reach a quorum once. So must a node
+  /// that was closed during a write. Until then, the call waits, and fails at its deadline. A node
+  /// cannot tell by itself that its files have been rolled back or deleted.
   public <T, X extends Exception> T readStale(CheckedFunction<View, T, X> function) throws X {
     return this.<T, X>runAndWait(CallMode.READ_STALE, TypedView.adaptQuery(function));
   }
 
-  /**
-   * {@linkplain #read Reads} with a function now, and again whenever a row or a range that it has
-   * read changes. This method returns at once, and the function and the listener run on Pawl's
-   * threads. The listener gets the results in order. They may skip states, but the last one is
-   * always that of the latest state.
-   *
-   * <p>A result can equal the previous one. For example, a watch tracks about 20 separate lookups
-   * or scans, or fewer if their keys are long. Beyond that, it also runs again if a key between two
-   * of them changes.
-   *
-   * <p>The watch continues through elections, repairs and outages, until it is closed, its function
-   * or its listener throws, or the node stops. The listener and {@link Watch#failure} report a
-   * failure, and so does {@link Node#health} until the watch is closed.
-   *
-   * @throws Fault if the node has stopped, or has 10,000 open watches
-   * @throws IllegalStateException if called from the function of another call
-   */
+  /// [Reads][#read] with a function now, and again whenever a row or a range that it has read
+  /// changes. This method returns at once, and the function and the listener run on Pawl's threads.
+  /// The listener gets the results in order. They may skip states, but the last one is always that
+  /// of the latest state.
+  ///
+  /// A result can equal the previous one. For example, a watch tracks about 20 separate lookups or
+  /// scans, or fewer if their keys are long. Beyond that, it also runs again if a key between two
+  /// of them changes.
+  ///
+  /// The watch continues through elections, repairs and outages, until it is closed, its function
+  /// or its listener throws, or the node stops. The listener and [Watch#failure] report a failure,
+  /// and so does [Node#health] until the watch is closed.
+  ///
+  /// @throws Fault if the node has stopped, or has 10,000 open watches
+  /// @throws IllegalStateException if called from the function of another call
   public <T> Watch watch(CheckedFunction<View, T, ?> function, Watch.Listener<? super T> listener) {
     return new Watch(calls, function, listener);
   }
 
-  /**
-   * Returns this database with another timeout than the default of 30 seconds, as in {@code
-   * database.withTimeout(Duration.ofSeconds(2)).read(...)}. The timeout applies to each call of the
-   * result, and of its {@link #keys()} and {@link #async()}, but not to watches.
-   *
-   * <p>When it passes, a transaction or a read fails with {@code TRANSACTION_TIMED_OUT}, or with
-   * {@code OUTCOME_UNKNOWN} if its commit is under way. A call that manages keys or members is no
-   * longer retried, but finishes its current attempt, which can take much longer.
-   */
+  /// Returns this database with another timeout than the default of 30 seconds, as in
+  /// `database.withTimeout(Duration.ofSeconds(2)).read(...)`. The timeout applies to each call of
+  /// the result, and of its [#keys()] and [#async()], but not to watches.
+  ///
+  /// When it passes, a transaction or a read fails with `TRANSACTION_TIMED_OUT`, or with
+  /// `OUTCOME_UNKNOWN` if its commit is under way. A call that manages keys or members is no longer
+  /// retried, but finishes its current attempt, which can take much longer.
   public Database withTimeout(Duration timeout) {
     return new Database(cluster.using(calls.withTimeout(timeout)));
   }
 
-  /** The same operations, as methods that return a future instead of blocking. */
+  /// The same operations, as methods that return a future instead of blocking.
   public AsyncDatabase async() {
     return new AsyncDatabase(cluster);
   }
 
-  /**
-   * Returns the name of every table that has rows, with its row count, as of one {@linkplain #read
-   * read}. Its time grows with the number of rows. To remove the rows of a table that your code no
-   * longer uses, open that table with {@link Codec#BYTES}.
-   */
+  /// Returns the name of every table that has rows, with its row count, as of one [read][#read].
+  /// Its time grows with the number of rows. To remove the rows of a table that your code no longer
+  /// uses, open that table with [Codec#BYTES].
   public SortedMap<String, Long> tables() {
     return runAndWait(CallMode.READ, Run::countByTable);
   }
 
-  /** The keys that encrypt this database. */
+  /// The keys that encrypt this database.
   public Keys keys() {
     return new Keys(calls);
   }
 
-  /**
-   * Asks every member for its status. This works without a quorum too: after waiting about five
-   * seconds for one, it returns the members that this node knows of, as not {@linkplain
-   * Member#isConfirmed() confirmed}.
-   */
+  /// Asks every member for its status. This works without a quorum too: after waiting about five
+  /// seconds for one, it returns the members that this node knows of, as not
+  /// [confirmed][Member#isConfirmed()].
   public List<Member> members() {
     return await(AsyncDatabase::members);
   }
 
-  /**
-   * Removes a member for good, by its {@linkplain Member#id() id}. It may be down, or be this node,
-   * which then halts.
-   *
-   * @throws IllegalArgumentException if no member has that id
-   */
+  /// Removes a member for good, by its [id][Member#id()]. It may be down, or be this node, which
+  /// then halts.
+  ///
+  /// @throws IllegalArgumentException if no member has that id
   public void removeMember(String id) {
     requireNonNull(id);
     await(database -> database.removeMember(id));
   }
 
-  /**
-   * Frees the disk space that removed rows still take. Every member writes a snapshot and purges
-   * its log, as it also does by itself from time to time. It then rewrites its store, if that is
-   * much larger than its rows. Fails with {@code COMPACTION_INCOMPLETE} unless all members have
-   * done it. This does not erase the removed rows: see {@link Keys#rekey()}.
-   */
+  /// Frees the disk space that removed rows still take. Every member writes a snapshot and purges
+  /// its log, as it also does by itself from time to time. It then rewrites its store, if that is
+  /// much larger than its rows. Fails with `COMPACTION_INCOMPLETE` unless all members have done it.
+  /// This does not erase the removed rows: see [Keys#rekey()].
   public void compact() {
     await(AsyncDatabase::compact);
   }
 
-  /**
-   * Raises the cluster version once all members run a newer release of Pawl, and returns that
-   * version. Until this call, the members can be rolled back to the previous release. A new release
-   * of the application needs no such step.
-   */
+  /// Raises the cluster version once all members run a newer release of Pawl, and returns that
+  /// version. Until this call, the members can be rolled back to the previous release. A new
+  /// release of the application needs no such step.
   @CanIgnoreReturnValue
   public int upgrade() {
     return await(AsyncDatabase::upgrade);

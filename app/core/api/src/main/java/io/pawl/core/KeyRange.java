@@ -15,37 +15,30 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The consecutive keys that a scan covers, in the order of their table's {@link Codec}. Immutable.
- * A range copies keys that are arrays, or pairs of arrays. Do not change a key of another mutable
- * type while a range that was made from it is in use.
- *
- * <pre>{@code
- * KeyRange.prefix("2026-")                   // strings that start with "2026-"
- * KeyRange.between(10L, 20L)                 // from 10 to 19
- * KeyRange.withFirst(merchant)               // pairs whose first part is this merchant
- * KeyRange.withFirstIn(KeyRange.between(a, b)) // pairs whose first part is in a range
- * KeyRange.withLeading(hall, row)            // records that start with these components
- * KeyRange.<String>all().after(lastTitle)    // resumes a listing
- * KeyRange.<Long>all().through(id).descending() // from this id down
- * }</pre>
- */
+/// The consecutive keys that a scan covers, in the order of their table's [Codec]. Immutable. A
+/// range copies keys that are arrays, or pairs of arrays. Do not change a key of another mutable
+/// type while a range that was made from it is in use.
+///
+/// ```java
+/// KeyRange.prefix("2026-")                   // strings that start with "2026-"
+/// KeyRange.between(10L, 20L)                 // from 10 to 19
+/// KeyRange.withFirst(merchant)               // pairs whose first part is this merchant
+/// KeyRange.withFirstIn(KeyRange.between(a, b)) // pairs whose first part is in a range
+/// KeyRange.withLeading(hall, row)            // records that start with these components
+/// KeyRange.<String>all().after(lastTitle)    // resumes a listing
+/// KeyRange.<Long>all().through(id).descending() // from this id down
+/// ```
 public final class KeyRange<K> {
   private final Resolver<K> resolver;
   private final Direction direction;
 
-  /** How this range was made, apart from its direction. */
+  /// How this range was made, apart from its direction.
   private final Supplier<String> description;
 
-  /**
-   * A range of stored keys. It is empty unless {@code from} precedes {@code to}, which is
-   * exclusive.
-   */
+  /// A range of stored keys. It is empty unless `from` precedes `to`, which is exclusive.
   record Bounds(Bytes from, Bytes to) {
-    /**
-     * Returns the range of keys with a prefix. The upper bound always exists: the prefix starts
-     * with a table's name, so it has a byte below 0xff that can be incremented.
-     */
+    /// Returns the range of keys with a prefix. The upper bound always exists: the prefix starts
+    /// with a table's name, so it has a byte below 0xff that can be incremented.
     static Bounds startingWith(Bytes prefix) {
       byte[] end = prefix.toArray();
       int last = end.length - 1;
@@ -75,13 +68,13 @@ public final class KeyRange<K> {
     this.resolver = resolver;
   }
 
-  /** Every key of the table. */
+  /// Every key of the table.
   public static <K> KeyRange<K> all() {
     return new KeyRange<>(
         Direction.ASCENDING, () -> "all()", (base, keys) -> Bounds.startingWith(base));
   }
 
-  /** The keys whose bytes start with those of this one, which suits strings and arrays. */
+  /// The keys whose bytes start with those of this one, which suits strings and arrays.
   public static <K> KeyRange<K> prefix(K prefix) {
     K copy = copyOf(prefix);
     return new KeyRange<>(
@@ -90,20 +83,18 @@ public final class KeyRange<K> {
         (base, keys) -> Bounds.startingWith(stored(base, keys, copy)));
   }
 
-  /** The keys from the first up to, but excluding, the second. */
+  /// The keys from the first up to, but excluding, the second.
   public static <K> KeyRange<K> between(K inclusive, K exclusive) {
     return KeyRange.<K>all().from(inclusive).before(exclusive);
   }
 
-  /**
-   * The pairs with this first part. Their codec must come directly from {@link Codec#pair}, or the
-   * scan throws {@link IllegalArgumentException}.
-   */
+  /// The pairs with this first part. Their codec must come directly from [Codec#pair], or the scan
+  /// throws [IllegalArgumentException].
   public static <A, B> KeyRange<Pair<A, B>> withFirst(A first) {
     return withFirst(first, all());
   }
 
-  /** The pairs with this first part, and a second part in a range, in that range's order. */
+  /// The pairs with this first part, and a second part in a range, in that range's order.
   public static <A, B> KeyRange<Pair<A, B>> withFirst(A first, KeyRange<B> second) {
     A copy = copyOf(first);
     return new KeyRange<>(
@@ -115,10 +106,8 @@ public final class KeyRange<K> {
         });
   }
 
-  /**
-   * The pairs whose first part is in a range, in that range's order. As for {@link
-   * #withFirst(Object)}, their codec must come directly from {@link Codec#pair}.
-   */
+  /// The pairs whose first part is in a range, in that range's order. As for [#withFirst(Object)],
+  /// their codec must come directly from [Codec#pair].
   public static <A, B> KeyRange<Pair<A, B>> withFirstIn(KeyRange<A> first) {
     return new KeyRange<>(
         first.direction,
@@ -138,27 +127,25 @@ public final class KeyRange<K> {
             + " or map. Scan this table with KeyRange.between or KeyRange.prefix instead.");
   }
 
-  /**
-   * The {@linkplain Codec#recordKey record keys} that start with these components. The last
-   * argument may be a range instead of a value. It then bounds its component, and the keys are in
-   * that range's order.
-   *
-   * <pre>{@code
-   * record Seat(String hall, int row, int number) {}
-   *
-   * KeyRange.withLeading("Globe")                         // the seats of one hall
-   * KeyRange.withLeading("Globe", 7)                      // those in its row 7
-   * KeyRange.withLeading("Globe", KeyRange.between(1, 4)) // those in its rows 1 to 3
-   * KeyRange.withLeading(KeyRange.prefix("G"))            // those of the halls that start with G
-   * }</pre>
-   *
-   * <p>The compiler cannot check the arguments, so the scan does. It throws {@link
-   * IllegalArgumentException} if there are too many, if one does not have the type of its
-   * component, such as {@code 7} for a {@code long}, or if the codec does not come directly from
-   * {@link Codec#recordKey}.
-   *
-   * @throws IllegalArgumentException if an argument is null, or a range that is not the last
-   */
+  /// The [record keys][Codec#recordKey] that start with these components. The last argument may be
+  /// a range instead of a value. It then bounds its component, and the keys are in that range's
+  /// order.
+  ///
+  /// ```java
+  /// record Seat(String hall, int row, int number) {}
+  ///
+  /// KeyRange.withLeading("Globe")                         // the seats of one hall
+  /// KeyRange.withLeading("Globe", 7)                      // those in its row 7
+  /// KeyRange.withLeading("Globe", KeyRange.between(1, 4)) // those in its rows 1 to 3
+  /// KeyRange.withLeading(KeyRange.prefix("G"))            // those of the halls that start with G
+  /// ```
+  ///
+  /// The compiler cannot check the arguments, so the scan does. It throws
+  /// [IllegalArgumentException] if there are too many, if one does not have the type of its
+  /// component, such as `7` for a `long`, or if the codec does not come directly from
+  /// [Codec#recordKey].
+  ///
+  /// @throws IllegalArgumentException if an argument is null, or a range that is not the last
   public static <K extends Record> KeyRange<K> withLeading(Object first, Object... more) {
     List<Object> arguments = Lists.asList(first, more).stream().map(KeyRange::copyOf).toList();
     checkArgument(
@@ -190,7 +177,7 @@ public final class KeyRange<K> {
         "KeyRange.withLeading needs a codec that comes directly from Codec.recordKey, and cannot be its own argument. Use KeyRange.withFirst for pairs, and otherwise KeyRange.between.");
   }
 
-  /** Bounds the keys that start with the values, and whose next component is in a range. */
+  /// Bounds the keys that start with the values, and whose next component is in a range.
   private static Bounds boundsOfRecords(
       Bytes base, RecordKeyCodec<?> keys, List<Object> values, KeyRange<Object> next)
       throws Exception {
@@ -208,7 +195,7 @@ public final class KeyRange<K> {
         : new Bounds(boundOfPairs(prefix, parts.from()), boundOfPairs(prefix, parts.to()));
   }
 
-  /** A bound that does not start with the base lies beyond all keys, whatever their codec. */
+  /// A bound that does not start with the base lies beyond all keys, whatever their codec.
   private static Bytes boundOfPairs(Bytes base, Bytes boundOfFirstParts) {
     if (!boundOfFirstParts.startsWith(base)) {
       return boundOfFirstParts;
@@ -217,30 +204,28 @@ public final class KeyRange<K> {
     return base.concat(Bytes.wrap(PairCodec.escape(part)));
   }
 
-  /** Returns the part of this range from this key onward, including the key. */
+  /// Returns the part of this range from this key onward, including the key.
   public KeyRange<K> from(K key) {
     return narrow("from", key, Bounds::notBefore);
   }
 
-  /** Returns the part of this range that follows this key. */
+  /// Returns the part of this range that follows this key.
   public KeyRange<K> after(K key) {
     return narrow("after", key, (bounds, stored) -> bounds.notBefore(Rows.successor(stored)));
   }
 
-  /** Returns the part of this range that precedes this key. */
+  /// Returns the part of this range that precedes this key.
   public KeyRange<K> before(K key) {
     return narrow("before", key, Bounds::before);
   }
 
-  /** Returns the part of this range up to this key, including the key. */
+  /// Returns the part of this range up to this key, including the key.
   public KeyRange<K> through(K key) {
     return narrow("through", key, (bounds, stored) -> bounds.before(Rows.successor(stored)));
   }
 
-  /**
-   * Returns the same keys, for a scan that starts with the highest. The other methods still refer
-   * to the ascending order, so {@link #before} resumes such a listing.
-   */
+  /// Returns the same keys, for a scan that starts with the highest. The other methods still refer
+  /// to the ascending order, so [#before] resumes such a listing.
   public KeyRange<K> descending() {
     return new KeyRange<>(Direction.DESCENDING, description, resolver);
   }
@@ -253,7 +238,7 @@ public final class KeyRange<K> {
         (base, keys) -> narrowing.apply(resolve(base, keys), stored(base, keys, copy)));
   }
 
-  /** Copies the arrays in a key, which is encoded only once a scan supplies the codec. */
+  /// Copies the arrays in a key, which is encoded only once a scan supplies the codec.
   @SuppressWarnings("unchecked") // Each copy has the class of its original.
   private static <K> K copyOf(K key) {
     if (key instanceof Pair<?, ?> pair) {
@@ -266,7 +251,7 @@ public final class KeyRange<K> {
     return direction;
   }
 
-  /** Returns the rest of a scan, whose keys are already encoded and start with {@code table}. */
+  /// Returns the rest of a scan, whose keys are already encoded and start with `table`.
   static <K> KeyRange<K> rest(Bytes table, Bounds rest, Direction direction) {
     return new KeyRange<>(
         direction,
@@ -285,7 +270,7 @@ public final class KeyRange<K> {
         });
   }
 
-  /** Encodes the bounds, for stored keys that consist of a base and an encoded key. */
+  /// Encodes the bounds, for stored keys that consist of a base and an encoded key.
   Bounds resolve(Bytes base, Codec<K> keys) throws Exception {
     return resolver.resolve(base, keys);
   }
@@ -294,7 +279,7 @@ public final class KeyRange<K> {
     return base.concat(Bytes.wrap(keys.toBytes(key)));
   }
 
-  /** Describes this range as the calls that would make it, including their keys. */
+  /// Describes this range as the calls that would make it, including their keys.
   @Override
   public String toString() {
     return description.get() + (direction == Direction.DESCENDING ? ".descending()" : "");

@@ -8,29 +8,25 @@ import io.pawl.ports.peers.Report;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A member of the cluster.
- *
- * @param id the node's name with a random suffix. A node that loses its data gets a new id
- * @param name the node's name
- * @param address the node's advertised HTTP address, as in {@link NodeBuilder#peers(String...)}. A
- *     standalone node reports {@code standalone.invalid:0}
- * @param status empty if the member is unreachable
- * @param isConfirmed whether a quorum has just confirmed the list of members. If not, the list is
- *     only what this node last knew, and members may have been added or removed since
- */
+/// A member of the cluster.
+///
+/// @param id the node's name with a random suffix. A node that loses its data gets a new id
+/// @param name the node's name
+/// @param address the node's advertised HTTP address, as in [NodeBuilder#peers(String...)]. A
+///   standalone node reports `standalone.invalid:0`
+/// @param status empty if the member is unreachable
+/// @param isConfirmed whether a quorum has just confirmed the list of members. If not, the list is
+///   only what this node last knew, and members may have been added or removed since
 public record Member(
     String id, String name, String address, Optional<Status> status, boolean isConfirmed) {
 
-  /**
-   * What a member reports about itself.
-   *
-   * @param isLeader whether it believes that it leads the cluster
-   * @param release what it has passed to {@link NodeBuilder#release(String)}
-   * @param clusterVersion the version that it has applied. See {@link Database#upgrade}
-   * @param revision counts the changes that it has applied. It lags if another member's is higher
-   * @param problem why it is not ready, or empty if it is
-   */
+  /// What a member reports about itself.
+  ///
+  /// @param isLeader whether it believes that it leads the cluster
+  /// @param release what it has passed to [NodeBuilder#release(String)]
+  /// @param clusterVersion the version that it has applied. See [Database#upgrade]
+  /// @param revision counts the changes that it has applied. It lags if another member's is higher
+  /// @param problem why it is not ready, or empty if it is
   public record Status(
       boolean isLeader,
       String release,

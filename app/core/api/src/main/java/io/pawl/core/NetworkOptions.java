@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The addresses, peers and TLS files that a {@link NodeBuilder} has been given. */
+/// The addresses, peers and TLS files that a [NodeBuilder] has been given.
 final class NetworkOptions {
   private @Nullable Addresses bound;
   private @Nullable Addresses advertised;
@@ -22,7 +22,7 @@ final class NetworkOptions {
   private @Nullable TlsFiles tls;
   private boolean trustsLocalUsers;
 
-  /** A complete and consistent set of options, as a node's settings need them. */
+  /// A complete and consistent set of options, as a node's settings need them.
   record Network(Address raft, Address http, List<HostAndPort> peers, @Nullable TlsFiles tls) {
     private static final Network NONE =
         new Network(
@@ -56,21 +56,17 @@ final class NetworkOptions {
     this.trustsLocalUsers = true;
   }
 
-  /**
-   * Whether no option has been given. An incomplete cluster configuration is therefore an error,
-   * instead of silently starting a standalone node.
-   */
+  /// Whether no option has been given. An incomplete cluster configuration is therefore an error,
+  /// instead of silently starting a standalone node.
   boolean isStandalone() {
     return bound == null && advertised == null && peers == null && tls == null && !trustsLocalUsers;
   }
 
-  /**
-   * Checks the options, without reading a file or opening a port.
-   *
-   * @throws Fault {@code TLS_REQUIRED} if the ports would be open to more callers than the
-   *     application has allowed
-   * @throws IllegalStateException if an option is missing, or contradicts another
-   */
+  /// Checks the options, without reading a file or opening a port.
+  ///
+  /// @throws Fault `TLS_REQUIRED` if the ports would be open to more callers than the application
+  ///   has allowed
+  /// @throws IllegalStateException if an option is missing, or contradicts another
   Network resolve() {
     if (isStandalone()) {
       return Network.NONE;

@@ -12,14 +12,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
-/**
- * Runs a task out of reach of the caller's interrupts. An interrupt closes any file channel that
- * its thread is using, which would look like a failure of the disk or of the KEK.
- */
+/// Runs a task out of reach of the caller's interrupts. An interrupt closes any file channel that
+/// its thread is using, which would look like a failure of the disk or of the KEK.
 final class OwnThread {
   private OwnThread() {}
 
-  /** Like {@link #call}. */
+  /// Like [#call].
   static void run(Runnable task) {
     call(() -> {
       task.run();
@@ -27,7 +25,7 @@ final class OwnThread {
     });
   }
 
-  /** Waits for the task, and throws what it throws. The caller's interrupt flag is preserved. */
+  /// Waits for the task, and throws what it throws. The caller's interrupt flag is preserved.
   static <T> T call(Supplier<T> task) {
     FutureTask<T> result = new FutureTask<>(task::get);
     try (ThreadOwner threads = new ThreadOwner()) {

@@ -3,7 +3,7 @@ package io.pawl.core;
 
 import static java.util.Objects.requireNonNull;
 
-/** A composite key, which {@link Codec#pair} encodes. */
+/// A composite key, which [Codec#pair] encodes.
 public record Pair<A, B>(A first, B second) {
   public Pair {
     requireNonNull(first);

@@ -9,14 +9,12 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/**
- * Encodes pairs so that they sort by their first part, and then by their second. The first part
- * ends with a terminator that sorts before any content.
- *
- * <pre>
- * pair          first, with each 00 replaced by 00 ff | 00 00 | second
- * </pre>
- */
+/// Encodes pairs so that they sort by their first part, and then by their second. The first part
+/// ends with a terminator that sorts before any content.
+///
+/// ```
+/// pair          first, with each 00 replaced by 00 ff | 00 00 | second
+/// ```
 final class PairCodec<A, B> extends Codec<Pair<A, B>> {
   private static final byte ESCAPED_ZERO = (byte) 0xff;
   private static final byte[] TERMINATOR = {0, 0};
@@ -33,7 +31,7 @@ final class PairCodec<A, B> extends Codec<Pair<A, B>> {
     this.second = requireNonNull(second);
   }
 
-  /** Returns the bytes with which exactly the pairs with this first part start. */
+  /// Returns the bytes with which exactly the pairs with this first part start.
   byte[] prefixOf(A part) throws Exception {
     return terminate(first.toBytes(part));
   }
@@ -42,15 +40,13 @@ final class PairCodec<A, B> extends Codec<Pair<A, B>> {
     return Bytes.concat(terminate(first), second);
   }
 
-  /** Encodes a part that another one follows. */
+  /// Encodes a part that another one follows.
   static byte[] terminate(byte[] first) {
     return Bytes.concat(escape(first), TERMINATOR);
   }
 
-  /**
-   * Keeps the order: a pair sorts at or after the result exactly if its first part sorts at or
-   * after the argument.
-   */
+  /// Keeps the order: a pair sorts at or after the result exactly if its first part sorts at or
+  /// after the argument.
   static byte[] escape(byte[] first) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (byte next : first) {
@@ -70,7 +66,7 @@ final class PairCodec<A, B> extends Codec<Pair<A, B>> {
         firstPart, second.fromBytes(Arrays.copyOfRange(bytes, in.position(), bytes.length)));
   }
 
-  /** Reverses {@link #terminate}, and leaves the buffer at the next part. */
+  /// Reverses [#terminate], and leaves the buffer at the next part.
   static byte[] readFirst(ByteBuffer in) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     while (true) {

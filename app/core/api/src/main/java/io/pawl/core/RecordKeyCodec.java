@@ -13,19 +13,17 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Encodes records so that they sort by their components. Each component but the last is encoded
- * like the first part of a pair, so {@code (a, b, c)} has the same bytes as the pair of {@code a}
- * and the pair of {@code b} and {@code c}.
- *
- * <pre>
- * record key    leading* | last component
- * leading       component, with each 00 replaced by 00 ff | 00 00
- * </pre>
- *
- * <p>The codec reads a record's fields, and not its accessors. An accessor that masks a card number
- * would give different cards the same row.
- */
+/// Encodes records so that they sort by their components. Each component but the last is encoded
+/// like the first part of a pair, so `(a, b, c)` has the same bytes as the pair of `a` and the pair
+/// of `b` and `c`.
+///
+/// ```
+/// record key    leading* | last component
+/// leading       component, with each 00 replaced by 00 ff | 00 00
+/// ```
+///
+/// The codec reads a record's fields, and not its accessors. An accessor that masks a card number
+/// would give different cards the same row.
 final class RecordKeyCodec<K> extends Codec<K> {
   final List<ComponentCodec> components;
 
@@ -37,12 +35,10 @@ final class RecordKeyCodec<K> extends Codec<K> {
     this.components = components;
   }
 
-  /**
-   * Returns the codec for a whole key, or for a record that is a component of one.
-   *
-   * @param enclosing the records that contain this one, which are none for a whole key
-   * @throws IllegalArgumentException if the type cannot be a key
-   */
+  /// Returns the codec for a whole key, or for a record that is a component of one.
+  ///
+  /// @param enclosing the records that contain this one, which are none for a whole key
+  /// @throws IllegalArgumentException if the type cannot be a key
   static <K> RecordKeyCodec<K> of(Class<K> type, List<Class<?>> enclosing) {
     String name = type.getSimpleName();
     checkArgument(type.isRecord(), "%s is not a record. Use another codec.", name);
@@ -55,7 +51,7 @@ final class RecordKeyCodec<K> extends Codec<K> {
     return new RecordKeyCodec<>(type, components);
   }
 
-  /** Returns the bytes with which exactly the keys with these values start, if more follow them. */
+  /// Returns the bytes with which exactly the keys with these values start, if more follow them.
   byte[] prefixOf(List<?> leading) throws Exception {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (int i = 0; i < leading.size(); i++) {

@@ -8,10 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The source of {@link View#stream}. It never reads ahead, so it holds no row in memory, and a
- * transaction conflicts only on the rows that it has consumed.
- */
+/// The source of [View#stream]. It never reads ahead, so it holds no row in memory, and a
+/// transaction conflicts only on the rows that it has consumed.
 final class RowCursor<K, V> extends Spliterators.AbstractSpliterator<Row<K, V>> {
   private final Function<KeyRange<K>, Page<K, V>> firstRowOf;
   private Optional<KeyRange<K>> rest;
@@ -33,7 +31,7 @@ final class RowCursor<K, V> extends Spliterators.AbstractSpliterator<Row<K, V>> 
     return !page.rows().isEmpty();
   }
 
-  /** Never splits, because a parallel stream would buffer thousands of rows for each thread. */
+  /// Never splits, because a parallel stream would buffer thousands of rows for each thread.
   @Override
   public @Nullable Spliterator<Row<K, V>> trySplit() {
     return null;

@@ -13,19 +13,17 @@ import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/**
- * A name, with codecs for its keys and values. A table needs no declaration, and is empty until a
- * transaction puts a row in it. Its name, keys and values are always encrypted on disk. Immutable.
- *
- * <pre>{@code
- * static final Table<String, Long> BALANCES = Table.of("balance", Codec.UTF_8, Codec.LONG);
- * }</pre>
- */
+/// A name, with codecs for its keys and values. A table needs no declaration, and is empty until a
+/// transaction puts a row in it. Its name, keys and values are always encrypted on disk. Immutable.
+///
+/// ```java
+/// static final Table<String, Long> BALANCES = Table.of("balance", Codec.UTF_8, Codec.LONG);
+/// ```
 public final class Table<K, V> {
-  /** The length of the longest encoded key. */
+  /// The length of the longest encoded key.
   public static final int MAX_KEY_BYTES = 512;
 
-  /** The length of the longest encoded value. */
+  /// The length of the longest encoded value.
   public static final int MAX_VALUE_BYTES = 1 << 20;
 
   private final String name;
@@ -40,12 +38,10 @@ public final class Table<K, V> {
     this.values = requireNonNull(values);
   }
 
-  /**
-   * Returns a table. Tables with the same name have the same rows.
-   *
-   * @param name 1 to 32 lowercase letters, digits and hyphens
-   * @throws IllegalArgumentException if the name is invalid, or the keys use {@link Codec#record}
-   */
+  /// Returns a table. Tables with the same name have the same rows.
+  ///
+  /// @param name 1 to 32 lowercase letters, digits and hyphens
+  /// @throws IllegalArgumentException if the name is invalid, or the keys use [Codec#record]
   public static <K, V> Table<K, V> of(String name, Codec<K> keys, Codec<V> values) {
     checkArgument(
         keys.suitsKeys(),
@@ -59,12 +55,12 @@ public final class Table<K, V> {
     return name;
   }
 
-  /** Returns the key under which a row is stored. */
+  /// Returns the key under which a row is stored.
   Bytes encodeKey(K key) {
     return prefix.concat(limited("key", keyBytes(key), MAX_KEY_BYTES));
   }
 
-  /** Like {@link #encodeKey}, but returns empty if the key is too long for any row to have it. */
+  /// Like [#encodeKey], but returns empty if the key is too long for any row to have it.
   Optional<Bytes> encodeKeyIfValid(K key) {
     byte[] bytes = keyBytes(key);
     return bytes.length > MAX_KEY_BYTES
@@ -101,7 +97,7 @@ public final class Table<K, V> {
     return new Row<>(key, decodeValue(plaintext));
   }
 
-  /** Returns the stored keys in a range. */
+  /// Returns the stored keys in a range.
   Range<Bytes> keysOf(KeyRange<K> range) {
     KeyRange.Bounds bounds = convert("encode a range", () -> range.resolve(prefix, keys));
     // No key is this long, so the rest of a bound makes no difference.

@@ -10,22 +10,20 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Adds the writes to a {@link TypedView}. Thread-safe. */
+/// Adds the writes to a [TypedView]. Thread-safe.
 final class TypedTransaction extends TypedView implements Transaction {
-  /** How many streams the function has created. They are numbered from 1. */
+  /// How many streams the function has created. They are numbered from 1.
   private int streams;
 
-  /**
-   * For each key that was put after a stream had been created, the number of the latest stream at
-   * that time. That stream and all earlier ones are older than the row.
-   */
+  /// For each key that was put after a stream had been created, the number of the latest stream at
+  /// that time. That stream and all earlier ones are older than the row.
   private final Map<Bytes, Integer> latestStreamAtPut = new HashMap<>();
 
   TypedTransaction(Run run) {
     super(run);
   }
 
-  /** Adapts the function of an application's transaction. */
+  /// Adapts the function of an application's transaction.
   static <T> Run.Function<T> adapt(CheckedFunction<Transaction, T, ?> function) {
     requireNonNull(function);
     return run -> function.apply(new TypedTransaction(run));

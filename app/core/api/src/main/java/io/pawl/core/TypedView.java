@@ -15,13 +15,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Implements a view by applying the tables' codecs to a {@code Run}, which works only with bytes.
- * Thread-safe.
- *
- * <p>Only one codec runs at a time. Otherwise, a parallel stream could hold many encoded values
- * that have not yet been counted toward the memory limit.
- */
+/// Implements a view by applying the tables' codecs to a `Run`, which works only with bytes.
+/// Thread-safe.
+///
+/// Only one codec runs at a time. Otherwise, a parallel stream could hold many encoded values that
+/// have not yet been counted toward the memory limit.
 sealed class TypedView implements View permits TypedTransaction {
   final Run run;
 
@@ -29,17 +27,15 @@ sealed class TypedView implements View permits TypedTransaction {
     this.run = run;
   }
 
-  /** Adapts an application's function that only reads. */
+  /// Adapts an application's function that only reads.
   static <T> Run.Function<T> adaptQuery(CheckedFunction<View, T, ?> function) {
     requireNonNull(function);
     return run -> function.apply(new TypedView(run));
   }
 
-  /**
-   * Runs one of the methods that the function calls. Any exception other than a fault is a mistake
-   * of the function, which fails the run even if it is caught. The run itself knows which faults a
-   * function can recover from.
-   */
+  /// Runs one of the methods that the function calls. Any exception other than a fault is a mistake
+  /// of the function, which fails the run even if it is caught. The run itself knows which faults a
+  /// function can recover from.
   final synchronized <T> T perform(Supplier<T> method) {
     try {
       return method.get();

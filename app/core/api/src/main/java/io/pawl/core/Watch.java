@@ -8,39 +8,29 @@ import io.pawl.core.internal.replica.call.RunningWatch;
 import io.pawl.domain.fault.Fault;
 import java.util.Optional;
 
-/**
- * A function that runs again whenever what it has read changes. Thread-safe.
- *
- * @see Database#watch
- */
+/// A function that runs again whenever what it has read changes. Thread-safe.
+///
+/// @see Database#watch
 public final class Watch implements AutoCloseable {
 
   private final RunningWatch<?> watch;
 
-  /**
-   * Receives a watch's results. Its methods are called one at a time, and may block or make calls.
-   * If one throws, the watch ends.
-   */
+  /// Receives a watch's results. Its methods are called one at a time, and may block or make calls.
+  /// If one throws, the watch ends.
   @FunctionalInterface
   public interface Listener<T> {
-    /**
-     * Receives the function's result for a state that is at least as recent as the previous one.
-     */
+    /// Receives the function's result for a state that is at least as recent as the previous one.
     void onResult(T result) throws Exception;
 
-    /**
-     * Learns that the last result may be outdated, most often because the node has not reached a
-     * quorum for five seconds. The watch keeps trying, and the next result shows that it is current
-     * again. By default, this does nothing.
-     */
+    /// Learns that the last result may be outdated, most often because the node has not reached a
+    /// quorum for five seconds. The watch keeps trying, and the next result shows that it is
+    /// current again. By default, this does nothing.
     default void onStale(Fault reason) throws Exception {}
 
-    /**
-     * Learns that the watch has ended without being closed. No other call follows. By default, this
-     * does nothing.
-     *
-     * @param cause as for {@link Watch#failure}
-     */
+    /// Learns that the watch has ended without being closed. No other call follows. By default,
+    /// this does nothing.
+    ///
+    /// @param cause as for [Watch#failure]
     default void onFailure(Throwable cause) throws Exception {}
   }
 
@@ -67,18 +57,14 @@ public final class Watch implements AutoCloseable {
             });
   }
 
-  /**
-   * Why the watch has ended: the exception of its function or its listener, or a {@link Fault}, as
-   * when the node has stopped. Empty while the watch is open, and if it was closed.
-   */
+  /// Why the watch has ended: the exception of its function or its listener, or a [Fault], as when
+  /// the node has stopped. Empty while the watch is open, and if it was closed.
   public Optional<Throwable> failure() {
     return watch.failure();
   }
 
-  /**
-   * Ends the watch, without waiting for a call of the listener that is already under way. After a
-   * failure, this ends the node's {@linkplain Warning.Kind#WATCH_FAILED warning}.
-   */
+  /// Ends the watch, without waiting for a call of the listener that is already under way. After a
+  /// failure, this ends the node's [warning][Warning.Kind#WATCH_FAILED].
   @Override
   public void close() {
     watch.close();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Nodes that listen on other addresses than those that they advertise, as in a container. */
+/// Nodes that listen on other addresses than those that they advertise, as in a container.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class AdvertisedAddressTest {
@@ -23,7 +23,7 @@ final class AdvertisedAddressTest {
 
   @TempDir Path home;
 
-  /** The DNS record of a pod may appear only once that pod is ready. */
+  /// The DNS record of a pod may appear only once that pod is ready.
   @Test
   void a_sole_member_serves_under_a_name_that_neither_resolves_nor_is_in_its_certificate() {
     TestCa ca = new TestCa(home, "members");

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that an application can follow Pawl's advice. */
+/// Checks that an application can follow Pawl's advice.
 final class AdviceTest {
   private static final Pattern METHOD = Pattern.compile("\\b[A-Z]\\w+\\.[a-z]\\w*");
 

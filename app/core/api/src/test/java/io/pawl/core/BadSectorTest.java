@@ -23,12 +23,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An unreadable sector is repaired like a flipped bit, and no other read error is. */
+/// An unreadable sector is repaired like a flipped bit, and no other read error is.
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 @SuppressWarnings("NullAway.Init") // Each test calls prepare().
 final class BadSectorTest {
-  /** Has a page of its own, which is not cached when it is written. */
+  /// Has a page of its own, which is not cached when it is written.
   private static final String CONTENT = "x".repeat(200_000);
 
   private static final String TABLE = ".*\\.sst";
@@ -42,7 +42,7 @@ final class BadSectorTest {
   private TestNode node;
   private FaultyDisk disk;
 
-  /** Starts a single node, with one value in its snapshot and another in its log. */
+  /// Starts a single node, with one value in its snapshot and another in its log.
   private void prepare(String engine) throws IOException {
     cluster = new TestCluster(directory, engine);
     node = cluster.node(0);

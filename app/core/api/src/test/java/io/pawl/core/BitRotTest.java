@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The damage that {@link DiskDamageProperties} may miss in a few trials, or does not inflict. */
+/// The damage that [DiskDamageProperties] may miss in a few trials, or does not inflict.
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class BitRotTest {
@@ -38,7 +38,7 @@ final class BitRotTest {
     return new TestCluster(directory, engines);
   }
 
-  /** Writes through a member, and returns a place in the first of the entries in its log. */
+  /// Writes through a member, and returns a place in the first of the entries in its log.
   private static Place write(TestCluster cluster, int member, String prefix) throws IOException {
     cluster.node(member).awaitReady();
     cluster.node(member).put(prefix, "");
@@ -60,7 +60,7 @@ final class BitRotTest {
     }
   }
 
-  /** Waits until the member is ready or suspended, and checks that it is suspended. */
+  /// Waits until the member is ready or suspended, and checks that it is suspended.
   private static String awaitSuspended(TestNode node) {
     await(() -> node.isSuspended() || node.notReadyReason().isEmpty());
     assertThat(node.isSuspended()).isTrue();
@@ -166,7 +166,7 @@ final class BitRotTest {
     }
   }
 
-  /** One bit turns a hexadecimal letter into its capital. */
+  /// One bit turns a hexadecimal letter into its capital.
   @Test
   void a_member_whose_cluster_id_has_changed_case_is_still_confirmed() throws IOException {
     try (TestCluster cluster = start(1)) {
@@ -200,7 +200,7 @@ final class BitRotTest {
     }
   }
 
-  /** After a crash, MVStore cannot show that the KEK is right. */
+  /// After a crash, MVStore cannot show that the KEK is right.
   @Test
   void a_flipped_bit_in_the_key_of_a_snapshot_does_not_pass_for_a_wrong_kek() throws IOException {
     try (TestCluster cluster = new TestCluster(directory, "mvstore")) {

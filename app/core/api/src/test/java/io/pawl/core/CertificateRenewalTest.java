@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What running members do when their certificates and CAs are replaced. */
+/// What running members do when their certificates and CAs are replaced.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class CertificateRenewalTest {
@@ -71,7 +71,7 @@ final class CertificateRenewalTest {
     }
   }
 
-  /** Connections between members last indefinitely, so they must not outlive their CA. */
+  /// Connections between members last indefinitely, so they must not outlive their CA.
   @Test
   void a_member_is_disconnected_when_its_ca_is_removed_and_returns_with_a_new_certificate()
       throws IOException {

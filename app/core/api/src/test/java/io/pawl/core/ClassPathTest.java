@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a node in JVMs that have only one storage engine. */
+/// Runs a node in JVMs that have only one storage engine.
 @Tag("faults")
 final class ClassPathTest {
   private final List<String> addresses = Nodes.addresses(2);
 
   @TempDir Path home;
 
-  /** Prints the note that its previous run has left, and leaves another. */
+  /// Prints the note that its previous run has left, and leaves another.
   static final class Application {
     private Application() {}
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Closes real nodes at the moments when their threads are starting or busy. */
+/// Closes real nodes at the moments when their threads are starting or busy.
 @Execution(ExecutionMode.CONCURRENT)
 final class ClosingRaceTest {
   @TempDir Path home;

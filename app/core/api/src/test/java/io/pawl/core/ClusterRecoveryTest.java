@@ -20,19 +20,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * A recovery without force loses no acknowledged write, and leaves only one cluster.
- *
- * <p>Three members lose their quorum because their data directories are copied, since a copy never
- * runs as the original member. {@link SplitClusterTest} covers forced recoveries.
- */
+/// A recovery without force loses no acknowledged write, and leaves only one cluster.
+///
+/// Three members lose their quorum because their data directories are copied, since a copy never
+/// runs as the original member. [SplitClusterTest] covers forced recoveries.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class ClusterRecoveryTest {
   private final Path home;
   private final Nodes nodes;
 
-  /** The nodes that use a copy of their data directory from their next start. */
+  /// The nodes that use a copy of their data directory from their next start.
   private final Set<Integer> copied = new HashSet<>();
 
   ClusterRecoveryTest(@TempDir Path home) {
@@ -93,10 +91,8 @@ final class ClusterRecoveryTest {
     assertThat(nodes.memberIds(0)).hasSize(2);
   }
 
-  /**
-   * A copy cannot tell whether its additional entry was committed. Here it was, because copying the
-   * other members before a write is more reliable than interrupting a write.
-   */
+  /// A copy cannot tell whether its additional entry was committed. Here it was, because copying
+  /// the other members before a write is more reliable than interrupting a write.
   @Test
   void a_copy_with_a_newer_log_neither_joins_a_recovered_cluster_nor_recovers_it_again()
       throws IOException {
@@ -142,10 +138,8 @@ final class ClusterRecoveryTest {
     }
   }
 
-  /**
-   * Recovers the cluster on the first node, or on the second if Pawl advises that. Returns the node
-   * with the new cluster's first member, which is stopped.
-   */
+  /// Recovers the cluster on the first node, or on the second if Pawl advises that. Returns the
+  /// node with the new cluster's first member, which is stopped.
   private int recoverOnNewerOf(int first, int second) {
     try {
       recoverOn(first);

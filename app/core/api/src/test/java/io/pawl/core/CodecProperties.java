@@ -34,7 +34,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.Size;
 
-/** The built-in codecs keep their values and their order, and reject what they did not write. */
+/// The built-in codecs keep their values and their order, and reject what they did not write.
 final class CodecProperties {
   private static final Comparator<UUID> UNSIGNED =
       Comparator.comparing(UUID::getMostSignificantBits, Long::compareUnsigned)
@@ -110,7 +110,7 @@ final class CodecProperties {
         .hasNoCause();
   }
 
-  /** As if Berlin had been at +05:00 when the row was stored, and its rules had changed since. */
+  /// As if Berlin had been at +05:00 when the row was stored, and its rules had changed since.
   @Example
   void a_zoned_time_keeps_its_instant_and_not_its_time_of_day() {
     record Meeting(ZonedDateTime at) {}
@@ -120,7 +120,7 @@ final class CodecProperties {
         .hasToString("2020-01-01T05:00+01:00[Europe/Berlin]");
   }
 
-  /** Otherwise, a scan would return a key that a lookup or a removal misses. */
+  /// Otherwise, a scan would return a key that a lookup or a removal misses.
   @Property
   void damaged_bytes_are_rejected_unless_they_are_exactly_another_key(
       @ForAll("instants") Instant at,
@@ -148,7 +148,7 @@ final class CodecProperties {
     }
   }
 
-  /** Returns empty if the bytes are rejected, which must be for the given reason. */
+  /// Returns empty if the bytes are rejected, which must be for the given reason.
   private static <T> Optional<T> decode(Codec<T> codec, byte[] bytes, String reason) {
     try {
       return Optional.of(Table.of("sample", Codec.UTF_8, codec).decodeValue(Bytes.wrap(bytes)));
@@ -158,7 +158,7 @@ final class CodecProperties {
     }
   }
 
-  /** Replaces up to two bytes with up to two others. */
+  /// Replaces up to two bytes with up to two others.
   @Provide
   Arbitrary<UnaryOperator<byte[]>> damages() {
     return Combinators.combine(

@@ -15,7 +15,7 @@ final class CompactionTest {
 
   @TempDir Path home;
 
-  /** Each starts with a read barrier, while another one commits the configuration again. */
+  /// Each starts with a read barrier, while another one commits the configuration again.
   @Test
   void concurrent_compactions_of_a_single_member_all_succeed() {
     try (Nodes nodes = new Nodes(home, 1)) {

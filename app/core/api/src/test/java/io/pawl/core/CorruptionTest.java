@@ -26,13 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Damages the files of real members, which must step aside and repair themselves. */
+/// Damages the files of real members, which must step aside and repair themselves.
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class CorruptionTest {
   private static final int VALUES = 8;
 
-  /** Has a page of its own, which is not cached when it is written. */
+  /// Has a page of its own, which is not cached when it is written.
   private static final String CONTENT = "x".repeat(100_000);
 
   private static final String SNAPSHOT = "snapshot\\.[0-9_]+";
@@ -69,10 +69,8 @@ final class CorruptionTest {
     return file;
   }
 
-  /**
-   * Writes the values again, and corrupts one in its new table file. A snapshot or a scrub leaves
-   * the pages that it read in the engine's cache, which would hide the damage from a read.
-   */
+  /// Writes the values again, and corrupts one in its new table file. A snapshot or a scrub leaves
+  /// the pages that it read in the engine's cache, which would hide the damage from a read.
   private void corruptStore(int member) throws IOException {
     putValues(member);
     cluster.node(member).syncStore();
@@ -83,7 +81,7 @@ final class CorruptionTest {
             .orElseThrow());
   }
 
-  /** Corrupts both the snapshot and the store, which the scan for a backup then runs into. */
+  /// Corrupts both the snapshot and the store, which the scan for a backup then runs into.
   private void damageBeyondLocalRepair(int member) throws IOException {
     cluster.node(member).takeSnapshot();
     corrupt(member, SNAPSHOT);
@@ -91,7 +89,7 @@ final class CorruptionTest {
     assertThatThrownBy(cluster.node(member)::backUp).hasMessageContaining("STORE_CORRUPTED");
   }
 
-  /** Reads the values, and asserts that the read fails and the member stops. */
+  /// Reads the values, and asserts that the read fails and the member stops.
   private void assertReadStopsMember(int member) {
     ObservedNode node = cluster.node(member).embedded();
     Optional<Replica> before = Optional.of(node.replica());
@@ -198,7 +196,7 @@ final class CorruptionTest {
     assertServesEverything(2);
   }
 
-  /** Its files are consistent, so only the leader can tell that the member has lost entries. */
+  /// Its files are consistent, so only the leader can tell that the member has lost entries.
   @Test
   void a_member_whose_disk_was_rolled_back_rejoins_under_a_new_id() throws IOException {
     start(3);

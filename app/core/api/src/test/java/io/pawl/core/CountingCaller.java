@@ -8,10 +8,8 @@ import io.pawl.ports.testkit.Deadline;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Keeps incrementing, reading and watching a row, with the default timeout. Nobody else writes the
- * row, so the caller knows what every call must return.
- */
+/// Keeps incrementing, reading and watching a row, with the default timeout. Nobody else writes the
+/// row, so the caller knows what every call must return.
 final class CountingCaller {
   private static final Table<String, Long> COUNTS = Table.of("count", Codec.UTF_8, Codec.LONG);
 
@@ -25,7 +23,7 @@ final class CountingCaller {
     this.loop = loop;
   }
 
-  /** Starts a caller on a row that does not exist yet. It runs until a call fails. */
+  /// Starts a caller on a row that does not exist yet. It runs until a call fails.
   static CountingCaller start(Database database, String row) {
     AtomicLong watched = new AtomicLong();
     Watch watch = database.watch(view -> countOf(row, view), watched::set);
@@ -53,7 +51,7 @@ final class CountingCaller {
     return view.get(COUNTS, row).orElse(0L);
   }
 
-  /** Waits until the watch has seen further increments. Throws if any call has ever failed. */
+  /// Waits until the watch has seen further increments. Throws if any call has ever failed.
   void awaitProgress() {
     // The next increment may be a retry that has already committed, and the caller checks an
     // increment only before it starts another.

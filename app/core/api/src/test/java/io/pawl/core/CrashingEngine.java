@@ -14,10 +14,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/**
- * MVStore, until a set number of commits and syncs have passed. From then on, every operation
- * fails, and closing a store loses the commits that were not synced. That is how a crash leaves it.
- */
+/// MVStore, until a set number of commits and syncs have passed. From then on, every operation
+/// fails, and closing a store loses the commits that were not synced. That is how a crash leaves
+/// it.
 final class CrashingEngine implements Engine {
   private final Engine engine = Engines.named("mvstore");
   private final AtomicInteger writesLeft = new AtomicInteger(Integer.MAX_VALUE);
@@ -26,7 +25,7 @@ final class CrashingEngine implements Engine {
     writesLeft.set(writes);
   }
 
-  /** Prevents a crash that has yet to happen, and returns whether one has. */
+  /// Prevents a crash that has yet to happen, and returns whether one has.
   boolean disarm() {
     return writesLeft.updateAndGet(left -> left < 0 ? left : Integer.MAX_VALUE) < 0;
   }

@@ -17,13 +17,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Looks into data directories. */
+/// Looks into data directories.
 public final class DataDirectories {
   private DataDirectories() {}
 
-  /**
-   * Waits until a running node has recorded that it is a member, and cleaned up after any repair.
-   */
+  /// Waits until a running node has recorded that it is a member, and cleaned up after any repair.
   public static void awaitSettled(Path data) {
     File manifest = data.resolve("pawl.internal/node").toFile();
     File members = data.resolve("pawl.internal/created").toFile();
@@ -35,7 +33,7 @@ public final class DataDirectories {
                 && requireNonNull(members.list()).length == 1);
   }
 
-  /** Opens the data directory of a node named n1, without starting that node. */
+  /// Opens the data directory of a node named n1, without starting that node.
   public static DataDirectory open(Path data) {
     NodeSettings settings =
         new NodeSettings(

@@ -36,10 +36,8 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 import net.jqwik.api.statistics.Statistics;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Damages one file of one real member. Trials share a cluster, so that its files get a history of
- * terms, snapshots and earlier repairs. {@code -Dpawl.trials} sets their number per property.
- */
+/// Damages one file of one real member. Trials share a cluster, so that its files get a history of
+/// terms, snapshots and earlier repairs. `-Dpawl.trials` sets their number per property.
 @Tag("long")
 final class DiskDamageProperties {
   private static final int NAMES = 30;
@@ -49,7 +47,7 @@ final class DiskDamageProperties {
   private @Nullable Path home;
   private @Nullable TestCluster cluster;
 
-  /** The kinds of files, so that the many files of a store do not crowd out the others. */
+  /// The kinds of files, so that the many files of a store do not crowd out the others.
   enum Part {
     SEGMENT(".*/current/log_.*"),
     RAFT_METADATA(".*/log/.*/(raft-meta.*|sync-mark|in_use.lock)"),
@@ -64,9 +62,8 @@ final class DiskDamageProperties {
     }
   }
 
-  /**
-   * @param damage how the file's content changes, or empty if one of its sectors becomes unreadable
-   */
+  /// @param damage how the file's content changes, or empty if one of its sectors becomes
+  ///   unreadable
   record Trial(Part part, Optional<FileDamage> damage, boolean isKilled, long seed) {}
 
   @Provide
@@ -79,7 +76,7 @@ final class DiskDamageProperties {
         .as(Trial::new);
   }
 
-  /** The intact member starts last, so the other two get every chance to forget its writes. */
+  /// The intact member starts last, so the other two get every chance to forget its writes.
   @Property(shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
   @AddLifecycleHook(ConfiguredTrials.class)
   void three_members_lose_nothing_and_need_no_operator(@ForAll("trials") Trial trial)
@@ -136,7 +133,7 @@ final class DiskDamageProperties {
     }
   }
 
-  /** Returns why the node refuses to serve, or nothing if it is ready. */
+  /// Returns why the node refuses to serve, or nothing if it is ready.
   private static String start(TestCluster single, String damage) {
     try {
       single.start(0);
@@ -160,7 +157,7 @@ final class DiskDamageProperties {
     return cluster;
   }
 
-  /** Sometimes takes a snapshot first, which also makes the store durable. */
+  /// Sometimes takes a snapshot first, which also makes the store durable.
   private void write(TestCluster members, int member, boolean needsSnapshot, Random random) {
     members.node(member).awaitReady();
     if (needsSnapshot || random.nextInt(4) == 0) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** An application can make room on a disk whose free space is below the reserve. */
+/// An application can make room on a disk whose free space is below the reserve.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class DiskReserveTest {
@@ -40,7 +40,7 @@ final class DiskReserveTest {
     }
   }
 
-  /** After the restart, the members must also register new epochs in the full store. */
+  /// After the restart, the members must also register new epochs in the full store.
   private static void fillAndRestart(Nodes nodes, Limits limits) {
     nodes.startAll();
     nodes.database(0).run(tx -> IntStream.range(0, ROWS).forEach(id -> tx.put(JOBS, id, "")));

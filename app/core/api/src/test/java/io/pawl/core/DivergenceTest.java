@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members compare the digests of their states. */
+/// Members compare the digests of their states.
 final class DivergenceTest {
   @TempDir Path directory;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What becomes of a data directory of Pawl 5. {@link GoldenCoreFilesTest} restores its backup. */
+/// What becomes of a data directory of Pawl 5. [GoldenCoreFilesTest] restores its backup.
 @Execution(ExecutionMode.CONCURRENT)
 @SuppressWarnings("NullAway.Init")
 final class EarlierReleaseTest {
@@ -28,7 +28,7 @@ final class EarlierReleaseTest {
 
   private GoldenCoreFiles old;
 
-  /** Edits the manifest, so that the copy passes for the original directory. */
+  /// Edits the manifest, so that the copy passes for the original directory.
   @BeforeEach
   void installFiles() throws IOException {
     old = GoldenCoreFiles.of(6).copyTo(home);
@@ -73,7 +73,7 @@ final class EarlierReleaseTest {
     assertThat(TestDirectories.hashes(old.data())).isEqualTo(hashes);
   }
 
-  /** Reveals a file that was rewritten with the same content, or created and deleted again. */
+  /// Reveals a file that was rewritten with the same content, or created and deleted again.
   private static Map<Path, FileTime> modificationTimes(Path directory) throws IOException {
     Map<Path, FileTime> times = new HashMap<>();
     for (Path path : TestDirectories.listRecursively(directory)) {

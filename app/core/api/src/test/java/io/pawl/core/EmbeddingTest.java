@@ -19,12 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Runs a {@link HostApplication} in its own JVM, with the logging configuration of the guide. */
+/// Runs a [HostApplication] in its own JVM, with the logging configuration of the guide.
 @Execution(ExecutionMode.CONCURRENT)
 final class EmbeddingTest {
   private static final Path GUIDE = Path.of("../../../docs/guides/embed-in-a-service.md");
 
-  /** Less than the second for which gRPC and Netty keep an idle thread by default. */
+  /// Less than the second for which gRPC and Netty keep an idle thread by default.
   private static final Duration PROMPTLY = Duration.ofMillis(500);
 
   private static final String LOGBACK_XML =
@@ -99,7 +99,7 @@ final class EmbeddingTest {
     return block.group(1);
   }
 
-  /** Returns the application's output, once its JVM has ended by itself. */
+  /// Returns the application's output, once its JVM has ended by itself.
   private List<String> run(Scenario scenario, Duration grace)
       throws IOException, InterruptedException {
     Path logback =

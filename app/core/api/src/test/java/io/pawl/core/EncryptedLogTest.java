@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The encrypted log in a real cluster. */
+/// The encrypted log in a real cluster.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class EncryptedLogTest {

@@ -56,14 +56,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Whichever call to its engine fails, a node either serves again by itself, or halts and says why.
- * It loses no acknowledged write, and no call reports a success that it has not had.
- *
- * <p>A trial fails a random one of the calls of some kind that an activity makes. The trials share
- * a standalone node, so that its files get a history of failures. {@code -Dpawl.rounds} repeats
- * them with other choices. {@code -Dpawl.seed} repeats the choices of a run, but not its timing.
- */
+/// Whichever call to its engine fails, a node either serves again by itself, or halts and says why.
+/// It loses no acknowledged write, and no call reports a success that it has not had.
+///
+/// A trial fails a random one of the calls of some kind that an activity makes. The trials share a
+/// standalone node, so that its files get a history of failures. `-Dpawl.rounds` repeats them with
+/// other choices. `-Dpawl.seed` repeats the choices of a run, but not its timing.
 @Execution(ExecutionMode.CONCURRENT)
 @SuppressWarnings("NullAway.Init") // Each test calls createNode().
 final class EngineFailureTest {
@@ -71,13 +69,13 @@ final class EngineFailureTest {
   private static final long SEED = Long.getLong("pawl.seed", new Random().nextLong());
   private static final InMemoryKek KEK = new InMemoryKek(1);
 
-  /** Together, the large rows exceed the cache, so that reading them reaches the engine. */
+  /// Together, the large rows exceed the cache, so that reading them reaches the engine.
   private static final int LARGE_ROWS = 3;
 
-  /** One fits in the memtables. It makes a flush due, which the background then performs. */
+  /// One fits in the memtables. It makes a flush due, which the background then performs.
   private static final String LARGE = "x".repeat(900 << 10);
 
-  /** What a node does with its engine, and the kinds of calls that this always makes. */
+  /// What a node does with its engine, and the kinds of calls that this always makes.
   private enum Activity {
     START(OPEN, GET, SCAN),
     REBUILD(OPEN, COMMIT, SYNC),
@@ -97,9 +95,7 @@ final class EngineFailureTest {
     }
   }
 
-  /**
-   * @param usualCalls how many calls the site makes during the activity if none fails
-   */
+  /// @param usualCalls how many calls the site makes during the activity if none fails
   private record Trial(Activity activity, Site site, int usualCalls) {}
 
   private final Random random = new Random();
@@ -165,7 +161,7 @@ final class EngineFailureTest {
     }
   }
 
-  /** Performs each activity without a failure, to count its calls. */
+  /// Performs each activity without a failure, to count its calls.
   private List<Trial> rehearse() {
     List<Trial> trials = new ArrayList<>();
     for (Activity activity : Activity.values()) {
@@ -204,10 +200,8 @@ final class EngineFailureTest {
     assertNoWriteWasRetried();
   }
 
-  /**
-   * Serving means more than to report readiness: the node must write, flush, sync and read. A node
-   * that has halted is started again, as its operator would, and must then serve.
-   */
+  /// Serving means more than to report readiness: the node must write, flush, sync and read. A node
+  /// that has halted is started again, as its operator would, and must then serve.
   private boolean serves() {
     assertNoWriteWasRetried();
     if (running == null) {
@@ -238,7 +232,7 @@ final class EngineFailureTest {
     assertThat(fault).hasMessageContaining(FailingEngine.CAUSE);
   }
 
-  /** Returns false if the action fails with a fault. Any other exception fails the test. */
+  /// Returns false if the action fails with a fault. Any other exception fails the test.
   @CanIgnoreReturnValue
   private static boolean attempt(Runnable action) {
     try {
@@ -304,7 +298,7 @@ final class EngineFailureTest {
     }
   }
 
-  /** Writes a new row, and records whether later reads must, may or must not find it. */
+  /// Writes a new row, and records whether later reads must, may or must not find it.
   private void put() {
     String key = "row" + writes++;
     try {
@@ -332,7 +326,7 @@ final class EngineFailureTest {
     assertThat(rows).allMatch(row -> row.value().equals(row.key()) || row.value().equals(LARGE));
   }
 
-  /** Writes more than the memtables hold, so that the applier itself must flush. */
+  /// Writes more than the memtables hold, so that the applier itself must flush.
   private void apply() {
     database()
         .run(tx -> {
@@ -348,7 +342,7 @@ final class EngineFailureTest {
     await(() -> engine.count(commits) > before || engine.hasFailed());
   }
 
-  /** Waits for the first page of a scrub, which follows the header and the checkpoint. */
+  /// Waits for the first page of a scrub, which follows the header and the checkpoint.
   private void awaitScrub() {
     Site reads = new Site(GET, /* isScrub= */ true);
     int before = engine.count(reads);

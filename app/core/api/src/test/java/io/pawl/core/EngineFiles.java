@@ -16,7 +16,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 import org.rocksdb.SstFileReaderIterator;
 
-/** Finds rows in the files of both storage engines, whether the engine still uses them or not. */
+/// Finds rows in the files of both storage engines, whether the engine still uses them or not.
 final class EngineFiles {
   private static final int MAX_ROWS_PER_PAGE = 1000;
 
@@ -50,10 +50,8 @@ final class EngineFiles {
     return rows;
   }
 
-  /**
-   * Tries every offset of an MVStore file as the start of a leaf page, which begins with its
-   * length.
-   */
+  /// Tries every offset of an MVStore file as the start of a leaf page, which begins with its
+  /// length.
   private static List<StoredRow> rowsInPages(byte[] bytes) {
     ByteBuffer file = ByteBuffer.wrap(bytes);
     List<StoredRow> rows = new ArrayList<>();
@@ -70,11 +68,9 @@ final class EngineFiles {
     return rows;
   }
 
-  /**
-   * <pre>
-   * length u32 | check u16 | page number | map id | count | type u8 = 0 | the keys | the values
-   * </pre>
-   */
+  /// ```
+  /// length u32 | check u16 | page number | map id | count | type u8 = 0 | the keys | the values
+  /// ```
   private static List<StoredRow> rowsInLeaf(ByteBuffer page) {
     page.position(Integer.BYTES + Short.BYTES);
     int pageNumber = readNumber(page);
@@ -98,7 +94,7 @@ final class EngineFiles {
     return bytes;
   }
 
-  /** Reads a variable-length integer, which has seven bits per byte, starting with the lowest. */
+  /// Reads a variable-length integer, which has seven bits per byte, starting with the lowest.
   private static int readNumber(ByteBuffer page) {
     int number = 0;
     byte next;

@@ -20,9 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * What a {@link Thief} finds in the members' directories. n0 and n2 use MVStore, and n1 RocksDB.
- */
+/// What a [Thief] finds in the members' directories. n0 and n2 use MVStore, and n1 RocksDB.
 final class ErasureTest {
   private static final String CARD = "4111111111111111";
   private static final String OWNER = "Alice Example";
@@ -141,7 +139,7 @@ final class ErasureTest {
     assertThat(new Thief(oldKek).steal(data).dataKeys()).hasSize(2).doesNotContain(old);
   }
 
-  /** Slow, because a member waits until the keys have been unchanged for 30 seconds. */
+  /// Slow, because a member waits until the keys have been unchanged for 30 seconds.
   @Tag("long")
   @Test
   void a_rotation_alone_rewrites_the_store_in_the_background() throws Exception {
@@ -163,7 +161,7 @@ final class ErasureTest {
         .doesNotContainAnyElementsOf(before.stores());
   }
 
-  /** The rotations keep the keys from settling, which would also lead to a rewrite. */
+  /// The rotations keep the keys from settling, which would also lead to a rewrite.
   @Tag("faults")
   @Test
   void a_node_that_resumes_its_join_after_a_rekey_rewrites_its_store_at_once() throws Exception {
@@ -194,7 +192,7 @@ final class ErasureTest {
     Forgeries.editManifest(data, json -> json.replace("\"accepted\":true", "\"accepted\":false"));
   }
 
-  /** Enough rows that MVStore does not reuse all of its file at the next commit. */
+  /// Enough rows that MVStore does not reuse all of its file at the next commit.
   private static void putOtherRows(Transaction tx) {
     for (int i = 0; i < 1000; i++) {
       tx.put(Ledger.ENTRIES, "other-" + i, "still here");

@@ -20,9 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/**
- * Runs one node on Ratis as usual, and lets a test propose commands that the API has no call for.
- */
+/// Runs one node on Ratis as usual, and lets a test propose commands that the API has no call for.
 public final class ExposedLog implements LogEngine {
   private final LogEngine ratis = new RatisEngine();
   private final CompletableFuture<RunningLog> running = new CompletableFuture<>();

@@ -18,12 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
 
-/**
- * A real engine, one of whose calls fails as it would on a full or faulty disk. A failed sync loses
- * the commits since the last one, as a failed {@code fsync} does on Linux.
- */
+/// A real engine, one of whose calls fails as it would on a full or faulty disk. A failed sync
+/// loses the commits since the last one, as a failed `fsync` does on Linux.
 final class FailingEngine implements Engine {
-  /** The detail of every failure. */
+  /// The detail of every failure.
   static final String CAUSE = "Injected I/O error.";
 
   enum Call {
@@ -36,19 +34,19 @@ final class FailingEngine implements Engine {
     CLOSE
   }
 
-  /** Which calls fail after the first one. */
+  /// Which calls fail after the first one.
   enum Outage {
-    /** None. */
+    /// None.
     ONE_CALL,
 
-    /** Those on the same store, as after a failed write of MVStore. */
+    /// Those on the same store, as after a failed write of MVStore.
     UNTIL_REOPENED,
 
-    /** Those on any store, until {@link #endOutage}. */
+    /// Those on any store, until [#endOutage].
     WHOLE_DISK
   }
 
-  /** A kind of call. Those of the scrub are separate, because it runs beside everything else. */
+  /// A kind of call. Those of the scrub are separate, because it runs beside everything else.
   record Site(Call call, boolean isScrub) {}
 
   private record Plan(Site site, int number, Outage outage) {}
@@ -64,17 +62,17 @@ final class FailingEngine implements Engine {
     this.engine = engine;
   }
 
-  /** How many calls a site has made so far. */
+  /// How many calls a site has made so far.
   int count(Site site) {
     return calls.count(site);
   }
 
-  /** Fails the n-th call of a site from now on, counting from 1. */
+  /// Fails the n-th call of a site from now on, counting from 1.
   synchronized void fail(Site site, int n, Outage outage) {
     plan = Optional.of(new Plan(site, count(site) + n, outage));
   }
 
-  /** True from the failure of the planned call until {@link #endOutage}. */
+  /// True from the failure of the planned call until [#endOutage].
   synchronized boolean hasFailed() {
     return outage.isPresent();
   }
@@ -83,9 +81,7 @@ final class FailingEngine implements Engine {
     outage = Optional.empty();
   }
 
-  /**
-   * Whether any store was asked to commit after a failed commit, or to sync after a failed sync.
-   */
+  /// Whether any store was asked to commit after a failed commit, or to sync after a failed sync.
   boolean hasRetriedFailedWrite() {
     return hasRetriedFailedWrite;
   }
@@ -94,7 +90,7 @@ final class FailingEngine implements Engine {
     return Set.copyOf(openStores);
   }
 
-  /** Counts a call, and returns the outage that fails it. */
+  /// Counts a call, and returns the outage that fails it.
   private synchronized Optional<Outage> outageAt(Call call) {
     Site site = new Site(call, Thread.currentThread().getName().startsWith("pawl-scrub"));
     calls.add(site);
@@ -194,7 +190,7 @@ final class FailingEngine implements Engine {
       writer.sync();
     }
 
-    /** A failed close releases the files, but leaves them as a crash does. */
+    /// A failed close releases the files, but leaves them as a crash does.
     @Override
     public synchronized void close() {
       if (!openStores.remove(this)) {

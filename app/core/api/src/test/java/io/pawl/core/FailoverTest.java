@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A cluster keeps serving while one of its members stops. */
+/// A cluster keeps serving while one of its members stops.
 @Execution(ExecutionMode.CONCURRENT)
 final class FailoverTest {
   @TempDir Path directory;

@@ -8,10 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/**
- * Makes a node's reads fail with {@code EIO}, including those of native code. It has one fault at a
- * time, and needs Linux and gcc.
- */
+/// Makes a node's reads fail with `EIO`, including those of native code. It has one fault at a
+/// time, and needs Linux and gcc.
 final class FaultyDisk implements AutoCloseable {
   static final int SECTOR = 4096;
 
@@ -21,7 +19,7 @@ final class FaultyDisk implements AutoCloseable {
   private final Path rule;
   private final ResourceStack pinned = new ResourceStack();
 
-  /** Takes effect at the node's next start, which is in a child process. */
+  /// Takes effect at the node's next start, which is in a child process.
   FaultyDisk(TestNode node) throws IOException {
     Path home = Files.createTempDirectory(node.home(), "faulty-disk");
     Path library = Programs.compileLibrary("faulty-disk.c", home);
@@ -38,12 +36,12 @@ final class FaultyDisk implements AutoCloseable {
             rule.toString());
   }
 
-  /** Makes the sector at an offset unreadable, until the file is replaced. */
+  /// Makes the sector at an offset unreadable, until the file is replaced.
   void loseSector(Path file, long offset) throws IOException {
     failSector(file, offset, 1, Long.MAX_VALUE);
   }
 
-  /** Fails some reads of the sector at an offset. Each process numbers them from 1. */
+  /// Fails some reads of the sector at an offset. Each process numbers them from 1.
   void failSector(Path file, long offset, long first, long last) throws IOException {
     long start = offset - offset % SECTOR;
     fail(pinInode(file), start, start + SECTOR, first, last);
@@ -53,7 +51,7 @@ final class FaultyDisk implements AutoCloseable {
     fail(pinInode(file), 0, Long.MAX_VALUE, 1, Long.MAX_VALUE);
   }
 
-  /** Returns a file's inode, and keeps another file from getting it. */
+  /// Returns a file's inode, and keeps another file from getting it.
   private long pinInode(Path file) throws IOException {
     pinned.add(Files.newInputStream(file));
     return (Long) Files.getAttribute(file, "unix:ino");
@@ -73,7 +71,7 @@ final class FaultyDisk implements AutoCloseable {
     Files.deleteIfExists(rule);
   }
 
-  /** Heals the disk. The node's next start is in this JVM. */
+  /// Heals the disk. The node's next start is in this JVM.
   @Override
   public void close() throws IOException {
     heal();

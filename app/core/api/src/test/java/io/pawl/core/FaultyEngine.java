@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
-/** MVStore, with hooks that can fail or block its operations. */
+/// MVStore, with hooks that can fail or block its operations.
 final class FaultyEngine implements Engine {
   private final Engine engine = Engines.named("mvstore");
 
@@ -21,12 +21,12 @@ final class FaultyEngine implements Engine {
   volatile Runnable beforeCommit = () -> {};
   volatile Runnable beforeScrub = () -> {};
 
-  /** Makes a node use this engine, with memtables so small that {@link #overflowMemtable} works. */
+  /// Makes a node use this engine, with memtables so small that [#overflowMemtable] works.
   NodeBuilder installIn(NodeBuilder builder) {
     return builder.store(this).maxCacheSize(0);
   }
 
-  /** Writes more than the memtables hold, so that the applier itself must commit to the engine. */
+  /// Writes more than the memtables hold, so that the applier itself must commit to the engine.
   static CompletableFuture<Void> overflowMemtable(Database database) {
     return Ledger.put(database, "key", "x".repeat(Table.MAX_VALUE_BYTES));
   }

@@ -7,7 +7,7 @@ import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.util.Optional;
 
-/** A KEK with a hook that can fail or block its unwrapping. */
+/// A KEK with a hook that can fail or block its unwrapping.
 final class FaultyKek extends InMemoryKek {
   volatile Runnable beforeUnwrap = () -> {};
 

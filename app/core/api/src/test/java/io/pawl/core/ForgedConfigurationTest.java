@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Forges the term and the membership on one member's disk. */
+/// Forges the term and the membership on one member's disk.
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class ForgedConfigurationTest {
@@ -50,7 +50,7 @@ final class ForgedConfigurationTest {
     cluster.node(2).awaitSettled();
   }
 
-  /** Also asserts that no node has halted unexpectedly. */
+  /// Also asserts that no node has halted unexpectedly.
   @AfterEach
   void close() throws IOException {
     cluster.close();
@@ -75,7 +75,7 @@ final class ForgedConfigurationTest {
     }
   }
 
-  /** A documented limit: n1 was once the only member, and its log still says so. */
+  /// A documented limit: n1 was once the only member, and its log still says so.
   @Test
   void the_first_member_can_be_rewound_to_lead_alone_but_cannot_impose_that_history()
       throws IOException {
@@ -112,7 +112,7 @@ final class ForgedConfigurationTest {
     cluster.node(1).awaitNotReady("REMOVAL_UNCONFIRMED");
   }
 
-  /** In the cluster's own term, the longer log would win the next election. */
+  /// In the cluster's own term, the longer log would win the next election.
   @Test
   void the_first_member_cannot_fork_the_history_in_the_current_term() throws IOException {
     cluster.stopAll();
@@ -130,7 +130,7 @@ final class ForgedConfigurationTest {
     assertThatOthersKeepTheirState(allMembers.getTerm());
   }
 
-  /** Under the configuration that adds the second member, Ratis elects the first without a vote. */
+  /// Under the configuration that adds the second member, Ratis elects the first without a vote.
   @Test
   void the_first_member_cannot_impose_a_fork_by_replaying_the_first_join() throws IOException {
     cluster.node(0).put("committed", SECRET);
@@ -147,7 +147,7 @@ final class ForgedConfigurationTest {
     assertThatOthersKeepTheirState(FORGED_TERM);
   }
 
-  /** The third member has every write, and has missed only an election. */
+  /// The third member has every write, and has missed only an election.
   @Test
   void a_configuration_of_a_later_term_does_not_vouch_for_a_fork() throws IOException {
     cluster.node(0).put("committed", SECRET);
@@ -176,7 +176,7 @@ final class ForgedConfigurationTest {
     assertThat(Stream.of(1, 2).map(it -> cluster.node(it).get("committed"))).containsOnly(SECRET);
   }
 
-  /** Starts the third member last, so that the first has the best chance of being elected. */
+  /// Starts the third member last, so that the first has the best chance of being elected.
   private void assertThatOthersKeepTheirState(long forkTerm) throws IOException {
     cluster.start(0);
     cluster.start(1);
@@ -189,9 +189,7 @@ final class ForgedConfigurationTest {
     }
   }
 
-  /**
-   * Leaves the first member with only a snapshot, of a longer history that it has written alone.
-   */
+  /// Leaves the first member with only a snapshot, of a longer history that it has written alone.
   private void forkHistory(long afterTerm) throws IOException {
     TestNode first = cluster.node(0);
     int genuineEntries = LogFiles.read(first.data()).size();
@@ -210,7 +208,7 @@ final class ForgedConfigurationTest {
     }
   }
 
-  /** It would otherwise vote again in a term in which it has already voted. */
+  /// It would otherwise vote again in a term in which it has already voted.
   @Test
   void a_member_without_log_entries_cannot_be_returned_to_an_earlier_term() throws IOException {
     cluster.stopAll();
@@ -248,16 +246,16 @@ final class ForgedConfigurationTest {
     assertThat(cluster.node(2).get("after")).isEqualTo(SECRET);
   }
 
-  /** Ways to make a member believe that it is the only one. */
+  /// Ways to make a member believe that it is the only one.
   enum Forgery {
     LOG_ENTRY,
     APPLIED_CONFIGURATION,
-    /** Ratis reads a segment with this name, but Pawl's own reader does not. */
+    /// Ratis reads a segment with this name, but Pawl's own reader does not.
     HIDDEN_SEGMENT,
     BOOTSTRAP_FLAG
   }
 
-  /** Only n1, which initialized the cluster, has ever been entitled to bootstrap it. */
+  /// Only n1, which initialized the cluster, has ever been entitled to bootstrap it.
   @ParameterizedTest
   @CsvSource({
     "LOG_ENTRY, 2",
@@ -289,7 +287,7 @@ final class ForgedConfigurationTest {
         .isEqualTo(MemberRole.JOINING);
   }
 
-  /** The configuration reaches the disk with the first chunk, and the keys with the last. */
+  /// The configuration reaches the disk with the first chunk, and the keys with the last.
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void a_crash_while_receiving_a_snapshot_is_not_mistaken_for_a_forgery(boolean hasState)

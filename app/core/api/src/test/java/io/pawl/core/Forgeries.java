@@ -12,14 +12,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
-/** Edits the Raft state of a stopped member, as an attacker without the KEK can. */
+/// Edits the Raft state of a stopped member, as an attacker without the KEK can.
 final class Forgeries {
-  /** Outranks every term that a test's cluster reaches by itself. */
+  /// Outranks every term that a test's cluster reaches by itself.
   static final long FORGED_TERM = 1000;
 
   private Forgeries() {}
 
-  /** Rewinds the first member to when it was the only one, in a term that outranks the others. */
+  /// Rewinds the first member to when it was the only one, in a term that outranks the others.
   static void rewindToBootstrap(TestNode first) throws IOException {
     List<LogEntryProto> upToBootstrap = LogFiles.read(first.data()).subList(0, 2);
     LogFiles.write(
@@ -37,7 +37,7 @@ final class Forgeries {
         .orElseThrow();
   }
 
-  /** Appends an entry in a segment of its own, and advances the member's term to match. */
+  /// Appends an entry in a segment of its own, and advances the member's term to match.
   static void append(TestNode node, LogEntryProto.Builder entry) throws IOException {
     List<LogEntryProto> entries = new ArrayList<>(LogFiles.read(node.data()));
     int index = entries.size();
@@ -50,14 +50,14 @@ final class Forgeries {
     Files.writeString(logOf(node).resolve("raft-meta"), "term=%s\nvotedFor=\n".formatted(term));
   }
 
-  /** Edits the JSON in a data directory's manifest, and recomputes the checksum. */
+  /// Edits the JSON in a data directory's manifest, and recomputes the checksum.
   static void editManifest(Path data, UnaryOperator<String> edit) throws IOException {
     Path manifest = data.resolve("pawl.internal/node");
     String json = edit.apply(Files.readAllLines(manifest).get(0));
     Files.writeString(manifest, "%s\n%08x\n".formatted(json, Bytes.utf8(json).crc32c()));
   }
 
-  /** Returns the directory with the log's segments, the vote and the configuration. */
+  /// Returns the directory with the log's segments, the vote and the configuration.
   static Path logOf(TestNode node) throws IOException {
     try (Stream<Path> files = Files.walk(node.memberDirectory().resolve("log"), 2)) {
       return files.filter(file -> file.endsWith("current")).findAny().orElseThrow();

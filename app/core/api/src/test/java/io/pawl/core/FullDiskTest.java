@@ -28,17 +28,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * An application gets out of a full disk by doing what {@code DISK_SPACE_LOW} advises. In a
- * cluster, the small disk is that of the last member to join, which does not lead.
- */
+/// An application gets out of a full disk by doing what `DISK_SPACE_LOW` advises. In a cluster, the
+/// small disk is that of the last member to join, which does not lead.
 final class FullDiskTest {
   private static final Table<Integer, byte[]> DOCUMENTS =
       Table.of("document", Codec.INTEGER, Codec.BYTES);
   private static final int DOCUMENT_BYTES = 1000;
   private static final int BATCH = 1000;
 
-  /** The error advises small transactions. At the default reserve, this equals 3,200 rows. */
+  /// The error advises small transactions. At the default reserve, this equals 3,200 rows.
   private static final int REMOVAL_BATCH = 100;
 
   private static final Duration ADVISED_WAIT = Duration.ofSeconds(2);
@@ -48,12 +46,12 @@ final class FullDiskTest {
 
   @TempDir Path home;
 
-  /** The number of rows that have been put. Their keys count up from 0. */
+  /// The number of rows that have been put. Their keys count up from 0.
   private int rows;
 
   enum Removal {
     OLDEST_QUARTER,
-    /** Changes most pages and empties none, so it takes the most space and frees the least. */
+    /// Changes most pages and empties none, so it takes the most space and frees the least.
     RANDOM_QUARTER,
     RANDOM_ALL;
 
@@ -131,7 +129,7 @@ final class FullDiskTest {
     }
   }
 
-  /** The disk is large enough for writes, but never for an erasure. */
+  /// The disk is large enough for writes, but never for an erasure.
   @Tag("faults")
   @Test
   void a_compaction_returns_the_space_while_an_erasure_is_paused() throws IOException {
@@ -148,7 +146,7 @@ final class FullDiskTest {
     }
   }
 
-  /** Their log counts as if the data grew, until a snapshot shows that it has not. */
+  /// Their log counts as if the data grew, until a snapshot shows that it has not.
   @Tag("faults")
   @Test
   void overwrites_need_no_compaction_by_the_application() throws IOException {
@@ -165,7 +163,7 @@ final class FullDiskTest {
     }
   }
 
-  /** Another program leaves too little for a snapshot, so no compaction can help. */
+  /// Another program leaves too little for a snapshot, so no compaction can help.
   @Tag("faults")
   @Test
   void adding_the_space_that_the_error_names_makes_room() throws IOException {
@@ -193,7 +191,7 @@ final class FullDiskTest {
     nodes.startAll(node -> nodes.builder(node).store(engine).diskReserve(RESERVE_MEBIBYTES << 20));
   }
 
-  /** The first attempt can coincide with RocksDB's own compaction, which borrows the same room. */
+  /// The first attempt can coincide with RocksDB's own compaction, which borrows the same room.
   private static void compact(Nodes nodes) {
     if (refusalOf(nodes.database(0).async().compact()).isPresent()) {
       Uninterruptibles.sleepUninterruptibly(ADVISED_WAIT);
@@ -231,7 +229,7 @@ final class FullDiskTest {
     return database.async().run(tx -> keys.forEach(key -> tx.remove(DOCUMENTS, key)));
   }
 
-  /** Waits for a call, which may fail only for lack of space. */
+  /// Waits for a call, which may fail only for lack of space.
   private static Optional<String> refusalOf(CompletableFuture<?> call) {
     Optional<String> refusal =
         join(call.handle((done, failure) -> Optional.ofNullable(failure).map(Throwable::toString)));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records the {@link GoldenCoreFiles} of a new cluster version. Never overwrites them. */
+/// Records the [GoldenCoreFiles] of a new cluster version. Never overwrites them.
 @Tag("golden")
 final class GoldenCoreFilesRecorderTest {
   @Test

@@ -15,11 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * A release must read the files that an application wrote at each cluster version that it opens,
- * and restore every backup since Pawl 5.1. If this test fails, do not record the files again:
- * restore compatibility.
- */
+/// A release must read the files that an application wrote at each cluster version that it opens,
+/// and restore every backup since Pawl 5.1. If this test fails, do not record the files again:
+/// restore compatibility.
 final class GoldenCoreFilesTest {
   private static final int VERSION_OF_PAWL_5_1 = 6;
 

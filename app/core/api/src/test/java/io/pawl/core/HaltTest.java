@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** However an application learns that its node has halted, it learns the original cause. */
+/// However an application learns that its node has halted, it learns the original cause.
 @Execution(ExecutionMode.CONCURRENT)
 final class HaltTest {
   private final FaultyEngine engine = new FaultyEngine();
@@ -171,13 +171,13 @@ final class HaltTest {
     return node;
   }
 
-  /** Takes its time, as a listener does that shuts down an application. */
+  /// Takes its time, as a listener does that shuts down an application.
   private void onHalt(Fault cause) {
     halted.complete(cause);
     listenerMayReturn.join();
   }
 
-  /** Checks the node both before and after it is closed. */
+  /// Checks the node both before and after it is closed.
   private void assertReportsItsHalt(Node node) {
     assertReports(join(halted), node);
     listenerMayReturn.complete(null);

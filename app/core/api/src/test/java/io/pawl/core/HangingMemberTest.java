@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that stops responding, but keeps its connections open. */
+/// A member that stops responding, but keeps its connections open.
 @Tag("long")
 final class HangingMemberTest {
   @TempDir Path home;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Why a node that has not halted says that it is not ready. */
+/// Why a node that has not halted says that it is not ready.
 @Execution(ExecutionMode.CONCURRENT)
 final class HealthTest {
   private final FaultyEngine engine = new FaultyEngine();

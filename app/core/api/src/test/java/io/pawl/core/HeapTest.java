@@ -14,10 +14,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Runs {@link LargestTransactions} in a JVM that exits if it exhausts its 512 MB heap. Its cache
- * has the default size, and is full.
- */
+/// Runs [LargestTransactions] in a JVM that exits if it exhausts its 512 MB heap. Its cache has the
+/// default size, and is full.
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class HeapTest {

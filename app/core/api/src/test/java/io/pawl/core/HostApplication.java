@@ -43,13 +43,13 @@ import org.junit.jupiter.api.condition.OS;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
-/** An application that embeds nodes, and checks that they leave its JVM as they found it. */
+/// An application that embeds nodes, and checks that they leave its JVM as they found it.
 final class HostApplication {
   static final String OUTAGE = "Restarting a member.";
   static final String REMOVAL = "Removing a member.";
   static final String SUCCESS = "The JVM is as it was.";
 
-  /** The only change that the guide allows. */
+  /// The only change that the guide allows.
   private static final String PROPERTY_OF_RATIS =
       "property org.apache.ratis.thirdparty.io.netty.allocator.useCacheForAllThreads=false";
 
@@ -57,12 +57,12 @@ final class HostApplication {
   private static final int BURST_CALLS = 200;
   private static final int MAX_STANDALONE_THREADS = 45;
 
-  /** Enough to fill the pools for functions and callbacks. */
+  /// Enough to fill the pools for functions and callbacks.
   private static final int WARM_UP_WRITES = 100;
 
   private static final int PACED_WRITES = 20;
 
-  /** Longer than the shared threads stay once no node is open. */
+  /// Longer than the shared threads stay once no node is open.
   private static final Duration PAUSE = Duration.ofMillis(150);
 
   enum Scenario {
@@ -82,7 +82,7 @@ final class HostApplication {
     this.kek = KekSource.generate(home.resolve("kek"));
   }
 
-  /** Takes a scenario, a directory, and the time that threads may take to exit. */
+  /// Takes a scenario, a directory, and the time that threads may take to exit.
   public static void main(String[] args) throws IOException, ReflectiveOperationException {
     try {
       run(Scenario.valueOf(args[0]), Path.of(args[1]), Duration.parse(args[2]));
@@ -121,7 +121,7 @@ final class HostApplication {
     assertThat(Sets.symmetricDifference(JvmState.settings(), settings)).isEqualTo(changes);
   }
 
-  /** Ratis would exit the JVM if it cannot bind its port. A standalone node runs first. */
+  /// Ratis would exit the JVM if it cannot bind its port. A standalone node runs first.
   private void failToStartUnderAnAllowlist() throws IOException, ClassNotFoundException {
     AtomicInteger streams = installPolicy("java.util.ArrayList;java.lang.Object;!*");
     NodeBuilder alone = Node.builder().data(home.resolve("standalone")).store("mvstore").kek(kek);
@@ -156,7 +156,7 @@ final class HostApplication {
     assertPolicyAllowsOnlyTheList(streams);
   }
 
-  /** A node that keeps starting threads would fail as soon as the process is short of them. */
+  /// A node that keeps starting threads would fail as soon as the process is short of them.
   private void countThreadsUnderLightLoad() {
     try (Nodes nodes = newDatabase(2)) {
       nodes.startAll(n -> nodes.builder(n).kek(kek));
@@ -180,7 +180,7 @@ final class HostApplication {
     }
   }
 
-  /** The limit includes the JVM's own threads. */
+  /// The limit includes the JVM's own threads.
   private void countThreadsAroundABurst() {
     NodeBuilder builder = Node.builder().data(home.resolve("standalone")).store("mvstore").kek(kek);
     try (Node node = builder.database(builder.create()).start()) {
@@ -218,7 +218,7 @@ final class HostApplication {
     }
   }
 
-  /** Three members with TLS and both engines. One is restarted, and later halts. */
+  /// Three members with TLS and both engines. One is restarted, and later halts.
   private void runCluster() throws IOException, ClassNotFoundException {
     TestCa ca = new TestCa(home, "members");
     List<TlsFiles> tls = IntStream.range(0, 3).mapToObj(n -> ca.issueForServer("n" + n)).toList();
@@ -255,7 +255,7 @@ final class HostApplication {
     Deadline.await(() -> "the log contains " + text, () -> contentOf(log.toFile()).contains(text));
   }
 
-  /** Sets the JVM's filter, and a filter factory that counts the object streams. */
+  /// Sets the JVM's filter, and a filter factory that counts the object streams.
   private static AtomicInteger installPolicy(String pattern) {
     AtomicInteger streams = new AtomicInteger();
     ObjectInputFilter.Config.setSerialFilter(ObjectInputFilter.Config.createFilter(pattern));

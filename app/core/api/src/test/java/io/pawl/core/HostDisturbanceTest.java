@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What the application's own process does to a standalone node. */
+/// What the application's own process does to a standalone node.
 @Execution(ExecutionMode.CONCURRENT)
 final class HostDisturbanceTest {
   private final Path home;

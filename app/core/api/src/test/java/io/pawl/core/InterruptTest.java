@@ -23,10 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/**
- * Interrupts a blocking call at each of its stages. {@link VirtualThreadsTest} does so at random,
- * and on a real node.
- */
+/// Interrupts a blocking call at each of its stages. [VirtualThreadsTest] does so at random, and on
+/// a real node.
 final class InterruptTest {
   private final ScriptedReplica member = ScriptedReplica.bootstrapped();
   private final Database database = new Database(member.calls);
@@ -129,7 +127,7 @@ final class InterruptTest {
     assertThat(events).containsExactly("a");
   }
 
-  /** After any other exception, the call would first wait to confirm what the function has read. */
+  /// After any other exception, the call would first wait to confirm what the function has read.
   @Test
   void a_function_that_throws_interrupted_exception_ends_its_call() {
     InterruptedException own = new InterruptedException();
@@ -185,7 +183,7 @@ final class InterruptTest {
     Thread.currentThread().interrupt();
   }
 
-  /** Also checks that the thread has kept its flag, and clears it. */
+  /// Also checks that the thread has kept its flag, and clears it.
   @CanIgnoreReturnValue
   private static Fault assertFailsWith(Sentinel error, ThrowingCallable call) {
     Throwable thrown = catchThrowable(call);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A second member that could not store the data would cost the first one its quorum. */
+/// A second member that could not store the data would cost the first one its quorum.
 @Tag("faults")
 final class JoinOnSmallDiskTest {
   private static final Table<Integer, byte[]> DOCUMENTS =

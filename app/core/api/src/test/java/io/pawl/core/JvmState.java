@@ -18,23 +18,21 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.logging.Logger;
 
-/** Describes the state that all code in a JVM shares, as lines that can be compared. */
+/// Describes the state that all code in a JVM shares, as lines that can be compared.
 final class JvmState {
   private static final Path PROCESS = Path.of("/proc/self");
 
   private JvmState() {}
 
-  /**
-   * Leaves out the JDK's process reaper, as the guide says. RocksDB starts a shell to detect the C
-   * library, and the JDK keeps that thread for a minute.
-   */
+  /// Leaves out the JDK's process reaper, as the guide says. RocksDB starts a shell to detect the C
+  /// library, and the JDK keeps that thread for a minute.
   static Set<Thread> threads() {
     return Sets.filter(
         Thread.getAllStackTraces().keySet(),
         thread -> !thread.getName().startsWith("process reaper"));
   }
 
-  /** Returns this process's TCP sockets, as Linux describes them. Empty on other systems. */
+  /// Returns this process's TCP sockets, as Linux describes them. Empty on other systems.
   static List<String> tcpSockets() throws IOException {
     List<String> sockets = new ArrayList<>();
     for (Path table : List.of(PROCESS.resolve("net/tcp"), PROCESS.resolve("net/tcp6"))) {
@@ -66,7 +64,7 @@ final class JvmState {
     return targets;
   }
 
-  /** Needs {@code --add-opens java.base/java.lang=ALL-UNNAMED}. */
+  /// Needs `--add-opens java.base/java.lang=ALL-UNNAMED`.
   static Set<String> settings() throws ReflectiveOperationException {
     Set<String> lines = new TreeSet<>();
     System.getProperties().forEach((key, value) -> lines.add("property " + key + "=" + value));

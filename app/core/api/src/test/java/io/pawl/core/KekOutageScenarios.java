@@ -23,19 +23,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/**
- * Locks one member out of its key service just when it needs the KEK. It must wait, and neither
- * halt nor repair anything. The tests share a cluster, and each leaves it healthy.
- *
- * <p>Each subclass provides a key service, whose clients have the names of the nodes.
- */
+/// Locks one member out of its key service just when it needs the KEK. It must wait, and neither
+/// halt nor repair anything. The tests share a cluster, and each leaves it healthy.
+///
+/// Each subclass provides a key service, whose clients have the names of the nodes.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class KekOutageScenarios {
   private static final int INITIAL_MEMBERS = 3;
 
   private final Path directory;
 
-  /** Has room for one node that joins later. */
+  /// Has room for one node that joins later.
   private final Nodes nodes;
 
   private int members = INITIAL_MEMBERS;
@@ -45,14 +43,14 @@ public abstract class KekOutageScenarios {
     nodes = new Nodes(directory, INITIAL_MEMBERS + 1);
   }
 
-  /** Opens the KEK, which a client can use only while it is admitted. */
+  /// Opens the KEK, which a client can use only while it is admitted.
   protected abstract Kek openAs(String client);
 
   protected abstract void admit(String client) throws IOException;
 
   protected abstract void lockOut(String client) throws IOException;
 
-  /** Runs after the cluster has stopped. */
+  /// Runs after the cluster has stopped.
   protected void stopService() {}
 
   @BeforeAll
@@ -63,7 +61,7 @@ public abstract class KekOutageScenarios {
     put(0, "old");
   }
 
-  /** Keeps a test that has failed during a lockout from failing the others. */
+  /// Keeps a test that has failed during a lockout from failing the others.
   @AfterEach
   final void admitAll() throws IOException {
     for (int node = 0; node < members; node++) {
@@ -182,7 +180,7 @@ public abstract class KekOutageScenarios {
         .run(tx -> tx.put(Ledger.ENTRIES, key, SECRET));
   }
 
-  /** Returns the member's log and store, and anything that a repair has left next to them. */
+  /// Returns the member's log and store, and anything that a repair has left next to them.
   private List<Path> memberFiles(int node) throws IOException {
     try (var entries = Files.newDirectoryStream(nodes.data(node), nameOf(node) + "-*")) {
       return MoreFiles.listFiles(entries.iterator().next()).stream().sorted().toList();

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the outage scenarios with a key service in memory. */
+/// Runs the outage scenarios with a key service in memory.
 @Tag("faults")
 final class KekOutageTest extends KekOutageScenarios {
   private final Set<String> admitted = ConcurrentHashMap.newKeySet();

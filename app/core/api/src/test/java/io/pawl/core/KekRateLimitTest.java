@@ -12,18 +12,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Starts nodes that need more keys than their key service unwraps in a row. A node that started
- * over after each refusal would never become ready.
- */
+/// Starts nodes that need more keys than their key service unwraps in a row. A node that started
+/// over after each refusal would never become ready.
 @Tag("faults")
 final class KekRateLimitTest {
-  /** How many requests in a row the key service admits, before it refuses one. */
+  /// How many requests in a row the key service admits, before it refuses one.
   private static final int BURST = 5;
 
   private static final int ROTATIONS = 8;
 
-  /** Enough to unwrap each key several times. Only a node that makes no progress needs more. */
+  /// Enough to unwrap each key several times. Only a node that makes no progress needs more.
   private static final int MAX_REQUESTS = 50;
 
   @Test

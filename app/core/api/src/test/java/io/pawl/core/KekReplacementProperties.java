@@ -34,10 +34,8 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.sessions.JqwikSession;
 
-/**
- * Replaces the KEK of real nodes, with an operator who restarts them with either KEK, or with both
- * in either order, and with rotations, backups and crashes in between.
- */
+/// Replaces the KEK of real nodes, with an operator who restarts them with either KEK, or with both
+/// in either order, and with rotations, backups and crashes in between.
 final class KekReplacementProperties {
   private static final int NO_CRASH = Integer.MAX_VALUE;
 
@@ -57,16 +55,14 @@ final class KekReplacementProperties {
     BACK_UP
   }
 
-  /**
-   * One thing that the operator does on a node.
-   *
-   * @param keks for a restart
-   * @param crashAfter the number of writes after which the next node crashes, during a rotation or
-   *     a replacement
-   */
+  /// One thing that the operator does on a node.
+  ///
+  /// @param keks for a restart
+  /// @param crashAfter the number of writes after which the next node crashes, during a rotation or
+  ///   a replacement
   record Action(Kind kind, int node, Keks keks, int crashAfter) {}
 
-  /** Not shrunk, because each try takes seconds. */
+  /// Not shrunk, because each try takes seconds.
   @Tag("long")
   @Property(tries = 4, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
   void once_pawl_releases_a_kek_every_member_and_every_later_backup_opens_without_it(
@@ -74,9 +70,8 @@ final class KekReplacementProperties {
     run(size, schedule);
   }
 
-  /**
-   * Runs in a JVM of its own, because a second copy of the MVStore adapter would replace the first.
-   */
+  /// Runs in a JVM of its own, because a second copy of the MVStore adapter would replace the
+  /// first.
   @Tag("long")
   @Example
   void the_schedules_catch_a_kek_that_is_released_before_the_stores_are_rewritten()
@@ -104,7 +99,7 @@ final class KekReplacementProperties {
     }
   }
 
-  /** Runs random schedules until one fails. */
+  /// Runs random schedules until one fails.
   static final class FirstFailure {
     private FirstFailure() {}
 
@@ -199,7 +194,7 @@ final class KekReplacementProperties {
       writeOnEveryNode();
     }
 
-    /** Whatever the status asks for must suffice, and swapped KEKs must not. */
+    /// Whatever the status asks for must suffice, and swapped KEKs must not.
     private void restart(int node, Keks keks) {
       KekStatus status = status();
       try {
@@ -247,9 +242,7 @@ final class KekReplacementProperties {
       };
     }
 
-    /**
-     * Makes a call, during which a node may crash and restart. Returns whether it has succeeded.
-     */
+    /// Makes a call, during which a node may crash and restart. Returns whether it has succeeded.
     private boolean despiteCrash(Action action, Supplier<CompletableFuture<?>> call) {
       int victim = (action.node() + 1) % size;
       CrashingEngine engine = requireNonNull(engines.get(victim));
@@ -274,10 +267,8 @@ final class KekReplacementProperties {
       }
     }
 
-    /**
-     * Deploys only what the status asks for. A released KEK must also unwrap nothing in any file,
-     * and its successor none of the old keys.
-     */
+    /// Deploys only what the status asks for. A released KEK must also unwrap nothing in any file,
+    /// and its successor none of the old keys.
     void finish() throws Exception {
       KekStatus status = status();
       nodes.stopAll();

@@ -15,17 +15,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * What a {@link Thief} with one of the two KEKs finds after a replacement that was interrupted, and
- * then repeated. {@link KekReplacementProperties} also crashes members within a step.
- */
+/// What a [Thief] with one of the two KEKs finds after a replacement that was interrupted, and then
+/// repeated. [KekReplacementProperties] also crashes members within a step.
 final class KekReplacementTest {
   private static final String EARLIER_ROW = "removed before the replacement";
   private static final String LATER_ROW = "written after the replacement";
 
   @TempDir Path home;
 
-  /** The steps are the rewrap, two rotations, two retirements and the erasure. */
+  /// The steps are the rewrap, two rotations, two retirements and the erasure.
   @ParameterizedTest
   @CsvSource({"1, mvstore", "2, rocksdb", "3, mvstore", "4, rocksdb", "5, mvstore", "6, rocksdb"})
   void neither_kek_decrypts_a_file_of_the_other(int stepsTaken, String engine) throws Exception {

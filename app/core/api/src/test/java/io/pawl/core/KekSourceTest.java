@@ -12,11 +12,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The providers here are listed in this module's {@code META-INF/services}. */
+/// The providers here are listed in this module's `META-INF/services`.
 public final class KekSourceTest {
   @TempDir Path directory;
 
-  /** Opens {@code seeded:NUMBER}. */
+  /// Opens `seeded:NUMBER`.
   public static class Seeded implements Kek.Provider {
     @Override
     public String scheme() {
@@ -29,7 +29,7 @@ public final class KekSourceTest {
     }
   }
 
-  /** Shares its scheme with {@link SecondTwin}. */
+  /// Shares its scheme with [SecondTwin].
   public static class FirstTwin extends Seeded {
     @Override
     public String scheme() {
@@ -112,7 +112,7 @@ public final class KekSourceTest {
     assertThatThrownBy(KekSource.parse("null:7")::open).hasMessageContaining("ReturnsNull");
   }
 
-  /** With three KEKs, two would count as the new one, and a rewrap would skip their keys. */
+  /// With three KEKs, two would count as the new one, and a rewrap would skip their keys.
   @Test
   void a_replacement_has_exactly_two_keks() {
     KekSource single = KekSource.parse("seeded:3");

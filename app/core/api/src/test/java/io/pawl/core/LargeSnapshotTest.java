@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node joins a cluster that has compacted its log, so the leader must send it a snapshot. */
+/// A node joins a cluster that has compacted its log, so the leader must send it a snapshot.
 @Tag("long")
 final class LargeSnapshotTest {
   private static final Table<Integer, byte[]> BLOBS = Table.of("blob", Codec.INTEGER, Codec.BYTES);

@@ -22,7 +22,7 @@ import java.util.function.BiPredicate;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** The process of {@link HeapTest}: a node that runs many transactions at their limits at once. */
+/// The process of [HeapTest]: a node that runs many transactions at their limits at once.
 final class LargestTransactions {
   private static final Table<Integer, byte[]> LARGE = Table.of("l", Codec.INTEGER, Codec.BYTES);
   private static final Table<byte[], byte[]> EMPTY = Table.of("e", Codec.BYTES, Codec.BYTES);
@@ -32,14 +32,14 @@ final class LargestTransactions {
   private static final int WRITTEN_PER_CALL = Transaction.MAX_COMMIT_BYTES / Table.MAX_VALUE_BYTES;
   private static final int READ_PER_CALL = Transaction.MAX_READ_BYTES / Table.MAX_VALUE_BYTES;
 
-  /** More than an engine's cache holds, in whole transactions. */
+  /// More than an engine's cache holds, in whole transactions.
   private static final int LARGE_ROWS = 4 * WRITTEN_PER_CALL * READ_PER_CALL;
 
   private static final int CALLERS = 32;
 
   private static final int CACHED_VALUE_BYTES = 60_000;
 
-  /** More than the default cache of a 512 MB heap holds. */
+  /// More than the default cache of a 512 MB heap holds.
   private static final int CACHED_ROWS = 3000;
 
   private final Node node;
@@ -145,7 +145,7 @@ final class LargestTransactions {
     return IntStream.range(call * rowsPerCall, (call + 1) * rowsPerCall);
   }
 
-  /** Waits for all calls, and reports their progress to the test, which detects a hang. */
+  /// Waits for all calls, and reports their progress to the test, which detects a hang.
   private void runAtOnce(
       String step, int calls, IntFunction<CheckedConsumer<Transaction, ?>> actions) {
     CompletableFuture.allOf(
@@ -160,12 +160,12 @@ final class LargestTransactions {
         .join();
   }
 
-  /** Counts the rows, apart from those that fill the cache. */
+  /// Counts the rows, apart from those that fill the cache.
   private long storedRows() {
     return node.database().tables().values().stream().mapToLong(Long::longValue).sum() - cachedRows;
   }
 
-  /** A real engine, which can hold up a backup when it first reads a page. */
+  /// A real engine, which can hold up a backup when it first reads a page.
   private record PausingEngine(WriterRegistryStore.Engine engine, Queue<Runnable> pauses)
       implements WriterRegistryStore.Engine {
     PausingEngine(WriterRegistryStore.Engine engine) {
@@ -197,7 +197,7 @@ final class LargestTransactions {
       return store.get(key);
     }
 
-    /** A snapshot is written on another kind of thread. */
+    /// A snapshot is written on another kind of thread.
     private static boolean isBackingUp() {
       return Thread.currentThread().getName().startsWith(ThreadRole.OPERATION.prefix())
           && Arrays.stream(Thread.currentThread().getStackTrace())

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A service that starts before its volume, which is a real file system, has been mounted. */
+/// A service that starts before its volume, which is a real file system, has been mounted.
 @Tag("faults")
 final class LateMountTest {
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();

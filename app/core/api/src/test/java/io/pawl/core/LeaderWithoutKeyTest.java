@@ -17,13 +17,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A leader cannot admit the commits under a raft key that it is unable to unwrap. */
+/// A leader cannot admit the commits under a raft key that it is unable to unwrap.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class LeaderWithoutKeyTest {
   private static final int SIZE = 3;
 
-  /** How the leader's key service fails. */
+  /// How the leader's key service fails.
   enum Outage {
     REFUSES,
     HANGS

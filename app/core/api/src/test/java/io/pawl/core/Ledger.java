@@ -4,7 +4,7 @@ package io.pawl.core;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** An application on Pawl, with one table. */
+/// An application on Pawl, with one table.
 public final class Ledger {
   public static final Table<String, String> ENTRIES = Table.of("entry", Codec.UTF_8, Codec.UTF_8);
 

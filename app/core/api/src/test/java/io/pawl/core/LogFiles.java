@@ -30,13 +30,13 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 
-/** Rewrites a stopped member's log, with valid checksums, as an attacker without the KEK can. */
+/// Rewrites a stopped member's log, with valid checksums, as an attacker without the KEK can.
 final class LogFiles {
   private static final byte[] HEADER = "RaftLog1".getBytes(US_ASCII);
 
   private LogFiles() {}
 
-  /** Reads the entries of the only log below a directory. */
+  /// Reads the entries of the only log below a directory.
   static List<LogEntryProto> read(Path directory) throws IOException {
     List<LogEntryProto> entries = new ArrayList<>();
     for (Path segment : segments(directory)) {
@@ -53,11 +53,9 @@ final class LogFiles {
     return entries;
   }
 
-  /**
-   * Replaces the only log below a directory with one that starts at index 0.
-   *
-   * @param closed how many entries go into a closed segment. The rest go into the open one
-   */
+  /// Replaces the only log below a directory with one that starts at index 0.
+  ///
+  /// @param closed how many entries go into a closed segment. The rest go into the open one
   static void write(Path directory, List<byte[]> entries, int closed) throws IOException {
     List<Path> old = segments(directory);
     for (Path segment : old) {
@@ -71,7 +69,7 @@ final class LogFiles {
         entries.subList(closed, entries.size()));
   }
 
-  /** Replaces the only log below a directory with one segment, which may start at any index. */
+  /// Replaces the only log below a directory with one segment, which may start at any index.
   static void write(Path directory, List<LogEntryProto> entries) throws IOException {
     List<Path> old = segments(directory);
     for (Path segment : old) {
@@ -103,7 +101,7 @@ final class LogFiles {
         .toList();
   }
 
-  /** Returns the sealed commits and claims in the only log below a directory, in order. */
+  /// Returns the sealed commits and claims in the only log below a directory, in order.
   static List<Proposal> sealedProposals(Path directory) throws IOException {
     return read(directory).stream()
         .filter(LogEntryProto::hasStateMachineLogEntry)
@@ -114,7 +112,7 @@ final class LogFiles {
         .toList();
   }
 
-  /** Returns an entry without a MAC, whose unsealed commit removes a row of the {@link Ledger}. */
+  /// Returns an entry without a MAC, whose unsealed commit removes a row of the [Ledger].
   static LogEntryProto plantedRemoval(String key, long term, long index) {
     Commit removal = new Commit(List.of(), List.of(Write.remove(RawLedger.storedKey(key))), 0);
     Proposal proposal = new Proposal(new RequestId(0, 1, 2), removal);

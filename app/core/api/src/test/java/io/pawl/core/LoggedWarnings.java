@@ -9,7 +9,7 @@ import io.pawl.ports.testkit.Deadline;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/** Records the warnings of one package until it is closed. */
+/// Records the warnings of one package until it is closed.
 public final class LoggedWarnings implements AutoCloseable {
   private final ListAppender<ILoggingEvent> events = new ListAppender<>();
   private final Logger logger;
@@ -18,7 +18,7 @@ public final class LoggedWarnings implements AutoCloseable {
     this(packageName, Level.WARN);
   }
 
-  /** Also records less severe messages, down to a level. */
+  /// Also records less severe messages, down to a level.
   LoggedWarnings(String packageName, Level level) {
     logger = (Logger) LoggerFactory.getLogger(packageName);
     events.start();
@@ -26,7 +26,7 @@ public final class LoggedWarnings implements AutoCloseable {
     logger.addAppender(events);
   }
 
-  /** Waits until a warning contains the text, and returns all that do. */
+  /// Waits until a warning contains the text, and returns all that do.
   public List<String> await(String text) {
     Deadline.await(() -> "a warning with " + text, () -> !containing(text).isEmpty());
     return containing(text);

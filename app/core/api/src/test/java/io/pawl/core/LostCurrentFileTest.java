@@ -21,10 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * A standalone node's store has a generation, but not the file that names it. That file may have
- * been lost, or a crash may have come before it was first written.
- */
+/// A standalone node's store has a generation, but not the file that names it. That file may have
+/// been lost, or a crash may have come before it was first written.
 @Execution(ExecutionMode.CONCURRENT)
 @SuppressWarnings("NullAway.Init") // The setup finds the store.
 final class LostCurrentFileTest {

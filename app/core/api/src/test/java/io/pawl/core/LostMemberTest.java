@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Only an operator removes a member whose data is missing, and every node that waits says why. */
+/// Only an operator removes a member whose data is missing, and every node that waits says why.
 @Execution(ExecutionMode.CONCURRENT)
 final class LostMemberTest {
   @TempDir Path home;
@@ -98,7 +98,7 @@ final class LostMemberTest {
     }
   }
 
-  /** Leaves out the one warning that depends on the machine. */
+  /// Leaves out the one warning that depends on the machine.
   private static List<Warning.Kind> warnings(Nodes nodes) {
     return nodes.get(0).health().warnings().stream()
         .map(Warning::kind)

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member that has lost its vote must not vote again, because it could vote twice in a term. */
+/// A member that has lost its vote must not vote again, because it could vote twice in a term.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class LostVoteTest {
@@ -52,7 +52,7 @@ final class LostVoteTest {
     }
   }
 
-  /** A member acknowledges entries before it has recorded that the cluster accepted it. */
+  /// A member acknowledges entries before it has recorded that the cluster accepted it.
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void a_member_whose_files_were_erased_does_not_start_under_its_id(boolean accepted)

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Membership changes under write load. No write fails, is lost, or is applied twice. */
+/// Membership changes under write load. No write fails, is lost, or is applied twice.
 @Tag("long")
 @SuppressWarnings("NullAway.Init") // Each test calls start().
 final class MembershipTest {
@@ -33,19 +33,19 @@ final class MembershipTest {
   private TestCluster cluster;
   private Load load;
 
-  /** The indexes of the nodes that were members after the latest change. */
+  /// The indexes of the nodes that were members after the latest change.
   private List<Integer> members = List.of(0);
 
-  /** Appends to one new entry after another, so that a write that is applied twice shows. */
+  /// Appends to one new entry after another, so that a write that is applied twice shows.
   private static final class Load implements AutoCloseable {
-    /** Leaves most of the CPU time to the nodes that are starting. */
+    /// Leaves most of the CPU time to the nodes that are starting.
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> writer;
     private volatile boolean closed;
 
-    /** Null while the load is paused. */
+    /// Null while the load is paused.
     private @Nullable TestNode node;
 
     Load(TestNode node) {
@@ -73,12 +73,12 @@ final class MembershipTest {
           .run(tx -> tx.put(Ledger.ENTRIES, key, tx.get(Ledger.ENTRIES, key).orElse("") + SECRET));
     }
 
-    /** Waits for the current write, and makes the later ones on another node. */
+    /// Waits for the current write, and makes the later ones on another node.
     synchronized void moveTo(TestNode other) {
       node = other;
     }
 
-    /** Waits for the current write, and makes no other until {@link #moveTo} is called. */
+    /// Waits for the current write, and makes no other until [#moveTo] is called.
     synchronized void pause() {
       node = null;
     }
@@ -90,7 +90,7 @@ final class MembershipTest {
           () -> writer.isDone() || acknowledged.size() >= before + count);
     }
 
-    /** Stops writing, and throws if any write failed. */
+    /// Stops writing, and throws if any write failed.
     @Override
     public void close() {
       closed = true;
@@ -98,7 +98,7 @@ final class MembershipTest {
     }
   }
 
-  /** Grows a cluster from one member to three. Only members in child processes can be killed. */
+  /// Grows a cluster from one member to three. Only members in child processes can be killed.
   private void start(boolean inChildProcesses) throws IOException {
     cluster =
         new TestCluster(
@@ -113,7 +113,7 @@ final class MembershipTest {
     awaitMembers(0, 1, 2);
   }
 
-  /** Verifies that every acknowledged write was applied exactly once. */
+  /// Verifies that every acknowledged write was applied exactly once.
   @AfterEach
   void verifyWrites() throws IOException {
     try (TestCluster running = cluster) {
@@ -150,7 +150,7 @@ final class MembershipTest {
         .orElseThrow();
   }
 
-  /** Moves the load away first, because a call ends with the node that it was made on. */
+  /// Moves the load away first, because a call ends with the node that it was made on.
   private void kill(int i) {
     load.moveTo(memberOtherThan(i));
     cluster.node(i).kill();
@@ -220,10 +220,8 @@ final class MembershipTest {
     }
   }
 
-  /**
-   * The restarted member has the longer log and must win the election, but its peer knows only its
-   * old HTTP port.
-   */
+  /// The restarted member has the longer log and must win the election, but its peer knows only its
+  /// old HTTP port.
   @Test
   void a_leader_can_restart_on_a_different_http_port() throws IOException {
     start(/* inChildProcesses= */ true);

@@ -30,13 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Which handshakes a node accepts on its Raft port and on its HTTP port. */
+/// Which handshakes a node accepts on its Raft port and on its HTTP port.
 final class MutualTlsTest {
   @TempDir static Path home;
   private static TestCa ca;
   private static Nodes nodes;
 
-  /** The node has an RSA key, because the suites without forward secrecy need one. */
+  /// The node has an RSA key, because the suites without forward secrecy need one.
   @BeforeAll
   static void start() {
     ca = new TestCa(home, "members");
@@ -74,7 +74,7 @@ final class MutualTlsTest {
     assertThatIOException().as(description).isThrownBy(() -> sendRequest(address, client));
   }
 
-  /** Returns after any response. In TLS 1.3, only a response shows that the server has agreed. */
+  /// Returns after any response. In TLS 1.3, only a response shows that the server has agreed.
   private static void sendRequest(String address, SSLContext client)
       throws IOException, InterruptedException {
     HttpRequest request = HttpRequest.newBuilder(URI.create("https://" + address)).build();
@@ -89,10 +89,8 @@ final class MutualTlsTest {
         .containsExactly(CipherSuite.TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256);
   }
 
-  /**
-   * Offers one suite in a TLS 1.2 ClientHello (RFC 5246). The message is encoded by hand, because
-   * the JDK's client does not offer a suite that the JDK has disabled.
-   */
+  /// Offers one suite in a TLS 1.2 ClientHello (RFC 5246). The message is encoded by hand, because
+  /// the JDK's client does not offer a suite that the JDK has disabled.
   private enum CipherSuite {
     TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256("c02f"),
     TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA("c013"),
@@ -108,10 +106,8 @@ final class MutualTlsTest {
       this.code = code;
     }
 
-    /**
-     * Returns true if the server continues the handshake, and false if it sends {@code
-     * handshake_failure}. Any other response fails the test.
-     */
+    /// Returns true if the server continues the handshake, and false if it sends
+    /// `handshake_failure`. Any other response fails the test.
     boolean isAcceptedAt(HostAndPort address) {
       // The record's type, version and length, and then an alert's level and description.
       byte[] response = new byte[7];
@@ -143,7 +139,7 @@ final class MutualTlsTest {
       return HexFormat.of().parseHex("160303" + vector(2, handshake));
     }
 
-    /** Prefixes hexadecimal content with its length in bytes. */
+    /// Prefixes hexadecimal content with its length in bytes.
     private static String vector(int lengthBytes, String hex) {
       return HexFormat.of().toHexDigits(hex.length() / 2, 2 * lengthBytes) + hex;
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Operations of a node that are interrupted, repeated or misconfigured. */
+/// Operations of a node that are interrupted, repeated or misconfigured.
 @Tag("faults")
 final class NodeFaultsTest {
   @TempDir Path home;

@@ -20,25 +20,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/**
- * An {@link ObservedNode} in a child process, which a test can kill or give a {@link FaultyDisk}.
- * The child reads serialized queries from its standard input, and stops when that input ends.
- */
+/// An [ObservedNode] in a child process, which a test can kill or give a [FaultyDisk]. The child
+/// reads serialized queries from its standard input, and stops when that input ends.
 final class NodeProcess {
   private final Process process;
 
-  /** What a query has thrown, with its stack trace. */
+  /// What a query has thrown, with its stack trace.
   private record Failure(String trace) implements Serializable {}
 
   private NodeProcess(Process process) {
     this.process = process;
   }
 
-  /**
-   * Returns once the node has started. If it cannot start, the exception quotes its fault.
-   *
-   * @param output receives the node's log. Its directory also holds the child's temporary files
-   */
+  /// Returns once the node has started. If it cannot start, the exception quotes its fault.
+  ///
+  /// @param output receives the node's log. Its directory also holds the child's temporary files
   static NodeProcess start(NodeConfig config, Map<String, String> environment, Path output)
       throws IOException {
     List<String> command =
@@ -79,7 +75,7 @@ final class NodeProcess {
     }
   }
 
-  /** Closes the node, and waits until the process has exited. */
+  /// Closes the node, and waits until the process has exited.
   void stop() {
     try {
       process.getOutputStream().close();
@@ -95,7 +91,7 @@ final class NodeProcess {
     Deadline.join(process.destroyForcibly().onExit());
   }
 
-  /** Sends a signal, such as {@code STOP} or {@code CONT}. */
+  /// Sends a signal, such as `STOP` or `CONT`.
   void signal(String name) throws IOException {
     Process kill =
         new ProcessBuilder("sh", "-c", "kill -%s %s".formatted(name, process.pid())).start();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** An application on the public API alone. */
+/// An application on the public API alone.
 @Execution(ExecutionMode.CONCURRENT)
 final class NodeTest {
   @TempDir Path home;
@@ -190,7 +190,7 @@ final class NodeTest {
     }
   }
 
-  /** The node can serve before it has learned that it was added, so this is a race. */
+  /// The node can serve before it has learned that it was added, so this is a race.
   @RepeatedTest(5)
   @Tag("faults")
   void a_node_that_has_just_become_ready_does_not_rejoin_after_its_removal() {
@@ -226,9 +226,7 @@ final class NodeTest {
     }
   }
 
-  /**
-   * After a crash, it would otherwise find that it has moved and has peers, and so suspend itself.
-   */
+  /// After a crash, it would otherwise find that it has moved and has peers, and so suspend itself.
   @Test
   void a_sole_member_adds_no_node_until_it_has_recorded_its_new_address() {
     try (Nodes nodes = new Nodes(home, 2)) {
@@ -251,7 +249,7 @@ final class NodeTest {
     }
   }
 
-  /** Ratis, except that the response to a successful join can be withheld. */
+  /// Ratis, except that the response to a successful join can be withheld.
   private static LogEngine confirmingJoinsIf(AtomicBoolean confirms) {
     Fault pending = LogError.MEMBERS_CHANGING.fault("Not yet.");
     UnaryOperator<Object> withhold =

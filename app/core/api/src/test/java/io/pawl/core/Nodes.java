@@ -26,10 +26,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Nodes of the {@link Ledger} in this JVM, on Ratis and both storage engines. Unless a test says
- * otherwise, node 0 creates the database when a builder first needs its ID.
- */
+/// Nodes of the [Ledger] in this JVM, on Ratis and both storage engines. Unless a test says
+/// otherwise, node 0 creates the database when a builder first needs its ID.
 final class Nodes implements AutoCloseable {
   private final Path home;
   private final List<String> raft;
@@ -48,7 +46,7 @@ final class Nodes implements AutoCloseable {
     return Stream.generate(() -> "127.0.0.1:" + PortRange.OF_THIS_JVM.next()).limit(count).toList();
   }
 
-  /** Returns the directory with the log and the snapshots of a data directory's only member. */
+  /// Returns the directory with the log and the snapshots of a data directory's only member.
   static Path logIn(Path data) throws IOException {
     Path segments = requireNonNull(TestDirectories.largestFile(data, "raft-meta").getParent());
     return requireNonNull(segments.getParent());
@@ -65,7 +63,7 @@ final class Nodes implements AutoCloseable {
     return id;
   }
 
-  /** Makes later builders use a database that the test has created, restored or recovered. */
+  /// Makes later builders use a database that the test has created, restored or recovered.
   synchronized void expect(String database) {
     id = database;
   }
@@ -78,7 +76,7 @@ final class Nodes implements AutoCloseable {
     return unprotected(node).allowAnyLocalUserToDestroyData();
   }
 
-  /** Returns a builder that has no ID, and neither uses TLS nor opts out of it. */
+  /// Returns a builder that has no ID, and neither uses TLS nor opts out of it.
   NodeBuilder unprotected(int node) {
     return QuickRecovery.builder()
         .store(node % 2 == 0 ? "mvstore" : "rocksdb")
@@ -89,7 +87,7 @@ final class Nodes implements AutoCloseable {
         .peers(http.toArray(String[]::new));
   }
 
-  /** Starts a node, or restarts it if it is running. */
+  /// Starts a node, or restarts it if it is running.
   Node start(int node, NodeBuilder builder) {
     stop(node);
     running.put(node, builder.start());
@@ -100,7 +98,7 @@ final class Nodes implements AutoCloseable {
     return start(node, builder(node));
   }
 
-  /** Restarts all nodes at the same time, and waits until each is ready. */
+  /// Restarts all nodes at the same time, and waits until each is ready.
   void startAll(IntFunction<NodeBuilder> builders) {
     stopAll();
     inParallel(node -> start(node, builders.apply(node)).awaitReady(Deadline.TIMEOUT));
@@ -119,7 +117,7 @@ final class Nodes implements AutoCloseable {
     TestDirectories.delete(data(node));
   }
 
-  /** Removes a node's member through another node, as an operator does after the loss of a disk. */
+  /// Removes a node's member through another node, as an operator does after the loss of a disk.
   void remove(int node, int through) {
     Member member =
         database(through).members().stream()
@@ -128,12 +126,12 @@ final class Nodes implements AutoCloseable {
     database(through).removeMember(member.id());
   }
 
-  /** Returns the sorted IDs of the members, as a node lists them. */
+  /// Returns the sorted IDs of the members, as a node lists them.
   List<String> memberIds(int node) {
     return database(node).members().stream().map(Member::id).sorted().toList();
   }
 
-  /** Waits until a node reports a problem with some text, and returns all of its problems. */
+  /// Waits until a node reports a problem with some text, and returns all of its problems.
   @CanIgnoreReturnValue
   String awaitProblem(int node, String text) {
     AtomicReference<String> problems = new AtomicReference<>("");
@@ -146,7 +144,7 @@ final class Nodes implements AutoCloseable {
     return problems.toString();
   }
 
-  /** Waits until exactly one running node believes that it leads, and returns that node. */
+  /// Waits until exactly one running node believes that it leads, and returns that node.
   int leader() {
     List<Integer> leaders = new ArrayList<>();
     Deadline.await(

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tutorial's application as three processes, with mutual TLS and mixed storage engines. */
+/// The tutorial's application as three processes, with mutual TLS and mixed storage engines.
 @Tag("long")
 final class NotebookProcessesTest {
   private static final Path SOURCES = Path.of("../../../docs/examples/notebook/src/main/java");
@@ -90,7 +90,7 @@ final class NotebookProcessesTest {
     startAndCheck(0, 1, 2);
   }
 
-  /** Starts nodes, writes a note on each member, and reads all notes on each. */
+  /// Starts nodes, writes a note on each member, and reads all notes on each.
   private void startAndCheck(int... nodes) throws IOException {
     for (int node : nodes) {
       start(node);

@@ -11,11 +11,9 @@ import java.io.Serializable;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A node in this JVM, with access to the internals that the API does not report. */
+/// A node in this JVM, with access to the internals that the API does not report.
 final class ObservedNode {
-  /**
-   * A function that runs in the JVM of a node. It may capture and return only serializable values.
-   */
+  /// A function that runs in the JVM of a node. It may capture and return only serializable values.
   interface Query<T> extends Serializable {
     T apply(ObservedNode node);
   }
@@ -36,7 +34,7 @@ final class ObservedNode {
     return node.database();
   }
 
-  /** Returns the replica of the member that is serving. A repair replaces it. */
+  /// Returns the replica of the member that is serving. A repair replaces it.
   Optional<Replica> serving() {
     return running.routeContext().serving();
   }
@@ -45,7 +43,7 @@ final class ObservedNode {
     return serving().orElseThrow(running.routeContext().standby()::refusal);
   }
 
-  /** Returns the status of the member, unless it is not serving. */
+  /// Returns the status of the member, unless it is not serving.
   Optional<MemberStatus> status() {
     return serving().map(replica -> replica.consensus().cluster().self().get());
   }
@@ -58,7 +56,7 @@ final class ObservedNode {
     return running.routeContext().standby().storedMember().isPresent();
   }
 
-  /** Checks now, whereas {@link Node#health} returns the result of an earlier check. */
+  /// Checks now, whereas [Node#health] returns the result of an earlier check.
   String notReadyReason() {
     try {
       node.awaitReady(Duration.ZERO);

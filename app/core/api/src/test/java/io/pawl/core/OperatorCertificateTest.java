@@ -29,11 +29,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator cannot act as a member, even with a certificate in a member's name. */
+/// An operator cannot act as a member, even with a certificate in a member's name.
 final class OperatorCertificateTest {
   private static final Duration PERIOD = Duration.ofDays(1);
 
-  /** Changes to the key ring are not sealed, so TLS is all that protects them. */
+  /// Changes to the key ring are not sealed, so TLS is all that protects them.
   private static final Command KEY_CHANGE = new KeyChange.ScheduleRotation(PERIOD.toMillis());
 
   private static TestCa ca;
@@ -67,7 +67,7 @@ final class OperatorCertificateTest {
     nodes.database(0).keys().scheduleRotation(Duration.ZERO);
   }
 
-  /** The positive control. */
+  /// The positive control.
   @Test
   void the_certificate_of_the_member_itself_suffices_to_change_the_rotation_schedule() {
     try (RelayAttacker member = new RelayAttacker(memberCertificate, leader)) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** An empty directory is never taken for a new database, nor a full one for the right database. */
+/// An empty directory is never taken for a new database, nor a full one for the right database.
 @Execution(ExecutionMode.CONCURRENT)
 final class OperatorMistakesTest {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -213,7 +213,7 @@ final class OperatorMistakesTest {
     }
   }
 
-  /** No identity can detect such a clone, so the guides say exactly this. */
+  /// No identity can detect such a clone, so the guides say exactly this.
   @Test
   @Tag("faults")
   void a_block_level_clone_keeps_the_id_and_the_keys_and_deletes_only_earlier_backups()
@@ -239,7 +239,7 @@ final class OperatorMistakesTest {
     assertThat(finishedBackups()).containsAll(later).doesNotContainAnyElementsOf(earlier);
   }
 
-  /** Returns the active storage key. */
+  /// Returns the active storage key.
   private long runUntilBackups(String directory, int count) {
     try (Node node = standalone(directory).backups(backups(), INTERVAL, 100).start()) {
       Deadline.await(() -> finishedBackups().size() >= count);
@@ -255,7 +255,7 @@ final class OperatorMistakesTest {
         .toList();
   }
 
-  /** Hard links stand in for the inode numbers and times that a snapshot of a volume keeps. */
+  /// Hard links stand in for the inode numbers and times that a snapshot of a volume keeps.
   private static void cloneVolume(Path from, Path to) throws IOException {
     TestDirectories.copy(from, to);
     for (Path marker : MoreFiles.listFiles(from.resolve("pawl.internal/created"))) {
@@ -265,7 +265,7 @@ final class OperatorMistakesTest {
     }
   }
 
-  /** Also writes the file {@code backup}. */
+  /// Also writes the file `backup`.
   private String createWithEntry(String directory) {
     String id = standalone(directory).create();
     try (Node node = standalone(directory).start()) {

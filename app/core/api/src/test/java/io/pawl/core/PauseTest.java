@@ -13,18 +13,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A pause of the JVM delays calls, but fails none, and commits none twice. {@code SIGSTOP} stands
- * in for the garbage collector: both stop every thread while the clocks keep going.
- */
+/// A pause of the JVM delays calls, but fails none, and commits none twice. `SIGSTOP` stands in for
+/// the garbage collector: both stop every thread while the clocks keep going.
 @Tag("faults")
 final class PauseTest {
-  /** Outlasts an election, and the timeouts of every proposal and read barrier in progress. */
+  /// Outlasts an election, and the timeouts of every proposal and read barrier in progress.
   private static final Duration PAUSE = Timeouts.PROPOSAL.plusSeconds(1);
 
   private static final int CALLERS_PER_NODE = 3;
 
-  /** The callers of the node in this JVM. Only the child processes have any. */
+  /// The callers of the node in this JVM. Only the child processes have any.
   private static final List<CountingCaller> callers = new ArrayList<>();
 
   @TempDir Path directory;

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who may use the listener of a node on its own. */
+/// Who may use the listener of a node on its own.
 @Execution(ExecutionMode.CONCURRENT)
 final class PeerAccessTest {
   @TempDir Path home;
@@ -149,7 +149,7 @@ final class PeerAccessTest {
     }
   }
 
-  /** Whether a node that has no cluster yet tells this caller so. */
+  /// Whether a node that has no cluster yet tells this caller so.
   private static boolean getsAResponse(PeerClient caller, String address) {
     return caller
         .status(address, Deadline.TIMEOUT)

@@ -37,9 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What a peer achieves that has a member's certificate or can watch the network, but has no KEK.
- */
+/// What a peer achieves that has a member's certificate or can watch the network, but has no KEK.
 @Tag("faults")
 final class PeerWithoutKekTest {
   private static final int SIZE = 3;
@@ -122,7 +120,7 @@ final class PeerWithoutKekTest {
     }
   }
 
-  /** The traffic includes forwarded commits, replicated entries and a snapshot. */
+  /// The traffic includes forwarded commits, replicated entries and a snapshot.
   @Test
   void even_without_tls_it_sees_no_table_name_no_key_and_no_value(@TempDir Path home)
       throws IOException {

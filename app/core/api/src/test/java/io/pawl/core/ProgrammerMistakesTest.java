@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** An application's ordinary mistakes harm neither its data nor its nodes, on either engine. */
+/// An application's ordinary mistakes harm neither its data nor its nodes, on either engine.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class ProgrammerMistakesTest {
@@ -245,7 +245,7 @@ final class ProgrammerMistakesTest {
     }
   }
 
-  /** Its state is in the old generation of the store, which the erasure must delete. */
+  /// Its state is in the old generation of the store, which the erasure must delete.
   @Test
   void a_blocked_function_that_has_read_delays_an_erasure_but_no_write() throws IOException {
     Database database = nodes.database(0);
@@ -299,7 +299,7 @@ final class ProgrammerMistakesTest {
     assertThat(rowsOf(CARDS)).hasSize(11);
   }
 
-  /** Swaps the nodes' engines, so that both replay their logs into empty stores. */
+  /// Swaps the nodes' engines, so that both replay their logs into empty stores.
   private void rebuildStores() {
     nodes.startAll(node -> nodes.builder(node).store(node == 0 ? "rocksdb" : "mvstore"));
   }
@@ -311,7 +311,7 @@ final class ProgrammerMistakesTest {
     keys.retire(old);
   }
 
-  /** Reads a table, on which both members must agree. */
+  /// Reads a table, on which both members must agree.
   private <K, V> List<Row<K, V>> rowsOf(Table<K, V> table) {
     CheckedFunction<Transaction, List<Row<K, V>>, RuntimeException> scan =
         tx -> tx.scan(table, KeyRange.all());

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reads, watches and blocking calls on real threads, and on a member with each engine. */
+/// Reads, watches and blocking calls on real threads, and on a member with each engine.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ProgressTest {
   private static final int ACCOUNTS = 50;
@@ -49,7 +49,7 @@ final class ProgressTest {
     nodes.close();
   }
 
-  /** The transfers remove empty accounts, so rows come and go while the scans pass them. */
+  /// The transfers remove empty accounts, so rows come and go while the scans pass them.
   @Test
   void every_read_and_every_result_of_a_watch_is_one_state() {
     Table<Integer, Long> balances = Table.of("balance", Codec.INTEGER, Codec.LONG);

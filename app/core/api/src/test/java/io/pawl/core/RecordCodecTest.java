@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** How records can change between releases, and what a mistake tells the programmer. */
+/// How records can change between releases, and what a mistake tells the programmer.
 final class RecordCodecTest {
   private static final String SECRET = "4111-1111";
 
@@ -86,7 +86,7 @@ final class RecordCodecTest {
     assertRejected(() -> reread(new Precise(0.5), Whole.class), "Whole.amount");
   }
 
-  /** JDK 17 prints these numbers as 1.9999999999999998E23 and 2.14748365E9, unlike later ones. */
+  /// JDK 17 prints these numbers as 1.9999999999999998E23 and 2.14748365E9, unlike later ones.
   @Test
   void a_number_is_stored_alike_on_every_jdk() {
     assertThat(table(Precise.class).encodeValue(new Precise(Double.parseDouble("2e23"))))
@@ -161,7 +161,7 @@ final class RecordCodecTest {
     }
   }
 
-  /** Its {@code equals} does not notice that its accessor drops the cards' numbers. */
+  /// Its `equals` does not notice that its accessor drops the cards' numbers.
   record Summarized(String id, List<Before> cards) {
     @Override
     public List<Before> cards() {
@@ -217,7 +217,7 @@ final class RecordCodecTest {
     assertThat(reread(new Defaulted(null), Defaulted.class).tags()).isEmpty();
   }
 
-  /** Copies and normalizes its components, and wipes the array that it was given. */
+  /// Copies and normalizes its components, and wipes the array that it was given.
   @SuppressWarnings("ArrayRecordComponent")
   record Defensive(String name, byte[] secret, Set<byte[]> shares) {
     Defensive {
@@ -327,7 +327,7 @@ final class RecordCodecTest {
     return Table.of("card", Codec.UTF_8, Codec.record(type));
   }
 
-  /** Stores a record, and reads it as another release's type. */
+  /// Stores a record, and reads it as another release's type.
   @SuppressWarnings("unchecked")
   private static <S extends Record, T extends Record> T reread(S stored, Class<T> type) {
     return table(type).decodeValue(table((Class<S>) stored.getClass()).encodeValue(stored));

@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Every release must write and read the golden files of the record codec. Never edit them. */
+/// Every release must write and read the golden files of the record codec. Never edit them.
 final class RecordFormatTest {
   enum Status {
     OPEN,

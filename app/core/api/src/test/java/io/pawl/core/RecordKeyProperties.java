@@ -22,11 +22,11 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
-/** Record keys keep their values and their order, and reject what they did not write. */
+/// Record keys keep their values and their order, and reject what they did not write.
 final class RecordKeyProperties {
   record Version(int major, Long minor) {}
 
-  /** Has a component of every supported type. */
+  /// Has a component of every supported type.
   @SuppressWarnings("ArrayRecordComponent")
   record Key(
       String name,
@@ -55,7 +55,7 @@ final class RecordKeyProperties {
     assertThat(KEYS.decode(KEYS.encode(key))).usingComparator(ORDER).isEqualTo(key);
   }
 
-  /** Two random keys would nearly always differ in their first component. */
+  /// Two random keys would nearly always differ in their first component.
   @Property(tries = 1000)
   void keys_sort_by_their_components(
       @ForAll("keys") Key key, @ForAll("keys") Key rest, @ForAll @IntRange(max = 7) int shared) {
@@ -86,7 +86,7 @@ final class RecordKeyProperties {
     assertThat(KEYS.encode(key)).isEqualTo(pairs.encode(pair));
   }
 
-  /** Stored keys must keep their meaning in every release. Never edit these bytes. */
+  /// Stored keys must keep their meaning in every release. Never edit these bytes.
   @Example
   void the_encoding_is_fixed() {
     Key key =
@@ -113,7 +113,7 @@ final class RecordKeyProperties {
     assertThat(KEYS.decode(golden)).usingComparator(ORDER).isEqualTo(key);
   }
 
-  /** The whole message is known, so it quotes nothing. */
+  /// The whole message is known, so it quotes nothing.
   @Property(tries = 1000)
   void damaged_bytes_are_rejected_unless_they_are_exactly_another_key(
       @ForAll("keys") Key key, @ForAll("damages") UnaryOperator<byte[]> damage) {

@@ -22,7 +22,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
-/** Compares scans over the leading components of record keys with filtering a sorted list. */
+/// Compares scans over the leading components of record keys with filtering a sorted list.
 final class RecordKeyScanProperties {
   record Seat(String hall, int row, String label) {}
 
@@ -31,7 +31,7 @@ final class RecordKeyScanProperties {
   private static final Table<Seat, String> SEATS =
       Table.of("seat", Codec.recordKey(Seat.class), Codec.UTF_8);
 
-  /** The same table, as an earlier release declared it. */
+  /// The same table, as an earlier release declared it.
   private static final Table<Pair<String, Pair<Integer, String>>, String> PAIRS =
       Table.of(
           "seat", Codec.pair(Codec.UTF_8, Codec.pair(Codec.INTEGER, Codec.UTF_8)), Codec.UTF_8);
@@ -118,7 +118,7 @@ final class RecordKeyScanProperties {
             seat -> ORDER.compare(a, seat) <= 0 && ORDER.compare(seat, b) < 0));
   }
 
-  /** Holds many of the 100 possible seats, so that most bounds have neighbors. */
+  /// Holds many of the 100 possible seats, so that most bounds have neighbors.
   @Provide
   Arbitrary<Set<Seat>> seatSets() {
     return seats().list().ofMinSize(30).ofMaxSize(100).map(Set::copyOf);

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** How record keys can change between releases, and what a mistake tells the programmer. */
+/// How record keys can change between releases, and what a mistake tells the programmer.
 final class RecordKeyTest {
   private static final String SECRET = "4111-1111";
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a {@link Thief} with the KEK finds after a rekey alone. See also {@link ErasureTest}. */
+/// What a [Thief] with the KEK finds after a rekey alone. See also [ErasureTest].
 final class RekeyTest {
   private static final String CARD = "4111111111111111";
   private static final String OWNER = "Alice Example";

@@ -15,10 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * A member that was removed while it was down halts once half of the members that it knows confirm
- * the removal. Fewer are not enough, because they may have been split off from the cluster.
- */
+/// A member that was removed while it was down halts once half of the members that it knows confirm
+/// the removal. Fewer are not enough, because they may have been split off from the cluster.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class RemovedMemberTest {

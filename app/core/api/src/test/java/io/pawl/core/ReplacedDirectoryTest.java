@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node whose data directory is replaced while it runs, as by a late mount. */
+/// A node whose data directory is replaced while it runs, as by a late mount.
 @Execution(ExecutionMode.CONCURRENT)
 final class ReplacedDirectoryTest {
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
@@ -46,7 +46,7 @@ final class ReplacedDirectoryTest {
     }
   }
 
-  /** A copy has the same paths, so nothing fails by itself when the node closes its store. */
+  /// A copy has the same paths, so nothing fails by itself when the node closes its store.
   @ParameterizedTest
   @ValueSource(strings = {"mvstore", "rocksdb"})
   void it_halts_and_changes_nothing_in_a_copy_of_its_own_database(String engine)
@@ -66,9 +66,7 @@ final class ReplacedDirectoryTest {
     }
   }
 
-  /**
-   * The node checks only its data directory periodically, so this shows what happens until then.
-   */
+  /// The node checks only its data directory periodically, so this shows what happens until then.
   @Test
   void it_appends_no_entry_and_publishes_no_snapshot_once_its_log_has_been_replaced()
       throws IOException {
@@ -100,7 +98,7 @@ final class ReplacedDirectoryTest {
     assertThat(home.resolve("data")).isEmptyDirectory();
   }
 
-  /** Two renames stand in for the mount, which needs privileges. */
+  /// Two renames stand in for the mount, which needs privileges.
   private void assertLeavesTheVolumeAlone(Node node) throws IOException {
     Path data = home.resolve("data");
     Path volume = home.resolve("volume");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Wherever a restore runs out of space, it says so, and succeeds once the disk has grown. */
+/// Wherever a restore runs out of space, it says so, and succeeds once the disk has grown.
 @Tag("faults")
 final class RestoreOnSmallDisksTest {
   private static final Table<Integer, byte[]> DOCUMENTS =

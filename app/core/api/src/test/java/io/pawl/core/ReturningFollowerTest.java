@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A follower returns after the others have compacted their logs, and so needs a snapshot. */
+/// A follower returns after the others have compacted their logs, and so needs a snapshot.
 @Tag("faults")
 final class ReturningFollowerTest {
   private static final String CONTENT = "x".repeat(1 << 20);

@@ -27,13 +27,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * On a disk of any size, a rotation or a rekey either completes, or pauses until the disk has grown
- * as its warnings advise. Meanwhile, every write succeeds. In a cluster, the small disk is that of
- * the last member to join.
- *
- * <p>A rotation is complete once that member has rewritten its store in the background.
- */
+/// On a disk of any size, a rotation or a rekey either completes, or pauses until the disk has
+/// grown as its warnings advise. Meanwhile, every write succeeds. In a cluster, the small disk is
+/// that of the last member to join.
+///
+/// A rotation is complete once that member has rewritten its store in the background.
 final class RotationOnSmallDisksTest {
   private static final Table<Integer, byte[]> DOCUMENTS =
       Table.of("document", Codec.INTEGER, Codec.BYTES);
@@ -100,7 +98,7 @@ final class RotationOnSmallDisksTest {
     the_application_never_suffers(engine, members, percentUsed, operation);
   }
 
-  /** The log leaves room for a snapshot, but not for a copy of the store as well. */
+  /// The log leaves room for a snapshot, but not for a copy of the store as well.
   @Tag("faults")
   @Test
   void a_member_makes_room_by_compacting_its_log() throws IOException {
@@ -121,10 +119,8 @@ final class RotationOnSmallDisksTest {
     }
   }
 
-  /**
-   * A member rejects a snapshot under a retired key. If the key were retired here, the node could
-   * start again only after writing a snapshot that does not fit.
-   */
+  /// A member rejects a snapshot under a retired key. If the key were retired here, the node could
+  /// start again only after writing a snapshot that does not fit.
   @Tag("long")
   @Test
   void a_storage_key_stays_while_there_is_no_room_to_replace_its_snapshot() throws IOException {
@@ -171,7 +167,7 @@ final class RotationOnSmallDisksTest {
     database.compact();
   }
 
-  /** Writes slowly enough that these writes alone do not fill the disk. */
+  /// Writes slowly enough that these writes alone do not fill the disk.
   private static void writeUntil(Database database, BooleanSupplier condition) {
     Deadline.await(() -> {
       Uninterruptibles.sleepUninterruptibly(WRITE_INTERVAL);
@@ -181,7 +177,7 @@ final class RotationOnSmallDisksTest {
     });
   }
 
-  /** Present while a node warns that the work is paused. */
+  /// Present while a node warns that the work is paused.
   private static Optional<Long> advisedMebibytes(Nodes nodes, int node) {
     return Pattern.compile("paused, because n" + node + " needs at least (\\d+) MiB")
         .matcher(nodes.get(node).health().warnings().toString())

@@ -23,10 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * An application does not notice rotations, even when they coincide with elections and lost
- * responses.
- */
+/// An application does not notice rotations, even when they coincide with elections and lost
+/// responses.
 @Tag("faults")
 final class RotationUnderLoadTest {
   private static final int ROTATIONS = 50;
@@ -95,7 +93,7 @@ final class RotationUnderLoadTest {
     }
   }
 
-  /** Increments a row that nobody else writes, so there is never a conflict. */
+  /// Increments a row that nobody else writes, so there is never a conflict.
   private static void increment(Database database, int row, long expected) {
     AtomicInteger runs = new AtomicInteger();
     long count =
@@ -112,11 +110,9 @@ final class RotationUnderLoadTest {
     assertThat(runs).as("The runs of an increment").hasValue(1);
   }
 
-  /**
-   * Writes a row without reading anything, so no conflict would stop a second commit. Another
-   * member removes the row as soon as it appears, so that a second commit would make it appear
-   * again.
-   */
+  /// Writes a row without reading anything, so no conflict would stop a second commit. Another
+  /// member removes the row as soon as it appears, so that a second commit would make it appear
+  /// again.
   private void sendMessage(Database sender, Database receiver) {
     long id = messageIds.incrementAndGet();
     AtomicInteger runs = new AtomicInteger();
@@ -152,14 +148,12 @@ final class RotationUnderLoadTest {
         });
   }
 
-  /** Repeats a step on its own thread, until the test is over or the step fails. */
+  /// Repeats a step on its own thread, until the test is over or the step fails.
   private final class Writer {
     private final AtomicLong steps = new AtomicLong();
     private final CompletableFuture<Void> loop;
 
-    /**
-     * @param step receives its own number, starting from 1
-     */
+    /// @param step receives its own number, starting from 1
     Writer(LongConsumer step) {
       loop =
           Background.run(
@@ -171,7 +165,7 @@ final class RotationUnderLoadTest {
               });
     }
 
-    /** Waits until the current step has ended, and throws if any step has failed. */
+    /// Waits until the current step has ended, and throws if any step has failed.
     void awaitProgress() {
       long current = steps.get();
       Deadline.await(() -> "a writer advances", () -> steps.get() > current || loop.isDone());

@@ -20,7 +20,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 
-/** Deletes and replays the engine's rows, which are mostly pages, in the store of a real node. */
+/// Deletes and replays the engine's rows, which are mostly pages, in the store of a real node.
 @Tag("faults")
 final class RowReplayProperties {
 
@@ -50,7 +50,7 @@ final class RowReplayProperties {
     }
   }
 
-  /** Alters a random share of the rows, from a few to nearly all. */
+  /// Alters a random share of the rows, from a few to nearly all.
   private static void tamper(TestNode node, Map<Bytes, Bytes> earlier, Random random)
       throws IOException {
     TreeSet<Bytes> keys = new TreeSet<>(rows(node).keySet());

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A running member finds and repairs damage in files that nothing else reads. */
+/// A running member finds and repairs damage in files that nothing else reads.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 @SuppressWarnings("NullAway.Init") // Each test calls start().

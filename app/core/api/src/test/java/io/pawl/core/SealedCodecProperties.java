@@ -22,7 +22,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** A sealed interface keeps its cases wherever it appears, and rejects what it did not write. */
+/// A sealed interface keeps its cases wherever it appears, and rejects what it did not write.
 final class SealedCodecProperties {
   private static final Codec<Expression> EXPRESSION = Codec.record(Expression.class);
 
@@ -34,12 +34,12 @@ final class SealedCodecProperties {
 
   record Unknown() implements Leaf {}
 
-  /** Is a case of {@link Expression} in two ways. */
+  /// Is a case of [Expression] in two ways.
   record Constant(long value) implements Leaf, Known {}
 
   record Negation(Expression operand) implements Expression {}
 
-  /** Has the same components as {@link Negation}. */
+  /// Has the same components as [Negation].
   record Magnitude(Expression operand) implements Expression {}
 
   record Sum(Expression left, Expression right) implements Expression {}
@@ -63,7 +63,7 @@ final class SealedCodecProperties {
     assertThat(formulas.decode(formulas.encode(formula))).isEqualTo(formula);
   }
 
-  /** Every release must write and read the golden file. Never edit it. */
+  /// Every release must write and read the golden file. Never edit it.
   @Example
   void the_encoding_is_fixed() throws IOException {
     String golden = RecordFormatTest.golden("sealed.json");
@@ -111,7 +111,7 @@ final class SealedCodecProperties {
     return (negations + "{\"@type\":\"Unknown\"}" + "}".repeat(levels - 1)).getBytes(UTF_8);
   }
 
-  /** Each name and each number of the row is marked in turn, with or without other damage. */
+  /// Each name and each number of the row is marked in turn, with or without other damage.
   @Property(tries = 500)
   void a_damaged_row_fails_only_with_an_error_that_quotes_nothing_from_it(
       @ForAll("markedRows") String row, @ForAll("damages") UnaryOperator<byte[]> damage) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How sealed interfaces can change between releases, and what a mistake tells the programmer. */
+/// How sealed interfaces can change between releases, and what a mistake tells the programmer.
 final class SealedCodecTest {
   private static final String SECRET = "4111-1111";
 
@@ -30,7 +30,7 @@ final class SealedCodecTest {
 
   record Cash() implements Payment {}
 
-  /** A later release, which has reordered, regrouped and moved the cases, and added one. */
+  /// A later release, which has reordered, regrouped and moved the cases, and added one.
   sealed interface Later permits Later.Transfer, Later.Paper, Later.Card {
     record Transfer(String number) implements Later {}
 
@@ -106,7 +106,7 @@ final class SealedCodecTest {
         .allSatisfy(it -> assertThat(compatible.decode(compatible.encode(it))).isEqualTo(it));
   }
 
-  /** Has renamed {@code Voucher} to {@code Coupon}. */
+  /// Has renamed `Voucher` to `Coupon`.
   sealed interface Renamed {
     record Coupon(String number) implements Renamed {}
 

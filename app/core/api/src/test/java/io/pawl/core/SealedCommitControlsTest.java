@@ -16,13 +16,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Plants bugs that the tests of sealed commits on real nodes must catch. Each runs in a JVM of its
- * own, because a second copy of the MVStore adapter would replace the first.
- */
+/// Plants bugs that the tests of sealed commits on real nodes must catch. Each runs in a JVM of its
+/// own, because a second copy of the MVStore adapter would replace the first.
 @SuppressWarnings("JUnitMethodInvoked") // A control runs another test on a planted bug.
 final class SealedCommitControlsTest {
-  /** A bug, the test that catches it, and a part of that test's failure. */
+  /// A bug, the test that catches it, and a part of that test's failure.
   enum Bug {
     COPY_BEFORE_RETIRING(
         Patch.of(
@@ -107,13 +105,13 @@ final class SealedCommitControlsTest {
       this.failure = failure;
     }
 
-    /** Runs a bug's test. The arguments are the bug's name and an empty directory. */
+    /// Runs a bug's test. The arguments are the bug's name and an empty directory.
     public static void main(String[] arguments) throws Throwable {
       valueOf(arguments[0]).test.accept(Path.of(arguments[1]));
     }
   }
 
-  /** Slow, because one test fails only when its deadline expires. */
+  /// Slow, because one test fails only when its deadline expires.
   @Tag("controls")
   @ParameterizedTest
   @EnumSource

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A flush can take longer than closing a store waits for, on a slow disk or in a large store. */
+/// A flush can take longer than closing a store waits for, on a slow disk or in a large store.
 @Tag("faults")
 final class SlowFlushTest {
   private static final int ROWS = 16;
   private static final String VALUE = "x".repeat(200_000);
 
-  /** Each row takes two commits of the engine, so the whole flush takes six seconds. */
+  /// Each row takes two commits of the engine, so the whole flush takes six seconds.
   private static final Duration COMMIT_DELAY = Duration.ofMillis(200);
 
   @TempDir Path home;

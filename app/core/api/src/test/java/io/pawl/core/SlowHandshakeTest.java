@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Raft connections that take seconds to set up, as in a cold JVM, and are fast afterwards. */
+/// Raft connections that take seconds to set up, as in a cold JVM, and are fast afterwards.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class SlowHandshakeTest {

@@ -24,10 +24,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Forwards TCP connections on loopback. It can make them as slow to open as a cold TLS handshake,
- * stall them as a firewall does, break them, or record them.
- */
+/// Forwards TCP connections on loopback. It can make them as slow to open as a cold TLS handshake,
+/// stall them as a firewall does, break them, or record them.
 final class SlowProxy implements AutoCloseable {
   private final ServerSocket listener =
       new ServerSocket(0, 0, InetAddresses.forString("127.0.0.1"));
@@ -39,7 +37,7 @@ final class SlowProxy implements AutoCloseable {
   private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
   private final boolean isRecording;
 
-  /** One for each direction of each connection. */
+  /// One for each direction of each connection.
   private final Queue<ByteArrayOutputStream> recordings = new ConcurrentLinkedQueue<>();
 
   SlowProxy(String target) throws IOException {
@@ -52,12 +50,12 @@ final class SlowProxy implements AutoCloseable {
     inBackground(this::accept);
   }
 
-  /** Returns a proxy that keeps all traffic in memory, for {@link #hasSeen}. */
+  /// Returns a proxy that keeps all traffic in memory, for [#hasSeen].
   static SlowProxy recording(String target) throws IOException {
     return new SlowProxy(target, /* isRecording= */ true);
   }
 
-  /** Whether these bytes have passed, in either direction. */
+  /// Whether these bytes have passed, in either direction.
   boolean hasSeen(Bytes bytes) {
     String text = new String(bytes.toArray(), ISO_8859_1);
     return recordings.stream().anyMatch(it -> it.toString(ISO_8859_1).contains(text));
@@ -71,12 +69,12 @@ final class SlowProxy implements AutoCloseable {
     delay = newDelay;
   }
 
-  /** Holds back all bytes, in both directions, until {@link #resume}. */
+  /// Holds back all bytes, in both directions, until [#resume].
   void stall() {
     resumed = new CompletableFuture<>();
   }
 
-  /** Stalls once this many more bytes have passed. */
+  /// Stalls once this many more bytes have passed.
   void stallAfter(long bytes) {
     bytesUntilStall.set(bytes);
   }
@@ -89,7 +87,7 @@ final class SlowProxy implements AutoCloseable {
     resumed.complete(null);
   }
 
-  /** Closes the open connections. */
+  /// Closes the open connections.
   void disconnect() throws IOException {
     for (Socket client : clients) {
       client.close();
@@ -133,7 +131,7 @@ final class SlowProxy implements AutoCloseable {
     };
   }
 
-  /** Ignores a failure, which only means that a socket has been closed. */
+  /// Ignores a failure, which only means that a socket has been closed.
   private void inBackground(Callable<?> task) {
     threads.submit(task);
   }

@@ -25,10 +25,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Rewinds the first member to when it was alone, lets it write a fork, and puts genuine entries on
- * top. Its log is then more recent than that of the third member, which has missed an election.
- */
+/// Rewinds the first member to when it was alone, lets it write a fork, and puts genuine entries on
+/// top. Its log is then more recent than that of the third member, which has missed an election.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class SplicedHistoryTest {
@@ -36,12 +34,12 @@ final class SplicedHistoryTest {
   private TestCluster cluster;
   private TestNode first;
 
-  /** The part of the first member's files that comes from the fork. */
+  /// The part of the first member's files that comes from the fork.
   enum Splice {
     ENTRIES,
     SNAPSHOT,
     STORE,
-    /** The member's own state is genuine, but it would send the fork to others. */
+    /// The member's own state is genuine, but it would send the fork to others.
     SNAPSHOT_BEHIND_GENUINE_STORE
   }
 
@@ -54,7 +52,7 @@ final class SplicedHistoryTest {
     first = cluster.node(0);
   }
 
-  /** Also asserts that no node has halted. */
+  /// Also asserts that no node has halted.
   @AfterEach
   void close() throws IOException {
     cluster.close();

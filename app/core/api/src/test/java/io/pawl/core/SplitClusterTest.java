@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Neither a recovery nor a restore leaves two clusters that serve at the same addresses. */
+/// Neither a recovery nor a restore leaves two clusters that serve at the same addresses.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class SplitClusterTest {

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An application may run out of stack, but never while it holds one of Pawl's locks. */
+/// An application may run out of stack, but never while it holds one of Pawl's locks.
 @Tag("faults")
 final class StackOverflowTest {
-  /** The JVM walks the whole stack at each overflow, so a small one saves time. */
+  /// The JVM walks the whole stack at each overflow, so a small one saves time.
   private static final int STACK_BYTES = 224 << 10;
 
   @Test
@@ -89,7 +89,7 @@ final class StackOverflowTest {
     }
   }
 
-  /** Links and loads the read's code first, which takes more stack than running it. */
+  /// Links and loads the read's code first, which takes more stack than running it.
   private static void atEndOfStack(Supplier<?> read) {
     var _ = read.get();
     join(
@@ -98,7 +98,7 @@ final class StackOverflowTest {
             task -> new Thread(null, task, "small-stack", STACK_BYTES).start()));
   }
 
-  /** Tries a read with ever more stack, so that it overflows at each of its steps in turn. */
+  /// Tries a read with ever more stack, so that it overflows at each of its steps in turn.
   @SuppressWarnings("InfiniteRecursion")
   private static void recurse(Supplier<?> read) {
     try {

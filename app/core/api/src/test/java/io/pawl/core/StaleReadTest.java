@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stale reads on real nodes that have no quorum. */
+/// Stale reads on real nodes that have no quorum.
 final class StaleReadTest {
   private static final Duration MOMENT = Duration.ofMillis(300);
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A node that is given only a directory and a KEK. */
+/// A node that is given only a directory and a KEK.
 @Execution(ExecutionMode.CONCURRENT)
 final class StandaloneNodeTest {
   @TempDir Path home;

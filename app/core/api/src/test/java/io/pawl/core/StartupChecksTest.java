@@ -21,10 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A node that could never apply an entry fails at startup, before it has created its data directory
- * or joined a cluster. {@link WrongKekTest} and {@link TlsRequirementTest} cover further checks.
- */
+/// A node that could never apply an entry fails at startup, before it has created its data
+/// directory or joined a cluster. [WrongKekTest] and [TlsRequirementTest] cover further checks.
 final class StartupChecksTest {
   @TempDir Path home;
 
@@ -49,7 +47,7 @@ final class StartupChecksTest {
         "%s, whose owner is %s".formatted(parent, Files.getOwner(parent).getName()));
   }
 
-  /** Permissions do not restrict root, but Linux lets nobody create a file in /proc/sys. */
+  /// Permissions do not restrict root, but Linux lets nobody create a file in /proc/sys.
   private Path unwritableDirectory() throws IOException {
     Path readOnly = Files.createDirectory(home.resolve("read-only"));
     Files.setPosixFilePermissions(readOnly, PosixFilePermissions.fromString("r-x------"));
@@ -60,7 +58,7 @@ final class StartupChecksTest {
     return Path.of("/proc/sys");
   }
 
-  /** Needs a process of its own, because a JVM loads the library only once. */
+  /// Needs a process of its own, because a JVM loads the library only once.
   @Test
   void a_node_on_rocksdb_needs_a_directory_for_the_native_library() {
     List<Object> command = new ArrayList<>(List.of("env", "-u", "ROCKSDB_SHAREDLIB_DIR"));
@@ -88,7 +86,7 @@ final class StartupChecksTest {
     assertThat(home).isEmptyDirectory();
   }
 
-  /** Starts an empty node, which would not open a store until it has found its cluster. */
+  /// Starts an empty node, which would not open a store until it has found its cluster.
   static final class RocksDbNode {
     private RocksDbNode() {}
 
@@ -111,7 +109,7 @@ final class StartupChecksTest {
     }
   }
 
-  /** Asserts that such a node can neither create a database nor start in order to join one. */
+  /// Asserts that such a node can neither create a database nor start in order to join one.
   private void assertRefused(Supplier<NodeBuilder> builder, String... phrases) {
     assertThatThrownBy(() -> builder.get().create()).hasMessageContainingAll(phrases);
     assertThatThrownBy(() -> joining(builder.get()).start().close())

@@ -22,17 +22,17 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What someone finds in the files of a node, without its KEK. */
+/// What someone finds in the files of a node, without its KEK.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class StolenDiskTest {
   private static final String MARKER = "confidential";
 
-  /** The marker ends each name, because an engine may omit the prefix that two keys share. */
+  /// The marker ends each name, because an engine may omit the prefix that two keys share.
   private static final Table<String, String> TABLE =
       Table.of("table-" + MARKER, Codec.UTF_8, Codec.UTF_8);
 
-  /** A shorter row could occur in the files by chance. */
+  /// A shorter row could occur in the files by chance.
   private static final int MIN_SEARCHED_LENGTH = 12;
 
   @TempDir Path directory;

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Identifies the current generation of a store, which a rewrite replaces and then deletes. */
+/// Identifies the current generation of a store, which a rewrite replaces and then deletes.
 record StoreIdentity(Path generation) {
   static StoreIdentity now(Path store) throws IOException {
     return new StoreIdentity(store.resolve(Files.readString(store.resolve("current"))));
@@ -17,7 +17,7 @@ record StoreIdentity(Path generation) {
     return generation.endsWith(contentOf(generation.resolveSibling("current").toFile()));
   }
 
-  /** Whether it has also been deleted. */
+  /// Whether it has also been deleted.
   boolean hasBeenReplaced() {
     return Files.notExists(generation);
   }

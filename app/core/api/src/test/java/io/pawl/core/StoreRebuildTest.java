@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A single node gives up its old store if, and only if, its snapshot and log can replace it. */
+/// A single node gives up its old store if, and only if, its snapshot and log can replace it.
 @Tag("long")
 final class StoreRebuildTest {
   private static final String CONTENT = "x".repeat(1 << 20);
@@ -89,7 +89,7 @@ final class StoreRebuildTest {
     return cluster;
   }
 
-  /** Leaves values in the snapshot, and one in the log, after a rotation of its key. */
+  /// Leaves values in the snapshot, and one in the log, after a rotation of its key.
   private static void write(TestNode node, int values) {
     for (int i = 0; i < values; i++) {
       node.put("v" + i, CONTENT);

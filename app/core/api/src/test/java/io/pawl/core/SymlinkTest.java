@@ -13,10 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Plants symbolic links in a data directory. Following one would overwrite or delete files that
- * only the service user can reach, such as the KEK.
- */
+/// Plants symbolic links in a data directory. Following one would overwrite or delete files that
+/// only the service user can reach, such as the KEK.
 final class SymlinkTest {
   @TempDir Path directory;
 

@@ -16,13 +16,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * A cluster for tests that damage, kill or replace its members. Other tests use {@link Nodes},
- * which needs only the API. Nodes are indexed from 0, and named from {@code n1}.
- *
- * <p>Tests include {@link #SECRET} in the values that they write, and {@link #close} asserts that
- * it appears in no file.
- */
+/// A cluster for tests that damage, kill or replace its members. Other tests use [Nodes], which
+/// needs only the API. Nodes are indexed from 0, and named from `n1`.
+///
+/// Tests include [#SECRET] in the values that they write, and [#close] asserts that it appears in
+/// no file.
 final class TestCluster implements AutoCloseable {
   static final String SECRET = "s3cret-Vq8x-";
 
@@ -30,12 +28,12 @@ final class TestCluster implements AutoCloseable {
   private final Consumer<TestNode> configure;
   private final List<TestNode> nodes = new ArrayList<>();
 
-  /** Starts one member per storage engine, and waits until all have joined. */
+  /// Starts one member per storage engine, and waits until all have joined.
   TestCluster(Path directory, String... engines) throws IOException {
     this(directory, node -> {}, engines);
   }
 
-  /** Like the other constructor, but configures each node, including those that are added later. */
+  /// Like the other constructor, but configures each node, including those that are added later.
   TestCluster(Path directory, Consumer<TestNode> configure, String... engines) throws IOException {
     this.directory = directory;
     this.configure = configure;
@@ -54,12 +52,12 @@ final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** Adds a node without starting it, and returns its index. */
+  /// Adds a node without starting it, and returns its index.
   int add(String engine) throws IOException {
     return add(engine, "n" + (size() + 1));
   }
 
-  /** Adds a node with an empty data directory. Reusing a name simulates a replaced machine. */
+  /// Adds a node with an empty data directory. Reusing a name simulates a replaced machine.
   int add(String engine, String name) throws IOException {
     TestNode node =
         new TestNode(Files.createDirectory(directory.resolve("n" + (size() + 1))), name, engine);
@@ -77,7 +75,7 @@ final class TestCluster implements AutoCloseable {
     return nodes.get(i);
   }
 
-  /** Starts a node. If its data directory is empty, it joins through the running nodes. */
+  /// Starts a node. If its data directory is empty, it joins through the running nodes.
   void start(int i) {
     node(i).config.peers =
         Stream.concat(started().stream(), Stream.of(node(i)))
@@ -90,7 +88,7 @@ final class TestCluster implements AutoCloseable {
     node(i).stop();
   }
 
-  /** Stops the nodes in parallel. */
+  /// Stops the nodes in parallel.
   void stopAll() {
     CompletableFuture.allOf(
             started().stream()
@@ -100,10 +98,8 @@ final class TestCluster implements AutoCloseable {
         .join();
   }
 
-  /**
-   * Leaves the files of the running members as a kill would, by copying them before they stop. No
-   * call may be in progress.
-   */
+  /// Leaves the files of the running members as a kill would, by copying them before they stop. No
+  /// call may be in progress.
   void crashAll() throws IOException {
     List<TestNode> running = started();
     running.forEach(TestNode::awaitSettled);
@@ -120,7 +116,7 @@ final class TestCluster implements AutoCloseable {
     started().forEach(TestNode::awaitReady);
   }
 
-  /** Waits until exactly these nodes are members, and all of them are ready. */
+  /// Waits until exactly these nodes are members, and all of them are ready.
   void awaitMembers(Integer... expected) {
     List<TestNode> members = Stream.of(expected).map(this::node).toList();
     List<String> names = members.stream().map(node -> node.config.name).sorted().toList();
@@ -130,7 +126,7 @@ final class TestCluster implements AutoCloseable {
         () -> members.stream().allMatch(node -> node.memberNames().equals(names)));
   }
 
-  /** Waits until all running nodes agree on a leader among them, and returns its index. */
+  /// Waits until all running nodes agree on a leader among them, and returns its index.
   int leader() {
     List<TestNode> found = new ArrayList<>();
     await(

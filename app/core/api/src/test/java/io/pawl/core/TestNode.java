@@ -29,12 +29,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A node of the {@link Ledger} in a {@link TestCluster}. It runs either in this JVM, which is much
- * cheaper, or in a child process. Changes to its fields take effect at its next start.
- */
+/// A node of the [Ledger] in a [TestCluster]. It runs either in this JVM, which is much cheaper, or
+/// in a child process. Changes to its fields take effect at its next start.
 final class TestNode {
-  /** Like a {@link Query} without a result. */
+  /// Like a [Query] without a result.
   interface Action extends Serializable {
     void run(ObservedNode node);
   }
@@ -42,7 +40,7 @@ final class TestNode {
   final NodeConfig config;
   boolean runsInChildProcess;
 
-  /** More environment variables for the child process. */
+  /// More environment variables for the child process.
   Map<String, String> environment = Map.of();
 
   private final Path home;
@@ -54,19 +52,19 @@ final class TestNode {
     this.config = new NodeConfig(name, home.resolve("data"), engine);
   }
 
-  /** Creates a database in the data directory, and returns its ID. */
+  /// Creates a database in the data directory, and returns its ID.
   String create() {
     return new NewDatabase(config.dependencies(), config.settings()).create().toString();
   }
 
-  /** Stops the node, recovers its cluster, and configures the node with the resulting ID. */
+  /// Stops the node, recovers its cluster, and configures the node with the resulting ID.
   void recover(boolean force) {
     stop();
     config.database =
         new NodeAssembly(config.dependencies(), config.settings()).recover(force).toString();
   }
 
-  /** Starts the node, without waiting until it is ready. */
+  /// Starts the node, without waiting until it is ready.
   void start() {
     checkState(!isStarted(), "%s has already been started.", home);
     if (runsInChildProcess) {
@@ -85,14 +83,14 @@ final class TestNode {
     return embedded != null || process != null;
   }
 
-  /** Stops the node if it has been started, and asserts that it had not halted. */
+  /// Stops the node if it has been started, and asserts that it had not halted.
   void stop() {
     String haltCause = isStarted() ? haltCause() : "";
     close();
     assertThat(haltCause).as("Why %s has halted", home).isEmpty();
   }
 
-  /** Waits until the node halts, stops it, and returns the message of the cause. */
+  /// Waits until the node halts, stops it, and returns the message of the cause.
   @CanIgnoreReturnValue
   String awaitHalt() {
     await(() -> home + " halts", () -> !haltCause().isEmpty());
@@ -113,24 +111,24 @@ final class TestNode {
     process = null;
   }
 
-  /** Kills the child process with {@code SIGKILL}. */
+  /// Kills the child process with `SIGKILL`.
   void kill() {
     HangReport.forget(home);
     requireNonNull(process, "Only a child process can be killed.").kill();
     process = null;
   }
 
-  /** Sends a signal to the child process. */
+  /// Sends a signal to the child process.
   void signal(String name) throws IOException {
     requireNonNull(process, "Only a child process can get a signal.").signal(name);
   }
 
-  /** Returns the node, which must be running in this JVM. */
+  /// Returns the node, which must be running in this JVM.
   ObservedNode embedded() {
     return requireNonNull(embedded);
   }
 
-  /** Runs a query in whichever JVM the node runs in. */
+  /// Runs a query in whichever JVM the node runs in.
   <T> T query(Query<T> query) {
     NodeProcess child = process;
     return child == null ? query.apply(embedded()) : child.query(query);
@@ -148,7 +146,7 @@ final class TestNode {
         it.database().withTimeout(Deadline.TIMEOUT).run(tx -> tx.put(Ledger.ENTRIES, key, value)));
   }
 
-  /** Returns the value of a key that must exist. */
+  /// Returns the value of a key that must exist.
   String get(String key) {
     return query(it ->
         it.database()
@@ -157,7 +155,7 @@ final class TestNode {
             .orElseThrow(() -> new AssertionError("No entry has the key " + key)));
   }
 
-  /** Returns the keys of all entries, in order. */
+  /// Returns the keys of all entries, in order.
   List<String> keys() {
     return query(it ->
         it
@@ -169,13 +167,13 @@ final class TestNode {
             .toList());
   }
 
-  /** Rotates the key for a purpose, and returns the ID of the new key. */
+  /// Rotates the key for a purpose, and returns the ID of the new key.
   @CanIgnoreReturnValue
   long rotate(DataKey.Purpose purpose) {
     return query(it -> it.database().keys().rotate(purpose));
   }
 
-  /** Takes a snapshot on this member alone, which also flushes its store to its files. */
+  /// Takes a snapshot on this member alone, which also flushes its store to its files.
   void takeSnapshot() {
     awaitReady();
     run(it ->
@@ -186,7 +184,7 @@ final class TestNode {
                 .thenCompose(current -> it.replica().consensus().log().takeSnapshot())));
   }
 
-  /** Flushes the store to its files. Unlike a snapshot, this reads no page into a cache. */
+  /// Flushes the store to its files. Unlike a snapshot, this reads no page into a cache.
   void syncStore() {
     run(it -> {
       join(it.replica().consensus().catchUp());
@@ -194,7 +192,7 @@ final class TestNode {
     });
   }
 
-  /** Writes a backup, which reads the whole store. */
+  /// Writes a backup, which reads the whole store.
   void backUp() {
     String file = home.resolve("backup-" + UUID.randomUUID()).toString();
     run(it -> it.node().backUp(Path.of(file)));
@@ -204,22 +202,22 @@ final class TestNode {
     return query(it -> it.status().orElseThrow().member().id());
   }
 
-  /** Returns the name of the leader, or an empty string if this node knows none. */
+  /// Returns the name of the leader, or an empty string if this node knows none.
   String leader() {
     return query(it -> it.status().flatMap(MemberStatus::leader).orElse(""));
   }
 
-  /** Returns the member's Raft term, or zero while it is not serving. */
+  /// Returns the member's Raft term, or zero while it is not serving.
   long term() {
     return query(it -> it.status().map(status -> status.log().term()).orElse(0L));
   }
 
-  /** Returns the sorted names of the members. */
+  /// Returns the sorted names of the members.
   List<String> memberNames() {
     return query(it -> it.database().members().stream().map(Member::name).sorted().toList());
   }
 
-  /** Returns an empty string if the node is ready. */
+  /// Returns an empty string if the node is ready.
   String notReadyReason() {
     return query(ObservedNode::notReadyReason);
   }
@@ -232,24 +230,24 @@ final class TestNode {
     await(() -> home + " is ready", () -> notReadyReason().isEmpty());
   }
 
-  /** Waits until the reason why the node is not ready contains some text. */
+  /// Waits until the reason why the node is not ready contains some text.
   void awaitNotReady(String reason) {
     await(() -> home + " reports " + reason, () -> notReadyReason().contains(reason));
   }
 
-  /** Waits until the node has recorded that it is a member, and has cleaned up after any repair. */
+  /// Waits until the node has recorded that it is a member, and has cleaned up after any repair.
   void awaitSettled() {
     awaitReady();
     DataDirectories.awaitSettled(data());
   }
 
-  /** Waits until the cluster next confirms the member, which then deletes any leftover file. */
+  /// Waits until the cluster next confirms the member, which then deletes any leftover file.
   void awaitConfirmation() throws IOException {
     Path leftover = Files.createFile(data().resolve("pawl.internal/source"));
     await(() -> home + " is confirmed", () -> Files.notExists(leftover));
   }
 
-  /** Returns a directory outside the data directory, for this node's other files. */
+  /// Returns a directory outside the data directory, for this node's other files.
   Path home() {
     return home;
   }
@@ -258,14 +256,14 @@ final class TestNode {
     return Path.of(config.data);
   }
 
-  /** The member's subdirectory. Restoring only this is not detected as a copied data directory. */
+  /// The member's subdirectory. Restoring only this is not detected as a copied data directory.
   Path memberDirectory() throws IOException {
     try (var entries = Files.newDirectoryStream(data(), config.name + "-*")) {
       return entries.iterator().next();
     }
   }
 
-  /** Returns everything that this node's child processes have logged. */
+  /// Returns everything that this node's child processes have logged.
   String output() {
     File output = home.resolve("output").toFile();
     return output.exists() ? contentOf(output, UTF_8) : "";

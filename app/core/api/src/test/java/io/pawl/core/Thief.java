@@ -31,16 +31,14 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * Has stolen KEKs and disks, and decrypts all that they yield. The thief knows the documented
- * formats, but uses none of Pawl's readers, which would see only the live data.
- *
- * <p>Bytes are held as Latin-1 strings, which makes them easy to search.
- */
+/// Has stolen KEKs and disks, and decrypts all that they yield. The thief knows the documented
+/// formats, but uses none of Pawl's readers, which would see only the live data.
+///
+/// Bytes are held as Latin-1 strings, which makes them easy to search.
 public final class Thief {
   private static final int WRAPPED_LENGTH = 60;
 
-  /** Every wrapped data key follows its length. */
+  /// Every wrapped data key follows its length.
   private static final String BEFORE_WRAPPED_KEY = "\0\0\0" + (char) WRAPPED_LENGTH;
 
   private static final String SNAPSHOT_MAGIC = "PAWLSNP1";
@@ -55,13 +53,13 @@ public final class Thief {
 
   private final Map<Integer, byte[]> dataKeys = new HashMap<>();
 
-  /** The headers of the stores whose pages the thief can decrypt. */
+  /// The headers of the stores whose pages the thief can decrypt.
   private final Set<String> stores = new HashSet<>();
 
-  /** Every file, and everything that has been decrypted. */
+  /// Every file, and everything that has been decrypted.
   private final Set<String> loot = new HashSet<>();
 
-  /** The headers and pages of stores, including those that were deleted or replaced. */
+  /// The headers and pages of stores, including those that were deleted or replaced.
   private final List<EngineFiles.StoredRow> storedRows = new ArrayList<>();
 
   private final Set<String> clusters = new HashSet<>();
@@ -72,7 +70,7 @@ public final class Thief {
     }
   }
 
-  /** Reads every byte in a directory, and decrypts until no further key turns up. */
+  /// Reads every byte in a directory, and decrypts until no further key turns up.
   @CanIgnoreReturnValue
   public Thief steal(Path directory) throws IOException, GeneralSecurityException {
     for (Path path : TestDirectories.listRecursively(directory)) {
@@ -96,12 +94,12 @@ public final class Thief {
     return this;
   }
 
-  /** The ids of the data keys that the thief has unwrapped. */
+  /// The ids of the data keys that the thief has unwrapped.
   public List<Long> dataKeys() {
     return dataKeys.keySet().stream().map(Integer::toUnsignedLong).toList();
   }
 
-  /** Identifies each generation of a store that the thief has decrypted. */
+  /// Identifies each generation of a store that the thief has decrypted.
   public Set<String> stores() {
     return stores;
   }
@@ -118,7 +116,7 @@ public final class Thief {
         .toList();
   }
 
-  /** Tries the key of each store on every row, and so also opens pages that no tree refers to. */
+  /// Tries the key of each store on every row, and so also opens pages that no tree refers to.
   private void openStores() throws GeneralSecurityException {
     for (String header : storeHeaders()) {
       byte[] storageKey =
@@ -141,10 +139,8 @@ public final class Thief {
     return Hkdf.computeHkdf("HmacSha256", key, new byte[0], bytes(label), 64);
   }
 
-  /**
-   * Each round can uncover a layer. For example, a snapshot's header yields its storage key, its
-   * key ring then yields the raft keys, and those open the commits in a log.
-   */
+  /// Each round can uncover a layer. For example, a snapshot's header yields its storage key, its
+  /// key ring then yields the raft keys, and those open the commits in a log.
   private void openEverything() throws GeneralSecurityException {
     Set<String> visited = new HashSet<>();
     while (!visited.containsAll(loot)) {
@@ -161,7 +157,7 @@ public final class Thief {
     }
   }
 
-  /** Tries everything that looks like a wrapped key, with every id that precedes it closely. */
+  /// Tries everything that looks like a wrapped key, with every id that precedes it closely.
   private void unwrapDataKeys(String bytes) {
     for (int at : occurrences(BEFORE_WRAPPED_KEY, bytes)) {
       int start = at + BEFORE_WRAPPED_KEY.length();
@@ -201,7 +197,7 @@ public final class Thief {
     return file.startsWith(SNAPSHOT_MAGIC) && file.length() > SNAPSHOT_HEADER_LENGTH;
   }
 
-  /** Decrypts a snapshot or a backup, even if it is incomplete. */
+  /// Decrypts a snapshot or a backup, even if it is incomplete.
   private void openSnapshot(String file) throws GeneralSecurityException {
     if (!isSnapshot(file)) {
       return;
@@ -219,7 +215,7 @@ public final class Thief {
     loot.add(rows.toString());
   }
 
-  /** Decrypts AES-SIV as a counter mode, which starts at the tag with two of its bits cleared. */
+  /// Decrypts AES-SIV as a counter mode, which starts at the tag with two of its bits cleared.
   private static byte[] decryptSiv(byte[] key, byte[] message) throws GeneralSecurityException {
     byte[] counter = Arrays.copyOf(message, SIV_TAG_LENGTH);
     counter[8] &= 0x7f;
@@ -228,10 +224,8 @@ public final class Thief {
         .doFinal(message, SIV_TAG_LENGTH, message.length - SIV_TAG_LENGTH);
   }
 
-  /**
-   * Opens the commits in a log. An envelope has no length, so each is decrypted up to the next one
-   * under the same key.
-   */
+  /// Opens the commits in a log. An envelope has no length, so each is decrypted up to the next one
+  /// under the same key.
   private void openEnvelopes(String bytes) throws GeneralSecurityException {
     for (Map.Entry<Integer, byte[]> key : dataKeys.entrySet()) {
       String header = "\2\0" + text(Ints.toByteArray(key.getKey()));
@@ -241,9 +235,7 @@ public final class Thief {
     }
   }
 
-  /**
-   * Decrypts XAES-256-GCM as a counter mode, which needs neither the tag nor the associated data.
-   */
+  /// Decrypts XAES-256-GCM as a counter mode, which needs neither the tag nor the associated data.
   private static byte[] decryptXaes(byte[] key, byte[] message) throws GeneralSecurityException {
     if (message.length < 24) {
       return new byte[0];

@@ -13,15 +13,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The positive controls of the {@link Thief}. Other tests assert that it finds nothing, which means
- * little unless it can read every kind of file on its own.
- */
+/// The positive controls of the [Thief]. Other tests assert that it finds nothing, which means
+/// little unless it can read every kind of file on its own.
 final class ThiefTest {
   private static final String CARD = "4111111111111111";
   private static final String OWNER = "Alice Example";
 
-  /** Pushes the row beyond the first chunk of a backup, whose rows are in order. */
+  /// Pushes the row beyond the first chunk of a backup, whose rows are in order.
   private static final String FILLER = "x".repeat(200_000);
 
   @TempDir Path home;

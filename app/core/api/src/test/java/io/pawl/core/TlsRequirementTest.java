@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node with peers needs TLS, unless the application opts out and stays on loopback. */
+/// A node with peers needs TLS, unless the application opts out and stays on loopback.
 final class TlsRequirementTest {
   private static final String ID = "0123456789abcdef";
 

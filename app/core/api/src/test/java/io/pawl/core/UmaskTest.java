@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a node in a process of its own, because a JVM cannot change its umask. */
+/// Runs a node in a process of its own, because a JVM cannot change its umask.
 @Tag("faults")
 @EnabledOnOs({LINUX, MAC})
 final class UmaskTest {
@@ -48,7 +48,7 @@ final class UmaskTest {
     return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
   }
 
-  /** Creates a database, and takes a manual and a scheduled backup. */
+  /// Creates a database, and takes a manual and a scheduled backup.
   static final class Application {
     private Application() {}
 

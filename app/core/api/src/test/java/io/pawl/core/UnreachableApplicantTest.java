@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A new node whose Raft port is still closed harms only itself. */
+/// A new node whose Raft port is still closed harms only itself.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class UnreachableApplicantTest {
@@ -74,9 +74,8 @@ final class UnreachableApplicantTest {
     }
   }
 
-  /**
-   * Otherwise, a slow node could become a member just after an erasure, and still have the old log.
-   */
+  /// Otherwise, a slow node could become a member just after an erasure, and still have the old
+  /// log.
   @Test
   void a_compaction_does_not_overtake_a_join() throws IOException {
     try (Nodes nodes = new Nodes(home, 3);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The leader's heartbeats arrive, so only the leader can end its term. */
+/// The leader's heartbeats arrive, so only the leader can end its term.
 @Tag("long")
 final class UnreachableLeaderTest {
   private static final int SIZE = 3;

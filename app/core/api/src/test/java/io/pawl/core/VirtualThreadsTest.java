@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An application starts a virtual thread for each request, far beyond the limit of calls. */
+/// An application starts a virtual thread for each request, far beyond the limit of calls.
 @Tag("faults")
 @Tag("exclusive")
 final class VirtualThreadsTest {
@@ -55,7 +55,7 @@ final class VirtualThreadsTest {
     }
   }
 
-  /** Each caller increments its row until it is interrupted, wherever its call is by then. */
+  /// Each caller increments its row until it is interrupted, wherever its call is by then.
   @ParameterizedTest
   @ValueSource(strings = {"rocksdb", "mvstore"})
   void an_interrupt_ends_every_call_with_an_outcome_that_matches_the_rows(String engine) {
@@ -82,7 +82,7 @@ final class VirtualThreadsTest {
     }
   }
 
-  /** How a caller's last call has failed, after this many that were acknowledged. */
+  /// How a caller's last call has failed, after this many that were acknowledged.
   private record Ending(long commits, Sentinel error, boolean hasKeptFlag) {
     void assertMatches(long count) {
       assertThat(hasKeptFlag).isTrue();
@@ -100,7 +100,7 @@ final class VirtualThreadsTest {
     }
   }
 
-  /** Each carrier runs a function that has read a row, and then computes without end. */
+  /// Each carrier runs a function that has read a row, and then computes without end.
   @Test
   void calls_from_a_platform_thread_succeed_while_all_carriers_are_busy() {
     try (Nodes nodes = new Nodes(home, 2)) {

@@ -19,10 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tells a data directory from its copies on newly formatted volumes, which hand out the same inode
- * numbers in the same order. Mounting them requires root.
- */
+/// Tells a data directory from its copies on newly formatted volumes, which hand out the same inode
+/// numbers in the same order. Mounting them requires root.
 @Tag("external")
 @EnabledOnOs(value = LINUX, disabledReason = "Needs loop devices")
 final class VolumeTest {
@@ -33,7 +31,7 @@ final class VolumeTest {
     run("for volume in */; do umount $volume || true; done");
   }
 
-  /** Small inodes have timestamps in whole seconds. */
+  /// Small inodes have timestamps in whole seconds.
   @ParameterizedTest
   @ValueSource(ints = {256, 128})
   void a_volume_that_is_mounted_elsewhere_and_given_to_another_group_is_no_copy(int inodeSize)

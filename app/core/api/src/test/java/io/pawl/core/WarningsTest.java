@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Each warning appears on a ready node, and ends once an operator has followed its advice. */
+/// Each warning appears on a ready node, and ends once an operator has followed its advice.
 @Tag("faults")
 @Execution(ExecutionMode.CONCURRENT)
 final class WarningsTest {
@@ -142,7 +142,7 @@ final class WarningsTest {
     }
   }
 
-  /** Has no reserve, so that a test does not depend on how full the machine's disk is. */
+  /// Has no reserve, so that a test does not depend on how full the machine's disk is.
   private static NodeBuilder builder(Nodes nodes, int node) {
     return nodes.builder(node).diskReserve(0);
   }

@@ -41,7 +41,7 @@ final class WrongKekTest {
     }
   }
 
-  /** Such a member could never lead, but would still count toward the quorum. */
+  /// Such a member could never lead, but would still count toward the quorum.
   @Test
   void a_node_with_the_wrong_kek_does_not_join() throws IOException {
     try (TestCluster cluster = new TestCluster(directory, "rocksdb")) {

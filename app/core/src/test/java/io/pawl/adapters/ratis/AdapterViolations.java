@@ -4,10 +4,8 @@ package io.pawl.adapters.ratis;
 import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import io.pawl.core.internal.replica.Replica;
 
-/**
- * An adapter that knows the replica, reaches around the entry point of the patches, and reads a
- * field that no startup check has resolved.
- */
+/// An adapter that knows the replica, reaches around the entry point of the patches, and reads a
+/// field that no startup check has resolved.
 interface AdapterViolations {
   Replica replica();
 

@@ -25,13 +25,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Permits the classes of some of Pawl's packages, and otherwise only what {@code allowlist.txt}
- * lists. It catches mistakes, but is no sandbox: it does not see a constant with mutable contents,
- * or the identity hash in a default {@code toString}.
- */
+/// Permits the classes of some of Pawl's packages, and otherwise only what `allowlist.txt` lists.
+/// It catches mistakes, but is no sandbox: it does not see a constant with mutable contents, or the
+/// identity hash in a default `toString`.
 final class Allowlist extends ArchCondition<JavaClass> {
-  /** From a class, or a class and a member, to the name prefixes of the classes that may use it. */
+  /// From a class, or a class and a member, to the name prefixes of the classes that may use it.
   private static final Multimap<String, String> USERS = load();
 
   private final Predicate<JavaClass> isOwn;
@@ -67,14 +65,14 @@ final class Allowlist extends ArchCondition<JavaClass> {
         .anyMatch(name -> isListed(user, owner.getName() + " " + name));
   }
 
-  /** Its value depends on what else the process has done. */
+  /// Its value depends on what else the process has done.
   private static boolean isStaticVariable(JavaMember member) {
     return member instanceof JavaField
         && member.getModifiers().contains(JavaModifier.STATIC)
         && !member.getModifiers().contains(JavaModifier.FINAL);
   }
 
-  /** A member that one of Pawl's classes inherits belongs to the class that declares it. */
+  /// A member that one of Pawl's classes inherits belongs to the class that declares it.
   private JavaClass ownerOf(AccessTarget member) {
     JavaClass owner = member.getOwner();
     return isOwn.test(owner)

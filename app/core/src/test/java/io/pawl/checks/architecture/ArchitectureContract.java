@@ -25,13 +25,11 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Checks some modules against their own rules, and against the general ones that hold for all of
- * Pawl. A rule is a static field of type {@link ArchRule}.
- *
- * <p>Each of the modules' own rules must also detect a violation in the test classes, in those
- * named {@code *Violations} or in a package {@code violations}. The general rules are Pawl's own.
- */
+/// Checks some modules against their own rules, and against the general ones that hold for all of
+/// Pawl. A rule is a static field of type [ArchRule].
+///
+/// Each of the modules' own rules must also detect a violation in the test classes, in those named
+/// `*Violations` or in a package `violations`. The general rules are Pawl's own.
 @TestInstance(PER_CLASS)
 public abstract class ArchitectureContract {
   static final List<Class<?>> GENERAL_RULES =
@@ -46,7 +44,7 @@ public abstract class ArchitectureContract {
   private final JavaClasses violations;
   private final Map<ArchRule, String[]> exemptions = new HashMap<>();
 
-  /** The glob matches the modules' directories, starting at the root of the checkout. */
+  /// The glob matches the modules' directories, starting at the root of the checkout.
   protected ArchitectureContract(String glob, List<Class<?>> ownRules) {
     this.sources = Sources.classesIn(glob);
     this.ownRules = ownRules;
@@ -57,18 +55,18 @@ public abstract class ArchitectureContract {
             .importPath("target/test-classes");
   }
 
-  /** Exempts the classes with these {@linkplain RuleNames#named names} from a general rule. */
+  /// Exempts the classes with these [names][RuleNames#named] from a general rule.
   protected final void exempt(ArchRule rule, String... names) {
     exemptions.put(rule, names);
   }
 
-  /** Returns what a rule reports about the violating classes. */
+  /// Returns what a rule reports about the violating classes.
   protected final String violationsOf(ArchRule rule) {
     return String.join(
         "\n", rule.allowEmptyShould(true).evaluate(violations).getFailureReport().getDetails());
   }
 
-  /** Returns the full names of the methods of a violating class. */
+  /// Returns the full names of the methods of a violating class.
   protected final List<String> methodsOf(Class<?> violating) {
     return violations.get(violating).getMethods().stream().map(JavaMethod::getFullName).toList();
   }
@@ -92,7 +90,7 @@ public abstract class ArchitectureContract {
         .isNotEmpty();
   }
 
-  /** After a move or a rename, a rule with a stale name would pass without checking anything. */
+  /// After a move or a rename, a rule with a stale name would pass without checking anything.
   @Test
   void every_name_in_a_rule_matches_a_class() {
     Stream<String> names =
@@ -136,9 +134,7 @@ public abstract class ArchitectureContract {
     return (ArchRule) rule.get(null);
   }
 
-  /**
-   * Given package names instead of locations, ArchUnit would list the contents of every library.
-   */
+  /// Given package names instead of locations, ArchUnit would list the contents of every library.
   private static JavaClasses importPackages(Set<String> packages) {
     return new ClassFileImporter()
         .withImportOption(new ImportOption.DoNotIncludeTests())

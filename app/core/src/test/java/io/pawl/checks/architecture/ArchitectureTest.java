@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks the library against the rules in this package. Start at {@link HexagonRules}. */
+/// Checks the library against the rules in this package. Start at [HexagonRules].
 final class ArchitectureTest extends ArchitectureContract {
   ArchitectureTest() {
     super(
@@ -93,7 +93,7 @@ final class ArchitectureTest extends ArchitectureContract {
             "io.pawl.app.replica..", "io.pawl.ports.log.Moved", "io.pawl.ports.(log|moved)");
   }
 
-  /** The first two names match classes, and the others do not. */
+  /// The first two names match classes, and the others do not.
   private static final class StaleNames {
     @SuppressWarnings("unused") // Read from the bytecode.
     static final List<String> NAMES =

@@ -17,13 +17,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * What ArchUnit does not import from a class file. It uses the copy of ASM in ArchUnit, so that the
- * tests run without the real one, as the distribution does.
- *
- * @param casts the names of the types that the class casts to
- * @param strings its string literals
- */
+/// What ArchUnit does not import from a class file. It uses the copy of ASM in ArchUnit, so that
+/// the tests run without the real one, as the distribution does.
+///
+/// @param casts the names of the types that the class casts to
+/// @param strings its string literals
 record Bytecode(List<String> casts, List<String> strings) {
   private static final Pattern PAWL_CLASS = Pattern.compile("io/pawl/[\\w/$-]+");
 
@@ -33,7 +31,7 @@ record Bytecode(List<String> casts, List<String> strings) {
     return found;
   }
 
-  /** Returns the names of Pawl's classes that a class uses. */
+  /// Returns the names of Pawl's classes that a class uses.
   static Set<String> pawlClassesIn(String className) {
     ClassWriter copy = new ClassWriter(0);
     new ClassReader(fileOf(className)).accept(new WithoutNesting(copy), ClassReader.SKIP_DEBUG);
@@ -52,7 +50,7 @@ record Bytecode(List<String> casts, List<String> strings) {
     }
   }
 
-  /** Drops the tables of nested classes, which name an enclosing class even if it is not used. */
+  /// Drops the tables of nested classes, which name an enclosing class even if it is not used.
   private static final class WithoutNesting extends ClassVisitor {
     WithoutNesting(ClassVisitor next) {
       super(Opcodes.ASM9, next);

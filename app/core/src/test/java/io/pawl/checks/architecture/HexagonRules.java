@@ -11,13 +11,11 @@ import static io.pawl.checks.architecture.Uses.neverDependOn;
 import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.core.NodeBuilder;
 
-/** The hexagon: dependencies point inward, toward the domain. Read these rules first. */
+/// The hexagon: dependencies point inward, toward the domain. Read these rules first.
 final class HexagonRules {
-  /**
-   * Two applications stand on the same ports, and neither may use the other: the registry by
-   * itself, and the library. Whatever is built on them, such as the {@code pawl} command, is in no
-   * layer and so off limits.
-   */
+  /// Two applications stand on the same ports, and neither may use the other: the registry by
+  /// itself, and the library. Whatever is built on them, such as the `pawl` command, is in no layer
+  /// and so off limits.
   static final ArchRule dependencies_point_inward =
       layeredArchitecture()
           .consideringOnlyDependenciesInAnyPackage("io.pawl..")
@@ -42,7 +40,7 @@ final class HexagonRules {
           .whereLayer("core")
           .mayOnlyAccessLayers("adapters", "ports", "domain");
 
-  /** The rest of the library knows only the ports, so replacing an adapter changes one class. */
+  /// The rest of the library knows only the ports, so replacing an adapter changes one class.
   static final ArchRule only_the_wiring_depends_on_adapters =
       noClasses()
           .that()
@@ -53,7 +51,7 @@ final class HexagonRules {
           .dependOnClassesThat()
           .resideInAPackage("io.pawl.adapters..");
 
-  /** Its applier, its snapshots and its writer would work with any log and any engine. */
+  /// Its applier, its snapshots and its writer would work with any log and any engine.
   static final ArchRule only_the_wiring_of_the_registry_depends_on_adapters =
       classes()
           .that(named("io.pawl.registry.."))

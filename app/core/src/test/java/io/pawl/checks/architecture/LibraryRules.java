@@ -13,9 +13,9 @@ import com.google.common.cache.CacheBuilder;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.ServiceLoader;
 
-/** Libraries that only a few classes may use. */
+/// Libraries that only a few classes may use.
 public final class LibraryRules {
-  /** The node has these libraries on its class path only for the listener's sake. */
+  /// The node has these libraries on its class path only for the listener's sake.
   static final ArchRule only_the_adapter_and_the_peer_listener_use_the_libraries_inside_ratis =
       classes()
           .that(
@@ -24,7 +24,7 @@ public final class LibraryRules {
                       "io.pawl.adapters.ratis..", "io.pawl.core.internal.node.peers.PeerListener")))
           .should(neverDependOn(resideInAPackage("org.apache.ratis.thirdparty..")));
 
-  /** These classes may change with any release of Ratis. */
+  /// These classes may change with any release of Ratis.
   static final ArchRule only_the_patches_use_ratis_internals =
       classes()
           .that(not(named("io.pawl.adapters.ratis.patches..")))
@@ -35,11 +35,11 @@ public final class LibraryRules {
                       "org.apache.ratis.server.leader..",
                       "org.apache.ratis.grpc.server..")));
 
-  /** In Guava's caches, a client that can choose colliding keys slows down every lookup. */
+  /// In Guava's caches, a client that can choose colliding keys slows down every lookup.
   public static final ArchRule nothing_uses_guavas_caches =
       classes().should(neverDependOn(belongToAnyOf(CacheBuilder.class)));
 
-  /** Members may have different adapters, but with different commands they would diverge. */
+  /// Members may have different adapters, but with different commands they would diverge.
   public static final ArchRule only_storage_engines_and_kek_providers_are_discovered =
       classes()
           .that(

@@ -11,7 +11,7 @@ import static io.pawl.checks.architecture.Uses.neverDependOn;
 
 import com.tngtech.archunit.lang.ArchRule;
 
-/** What each of Pawl's modules may use, within the layers of {@link HexagonRules}. */
+/// What each of Pawl's modules may use, within the layers of [HexagonRules].
 final class ModuleRules {
   static final ArchRule modules_depend_only_on_lower_ones =
       layeredArchitecture()
@@ -74,7 +74,7 @@ final class ModuleRules {
   static final ArchRule clients_know_every_error_of_a_node =
       ClientRules.errorsAreKnown(named("io.pawl.."));
 
-  /** In particular, the application that embeds Pawl chooses its own Netty (ADR 0105). */
+  /// In particular, the application that embeds Pawl chooses its own Netty (ADR 0105).
   static final ArchRule the_core_uses_only_the_listed_libraries =
       classes()
           .should(
@@ -99,7 +99,7 @@ final class ModuleRules {
                           "org.slf4j..",
                           "software.amazon.."))));
 
-  /** The replica and everything below it run in the simulation, which has no network. */
+  /// The replica and everything below it run in the simulation, which has no network.
   static final ArchRule the_core_uses_http_only_between_members_and_for_remote_keks =
       classes()
           .that(
@@ -112,7 +112,7 @@ final class ModuleRules {
                       "io.pawl.core.internal.protocol.Problem")))
           .should(neverDependOn(resideInAnyPackage("java.net.http..", "com.sun.net.httpserver..")));
 
-  /** Only what that package looks up is checked at startup. */
+  /// Only what that package looks up is checked at startup.
   static final ArchRule only_one_package_of_the_adapters_uses_reflection =
       noClasses()
           .that()
@@ -126,10 +126,8 @@ final class ModuleRules {
           .orShould()
           .callMethod(Class.class, "forName", String.class);
 
-  /**
-   * The adapter can be read without the patches, and a fixed Ratis can replace them one at a time.
-   * Their reflection is out of the adapter's reach too.
-   */
+  /// The adapter can be read without the patches, and a fixed Ratis can replace them one at a time.
+  /// Their reflection is out of the adapter's reach too.
   static final ArchRule the_patches_to_ratis_have_one_entry_point =
       classes()
           .that(not(named("io.pawl.adapters.ratis.patches..")))

@@ -18,27 +18,27 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** The files of this checkout. */
+/// The files of this checkout.
 public final class Sources {
   private static final Path ROOT = rootAbove(Path.of("").toAbsolutePath());
   private static final Pattern PRODUCTION_CLASS =
       Pattern.compile("src\\.main\\.java\\.(io\\.pawl\\.[\\w.]+)\\.java$");
 
-  /** Every file, apart from build output, which other tests are changing, and Git's files. */
+  /// Every file, apart from build output, which other tests are changing, and Git's files.
   public static final ImmutableList<Path> FILES =
       Streams.stream(Traverser.forTree(Sources::children).breadthFirst(ROOT.toFile()))
           .filter(File::isFile)
           .map(File::toPath)
           .collect(ImmutableList.toImmutableList());
 
-  /** The names of all top-level production classes. */
+  /// The names of all top-level production classes.
   static final Set<String> CLASSES = classesIn("*");
 
   static final Set<String> PACKAGES = packagesOf(CLASSES);
 
   private Sources() {}
 
-  /** Returns the top-level production classes below the directories that match a glob. */
+  /// Returns the top-level production classes below the directories that match a glob.
   static Set<String> classesIn(String directories) {
     return FILES.stream()
         .filter(isBelow(directories))
@@ -48,7 +48,7 @@ public final class Sources {
         .collect(toSet());
   }
 
-  /** Matches the files below the directories that match a glob, which starts at the root. */
+  /// Matches the files below the directories that match a glob, which starts at the root.
   public static Predicate<Path> isBelow(String directories) {
     PathMatcher glob = FileSystems.getDefault().getPathMatcher("glob:" + directories + "/**");
     return file -> glob.matches(ROOT.relativize(file));

@@ -19,10 +19,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Limits how much code must be understood at once. A nested class counts as part of its top-level
- * class.
- */
+/// Limits how much code must be understood at once. A nested class counts as part of its top-level
+/// class.
 final class StructureRules {
   static final ArchRule packages_have_no_cycles =
       slices().matching("io.pawl.(**)").should().beFreeOfCycles();
@@ -39,7 +37,7 @@ final class StructureRules {
       super("form no cycle other than a pair or one sealed family");
     }
 
-    /** A cycle that leaves its package violates {@code packages_have_no_cycles} instead. */
+    /// A cycle that leaves its package violates `packages_have_no_cycles` instead.
     @Override
     public void init(Collection<JavaClass> all) {
       dependencies = GraphBuilder.directed().allowsSelfLoops(true).build();
@@ -70,7 +68,7 @@ final class StructureRules {
     }
   }
 
-  /** The top-level classes that declare a type and, if it is sealed, its subtypes. */
+  /// The top-level classes that declare a type and, if it is sealed, its subtypes.
   private static Stream<JavaClass> familyOf(JavaClass type) {
     return Stream.concat(
         Stream.of(topLevel(type)),

@@ -22,16 +22,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.Stream;
 
-/** Who may start a thread, and when. ADR 0117 lists all threads. */
+/// Who may start a thread, and when. ADR 0117 lists all threads.
 final class ThreadRules {
   private static final Set<String> WAYS_TO_START_WORK =
       Set.of("start", "repeat", "execute", "submit", "schedule", "runAsync", "supplyAsync");
 
-  /**
-   * A {@link ThreadOwner} hands out only plain executors, so nothing else can shut down a pool or
-   * change the order of a shutdown. The other exceptions configure the threads of Ratis and of
-   * Netty.
-   */
+  /// A [ThreadOwner] hands out only plain executors, so nothing else can shut down a pool or change
+  /// the order of a shutdown. The other exceptions configure the threads of Ratis and of Netty.
   static final ArchRule only_the_thread_owner_creates_threads =
       classes()
           .that(
@@ -48,7 +45,7 @@ final class ThreadRules {
                       "io.pawl.core.internal.node.peers.PeerListener")))
           .should(never("create a thread or manage a pool", ThreadRules::managesThreads));
 
-  /** Otherwise, another thread could see an object whose fields have yet to be assigned. */
+  /// Otherwise, another thread could see an object whose fields have yet to be assigned.
   static final ArchRule constructors_start_no_work =
       classes()
           .that()

@@ -13,14 +13,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Conditions on what a class uses. They describe only the violations. ArchUnit's own conditions
- * also describe each use that is allowed, which takes most of a rule's time.
- */
+/// Conditions on what a class uses. They describe only the violations. ArchUnit's own conditions
+/// also describe each use that is allowed, which takes most of a rule's time.
 public final class Uses {
   private Uses() {}
 
-  /** An access is a call, a method reference or the use of a field. */
+  /// An access is a call, a method reference or the use of a field.
   public static ArchCondition<JavaClass> never(String action, Predicate<JavaAccess<?>> isAction) {
     return haveNone(
         "never " + action, type -> type.getAccessesFromSelf().stream().filter(isAction));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The code snippets in the documentation are quoted verbatim from programs that are tested. */
+/// The code snippets in the documentation are quoted verbatim from programs that are tested.
 final class DocumentationSnippetsTest {
   private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```(?:java|xml)\\n(.*?)```");
 

@@ -23,13 +23,13 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Checks the documentation's links, and that no command in a guide escapes testing. */
+/// Checks the documentation's links, and that no command in a guide escapes testing.
 final class DocumentationTest {
   private static final Pattern SOURCE =
       Pattern.compile("\\.ci/run|\\w.*\\.(java|xml|ya?ml|properties)");
   private static final Pattern DOCS_PATH = Pattern.compile("(?<![\\w/])docs/[\\w./-]*\\w");
 
-  /** The languages of code blocks that hold no commands. */
+  /// The languages of code blocks that hold no commands.
   private static final Set<String> LISTINGS =
       Set.of("java", "json", "properties", "services", "text", "xml", "yaml");
 
@@ -48,7 +48,7 @@ final class DocumentationTest {
             .toList();
   }
 
-  /** Skips build output, which other tests are changing, and Git's files. */
+  /// Skips build output, which other tests are changing, and Git's files.
   private static List<File> children(File file) {
     File[] children = file.listFiles((directory, name) -> !name.matches("target|\\.git"));
     return children == null ? List.of() : List.of(children);
@@ -89,7 +89,7 @@ final class DocumentationTest {
     assertThat(pages.keySet()).isSubsetOf(reachable);
   }
 
-  /** A link to a directory leads to the pages in it. */
+  /// A link to a directory leads to the pages in it.
   private static List<Path> linkedPages(Path from) {
     List<Path> targets = Page.read(from).links().stream().map(Page.Link::target).toList();
     return pages.keySet().stream()

@@ -10,10 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * The reference of the data formats has exactly the tables and the opcodes of the state machine.
- * {@link DocumentationSnippetsTest} checks that it quotes each layout correctly.
- */
+/// The reference of the data formats has exactly the tables and the opcodes of the state machine.
+/// [DocumentationSnippetsTest] checks that it quotes each layout correctly.
 final class FormatsPageTest {
   private final Page page = Page.read(Path.of("docs/reference/formats.md"));
   private final String layouts = String.join("\n", page.linkedListings());

@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the tests that the guarantees and the threat model cite. */
+/// Checks the tests that the guarantees and the threat model cite.
 final class GuaranteesPageTest {
   private static final Pattern CITATION = Pattern.compile("\\[`(\\w+)`]\\((\\S+\\.java)\\)");
 
-  /** A table whose last column is headed "Test". Group 1 holds its rows. */
+  /// A table whose last column is headed "Test". Group 1 holds its rows.
   private static final Pattern TABLE = Pattern.compile("(?m)\\| Test \\|\n[-|]+\n((?:\\|.*\n)+)");
 
   private static final List<Page> PAGES =

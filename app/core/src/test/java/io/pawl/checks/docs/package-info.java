@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Checks the documentation. See {@code docs/CONTRIBUTING.md}. */
+/// Checks the documentation. See `docs/CONTRIBUTING.md`.
 @NullMarked
 package io.pawl.checks.docs;
 

@@ -17,31 +17,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * Log entries that consist of well-formed claims, with the checks of {@link EntryTarget}.
- *
- * <p>That target rarely changes the number of ranges in a claim, because the count, the ranges and
- * the length of the command would all have to change together. Here, any eight bytes are a claim:
- *
- * <pre>
- * id u8 | node u8 | turn_millis u32 | reads u8 | writes u8
- * </pre>
- *
- * <p>Each bit of {@code reads} and {@code writes} selects a key. Claims therefore often conflict,
- * or share an id or a node.
- */
+/// Log entries that consist of well-formed claims, with the checks of [EntryTarget].
+///
+/// That target rarely changes the number of ranges in a claim, because the count, the ranges and
+/// the length of the command would all have to change together. Here, any eight bytes are a claim:
+///
+/// ```
+/// id u8 | node u8 | turn_millis u32 | reads u8 | writes u8
+/// ```
+///
+/// Each bit of `reads` and `writes` selects a key. Claims therefore often conflict, or share an id
+/// or a node.
 final class ClaimTarget implements FuzzTarget {
   private static final int CLAIM_BYTES = 8;
   private static final int MAX_CLAIMS = 16;
 
-  /** Provides a state that accepts claims. */
+  /// Provides a state that accepts claims.
   private final Step step =
       GoldenHistory.allSteps().stream()
           .filter(it -> it.accepted().stream().anyMatch(Claim.class::isInstance))
           .findFirst()
           .orElseThrow();
 
-  /** Two nodes claim a turn of one second, in which each reads and writes the same key. */
+  /// Two nodes claim a turn of one second, in which each reads and writes the same key.
   @Override
   public List<Bytes> seeds() {
     return List.of(Bytes.ofHex("0101000003e80101" + "0202000003e80101"));

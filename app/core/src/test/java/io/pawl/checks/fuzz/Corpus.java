@@ -12,10 +12,8 @@ import java.net.URLDecoder;
 import java.util.HexFormat;
 import java.util.List;
 
-/**
- * The checked-in inputs. Each target has one text file, with one percent-encoded input per line, so
- * that inputs can be reviewed and annotated. A line that starts with {@code #} is a comment.
- */
+/// The checked-in inputs. Each target has one text file, with one percent-encoded input per line,
+/// so that inputs can be reviewed and annotated. A line that starts with `#` is a comment.
 final class Corpus {
   private static final CharMatcher UNESCAPED =
       CharMatcher.inRange('!', '~').and(CharMatcher.noneOf("%+#"));

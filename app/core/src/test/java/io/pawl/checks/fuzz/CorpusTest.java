@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Replays the seeds and the corpus of every target. It does not need Jazzer. */
+/// Replays the seeds and the corpus of every target. It does not need Jazzer.
 final class CorpusTest {
   @ParameterizedTest
   @EnumSource

@@ -43,35 +43,31 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Log entries, as a member decodes and applies them. Every member applies the same entry, so one
- * that throws, or that writes a row which cannot be read back, would halt the whole cluster.
- *
- * <p>A random command is nearly always refused before it reaches its rule. The first byte of the
- * input therefore selects a step of the {@linkplain GoldenHistory golden histories}, and the rest
- * replaces that step's entry. The seeds are the steps themselves, which include every command in a
- * state that accepts it.
- *
- * <p>An entry that decodes must encode to the same bytes. It is then applied by a member's real
- * applier, to an encrypted store and a queue of claims, and also to a plain sorted map. The two
- * must agree, the rows must be consistent, and every claim must end.
- */
+/// Log entries, as a member decodes and applies them. Every member applies the same entry, so one
+/// that throws, or that writes a row which cannot be read back, would halt the whole cluster.
+///
+/// A random command is nearly always refused before it reaches its rule. The first byte of the
+/// input therefore selects a step of the [golden histories][GoldenHistory], and the rest replaces
+/// that step's entry. The seeds are the steps themselves, which include every command in a state
+/// that accepts it.
+///
+/// An entry that decodes must encode to the same bytes. It is then applied by a member's real
+/// applier, to an encrypted store and a queue of claims, and also to a plain sorted map. The two
+/// must agree, the rows must be consistent, and every claim must end.
 final class EntryTarget implements FuzzTarget {
-  /** A member halts on purpose if an entry leads to a cluster version that it does not support. */
+  /// A member halts on purpose if an entry leads to a cluster version that it does not support.
   private static final ImmutableSet<Sentinel> DELIBERATE_HALTS =
       ImmutableSet.of(CoreError.RELEASE_TOO_OLD, CoreError.CLUSTER_TOO_OLD);
 
-  /** The log has unwrapped the keys of a bootstrap before that reaches the applier. */
+  /// The log has unwrapped the keys of a bootstrap before that reaches the applier.
   private static final KeyUnwrapper ANY_KEY =
       (binding, wrapped) -> Optional.of(SecretBytes.filledBy(key -> Arrays.fill(key, (byte) 1)));
 
   private final List<Step> steps = GoldenHistory.allSteps();
 
-  /**
-   * What an entry did on the member.
-   *
-   * @param queued the claims that were in the queue right after the entry
-   */
+  /// What an entry did on the member.
+  ///
+  /// @param queued the claims that were in the queue right after the entry
   record Outcome(Step step, List<Claim> queued) {}
 
   @Override
@@ -95,7 +91,7 @@ final class EntryTarget implements FuzzTarget {
     run(input);
   }
 
-  /** Checks an input, and returns its outcome if the member applied it. */
+  /// Checks an input, and returns its outcome if the member applied it.
   Optional<Outcome> run(Bytes input) {
     if (input.isEmpty()) {
       return Optional.empty();
@@ -104,7 +100,7 @@ final class EntryTarget implements FuzzTarget {
     return step < steps.size() ? run(steps.get(step).before(), input.suffix(1)) : Optional.empty();
   }
 
-  /** Checks an encoded entry in a state, and returns its outcome if the member applied it. */
+  /// Checks an encoded entry in a state, and returns its outcome if the member applied it.
   static Optional<Outcome> run(Map<Bytes, Bytes> before, Bytes encoded) {
     Optional<List<Proposal>> entry = Errors.unlessRejected(Commands.decodeEntry(encoded));
     if (entry.isEmpty()) {
@@ -174,7 +170,7 @@ final class EntryTarget implements FuzzTarget {
         .isEqualTo(Maps.filterKeys(step.after(), ApplicationRows::includes).size());
   }
 
-  /** The map numbers its entries from 1, whatever state it starts from. */
+  /// The map numbers its entries from 1, whatever state it starts from.
   private static Map<Bytes, Bytes> withoutPosition(Map<Bytes, Bytes> rows) {
     return Maps.filterKeys(rows, key -> !key.equals(State.APPLIED));
   }

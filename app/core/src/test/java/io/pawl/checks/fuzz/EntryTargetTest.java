@@ -21,10 +21,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * A fuzzer rarely finds a command that no seed resembles, and it reports nothing about code that it
- * never reaches. These tests show that the seeds get past the decoder, and take effect.
- */
+/// A fuzzer rarely finds a command that no seed resembles, and it reports nothing about code that
+/// it never reaches. These tests show that the seeds get past the decoder, and take effect.
 final class EntryTargetTest {
   private static final ImmutableList<Outcome> OUTCOMES = outcomesOfSeeds();
 

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** Envelopes. One that decodes must encode to the same bytes, and only the original decrypts. */
+/// Envelopes. One that decodes must encode to the same bytes, and only the original decrypts.
 final class EnvelopeTarget implements FuzzTarget {
   private static final DekId KEY = new DekId(1);
   private static final byte[] CONTEXT = {};

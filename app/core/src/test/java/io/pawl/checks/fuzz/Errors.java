@@ -10,14 +10,14 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells a deliberate rejection of an input from an exception that happened to be caught. */
+/// Tells a deliberate rejection of an input from an exception that happened to be caught.
 public final class Errors {
-  /** Their preconditions guard against bugs, so no input may violate them. */
+  /// Their preconditions guard against bugs, so no input may violate them.
   private static final Pattern INTERNAL = Pattern.compile("io\\.pawl\\.domain\\.(wire|seal)\\..*");
 
   private Errors() {}
 
-  /** Returns the result of a decoder, or empty if it rejects its input with a named error. */
+  /// Returns the result of a decoder, or empty if it rejects its input with a named error.
   public static <T> Optional<T> unlessRejected(Supplier<T> decoder) {
     try {
       return Optional.of(decoder.get());

@@ -15,12 +15,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The manifest, which identifies the member in a data directory.
- *
- * <p>The input is read both as the whole file and as its first line with a valid checksum, which a
- * fuzzer could not guess. Without one, the directory is refused before the line is decoded.
- */
+/// The manifest, which identifies the member in a data directory.
+///
+/// The input is read both as the whole file and as its first line with a valid checksum, which a
+/// fuzzer could not guess. Without one, the directory is refused before the line is decoded.
 final class IdentityTarget implements FuzzTarget {
   private final Path data;
   private final Path file;

@@ -8,13 +8,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The methods that Jazzer calls, in the process that {@link JazzerTest} starts. */
+/// The methods that Jazzer calls, in the process that [JazzerTest] starts.
 public final class JazzerEntryPoint {
   private static @Nullable FuzzTarget target;
 
   private JazzerEntryPoint() {}
 
-  /** Takes the name of a {@link Target} and an empty directory. */
+  /// Takes the name of a [Target] and an empty directory.
   public static void fuzzerInitialize(String[] arguments) throws IOException {
     target = Target.valueOf(arguments[0]).create(Path.of(arguments[1]));
   }

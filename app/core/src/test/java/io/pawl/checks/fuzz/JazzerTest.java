@@ -21,10 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Fuzzes each target with Jazzer. A run needs a process of its own, because Jazzer instruments the
- * whole JVM, and exits it on the first finding.
- */
+/// Fuzzes each target with Jazzer. A run needs a process of its own, because Jazzer instruments the
+/// whole JVM, and exits it on the first finding.
 @Tag("fuzz")
 final class JazzerTest {
   private static final int SECONDS = Integer.getInteger("pawl.fuzz.seconds", 60);
@@ -105,7 +103,7 @@ final class JazzerTest {
     return Path.of("target", "fuzz", target.toString());
   }
 
-  /** The inputs in a directory, in the format of the {@link Corpus}. */
+  /// The inputs in a directory, in the format of the [Corpus].
   private static Set<String> lines(Path directory) throws IOException {
     Set<String> lines = new TreeSet<>();
     for (Path file : MoreFiles.listFiles(directory)) {

@@ -24,10 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * JSON, and its binding to every message that members and operators exchange. Whatever is accepted
- * must survive being written and read again.
- */
+/// JSON, and its binding to every message that members and operators exchange. Whatever is accepted
+/// must survive being written and read again.
 final class JsonTarget implements FuzzTarget {
   private static final ImmutableList<Class<? extends Record>> MESSAGES =
       Stream.concat(
@@ -58,7 +56,7 @@ final class JsonTarget implements FuzzTarget {
           Instant.class,
           Instant.EPOCH);
 
-  /** One example of each message, with all of its fields, and the rest of JSON's syntax. */
+  /// One example of each message, with all of its fields, and the rest of JSON's syntax.
   @Override
   public List<Bytes> seeds() {
     return Stream.concat(

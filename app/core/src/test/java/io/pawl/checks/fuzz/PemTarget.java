@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 
-/** TLS files. The input is the certificate file, a separator, and the key file. */
+/// TLS files. The input is the certificate file, a separator, and the key file.
 final class PemTarget implements FuzzTarget {
   private static final String SEPARATOR = "\n--\n";
 
@@ -29,7 +29,7 @@ final class PemTarget implements FuzzTarget {
     key = Files.readString(files.key());
   }
 
-  /** The JDK also reads certificates in DER, which is easier to mutate. */
+  /// The JDK also reads certificates in DER, which is easier to mutate.
   @Override
   public List<Bytes> seeds() {
     byte[] der = Base64.getMimeDecoder().decode(certificate.replaceAll("-----.*-----", ""));

@@ -23,17 +23,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The rows of the replicated state. One that decodes must encode to the same bytes. The first byte
- * of the input selects the key, and the rest is the row.
- */
+/// The rows of the replicated state. One that decodes must encode to the same bytes. The first byte
+/// of the input selects the key, and the rest is the row.
 final class RowTarget implements FuzzTarget {
-  /** One key of each table. */
+  /// One key of each table.
   private final List<Bytes> keys = new ArrayList<>();
 
   private final Set<Bytes> seeds = new LinkedHashSet<>();
 
-  /** Takes the seeds from the golden histories, which write every table. */
+  /// Takes the seeds from the golden histories, which write every table.
   RowTarget() {
     List<String> tables = new ArrayList<>();
     for (GoldenHistory.Step step : GoldenHistory.allSteps()) {
@@ -64,12 +62,12 @@ final class RowTarget implements FuzzTarget {
         .ifPresent(encoded -> assertThat(encoded).isEqualTo(row));
   }
 
-  /** Asserts that a row decodes, and encodes to the same bytes. */
+  /// Asserts that a row decodes, and encodes to the same bytes.
   static void assertRoundTrips(Bytes key, Bytes row) {
     assertThat(reencode(key, row)).isEqualTo(row);
   }
 
-  /** Decodes a row, and encodes the result. A row that has no encoder is only decoded. */
+  /// Decodes a row, and encodes the result. A row that has no encoder is only decoded.
   private static Bytes reencode(Bytes key, Bytes row) {
     Object decoded = Formats.decodeRow(key, row);
     return switch (Formats.tableOf(key)) {

@@ -35,13 +35,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
-/**
- * Proposals, as a leader admits them. Any peer can send them, so a refusal must never look like
- * damage, and a commit or a claim must be admitted only if a member has sealed it for its request.
- *
- * <p>The input is read both as an entry and as the plaintext of a sealed command with a valid tag,
- * which a fuzzer could not guess.
- */
+/// Proposals, as a leader admits them. Any peer can send them, so a refusal must never look like
+/// damage, and a commit or a claim must be admitted only if a member has sealed it for its request.
+///
+/// The input is read both as an entry and as the plaintext of a sealed command with a valid tag,
+/// which a fuzzer could not guess.
 final class SealedTarget implements FuzzTarget {
   private static final DekId KEY = new DekId(2);
   private static final RequestId REQUEST = new RequestId(1, 2, 3);
@@ -49,7 +47,7 @@ final class SealedTarget implements FuzzTarget {
   private final LogCipher leader;
   private final Sealer sealer;
 
-  /** The commits and the claims of the golden histories, by their sealed proposals. */
+  /// The commits and the claims of the golden histories, by their sealed proposals.
   private final Map<Proposal, Command> originals = new LinkedHashMap<>();
 
   SealedTarget() {
@@ -100,7 +98,7 @@ final class SealedTarget implements FuzzTarget {
     }
   }
 
-  /** Returns the opened command, or empty if the leader refuses it. */
+  /// Returns the opened command, or empty if the leader refuses it.
   private Optional<Command> admit(Proposal proposal) {
     try {
       return Optional.of(leader.admit(proposal).command());

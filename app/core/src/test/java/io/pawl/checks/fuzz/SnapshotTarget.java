@@ -28,19 +28,17 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 
-/**
- * Snapshots and backups, which share a format. One that is accepted must have the original rows.
- *
- * <p>The seeds include both headers of a backup of Pawl 5.1. Nothing authentic follows them, so
- * such an input must be rejected.
- */
+/// Snapshots and backups, which share a format. One that is accepted must have the original rows.
+///
+/// The seeds include both headers of a backup of Pawl 5.1. Nothing authentic follows them, so such
+/// an input must be rejected.
 final class SnapshotTarget implements FuzzTarget {
   private static final Kek KEK = new GullibleKek();
 
-  /** Starts like a stream of Tink, whose first byte is the length of its own header. */
+  /// Starts like a stream of Tink, whose first byte is the length of its own header.
   private static final Bytes CIPHERTEXT = Bytes.ofHex("28".repeat(80));
 
-  /** The first state of the golden histories that has a row of an application. */
+  /// The first state of the golden histories that has a row of an application.
   private final Map<Bytes, Bytes> original =
       GoldenHistory.allSteps().stream()
           .map(GoldenHistory.Step::after)
@@ -84,7 +82,7 @@ final class SnapshotTarget implements FuzzTarget {
     assertThat(snapshot.cluster()).isEqualTo(TestStates.CLUSTER);
   }
 
-  /** Unwraps anything, so that only the file's own authentication protects its header. */
+  /// Unwraps anything, so that only the file's own authentication protects its header.
   private static final class GullibleKek implements Kek {
     @Override
     public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {

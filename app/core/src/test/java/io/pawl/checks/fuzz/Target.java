@@ -7,7 +7,7 @@ import io.pawl.adapters.ratis.relay.RelayTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Every {@link FuzzTarget}. */
+/// Every [FuzzTarget].
 enum Target {
   ENTRY(scratch -> new EntryTarget()),
   CLAIM(scratch -> new ClaimTarget()),
@@ -32,11 +32,9 @@ enum Target {
     this.factory = factory;
   }
 
-  /**
-   * Creates the target.
-   *
-   * @param scratch an empty directory for its files
-   */
+  /// Creates the target.
+  ///
+  /// @param scratch an empty directory for its files
   FuzzTarget create(Path scratch) throws IOException {
     return factory.create(scratch);
   }

@@ -6,7 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The internal types that {@link Leaky} uses, each named for the place where it appears. */
+/// The internal types that [Leaky] uses, each named for the place where it appears.
 public interface Internals {
   interface ClassBound {}
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.TestInfo;
 
-/** An API in an unmarked package, which exposes a different forbidden type in each possible way. */
+/// An API in an unmarked package, which exposes a different forbidden type in each possible way.
 @Api(Audience.APPLICATIONS)
 @Internals.OnType
 public abstract class Leaky<T extends Internals.ClassBound> extends HiddenBase
@@ -37,7 +37,7 @@ public abstract class Leaky<T extends Internals.ClassBound> extends HiddenBase
 
   abstract Internals.NotExposed packagePrivate();
 
-  /** Inherits its audience. */
+  /// Inherits its audience.
   public interface Nested {
     Internals.InNestedType get();
   }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.crypto.KeyGenerator;
 
-/** Each method depends on its environment in one way, which the allowlist must detect. */
+/// Each method depends on its environment in one way, which the allowlist must detect.
 @SuppressWarnings({"DefaultCharset", "JavaUtilDate", "StringCaseLocaleUsage"})
 public final class DeterminismViolations {
   static final String LOCALIZED_DIGITS = "%d".formatted(1);

@@ -4,7 +4,7 @@ package io.pawl.domain.seal;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.registry.Registration;
 
-/** Creates a nonce sequence without a receipt. */
+/// Creates a nonce sequence without a receipt.
 public final class NonceViolations {
   private NonceViolations() {}
 

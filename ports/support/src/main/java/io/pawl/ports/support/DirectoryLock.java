@@ -16,13 +16,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An exclusive lock on a directory, held until it is closed or the process exits.
- *
- * <p>A file lock only excludes other processes, and POSIX releases it as soon as the process closes
- * any descriptor for the file. This class therefore also tracks the directories that this process
- * has locked, and rejects a second attempt before opening the file.
- */
+/// An exclusive lock on a directory, held until it is closed or the process exits.
+///
+/// A file lock only excludes other processes, and POSIX releases it as soon as the process closes
+/// any descriptor for the file. This class therefore also tracks the directories that this process
+/// has locked, and rejects a second attempt before opening the file.
 @Api(Audience.ADAPTERS)
 public final class DirectoryLock implements AutoCloseable {
   private static final Set<Path> LOCKED_BY_THIS_PROCESS = Sets.newConcurrentHashSet();
@@ -39,11 +37,9 @@ public final class DirectoryLock implements AutoCloseable {
     this.lockedFile = new FileIdentity(directory.resolve(fileName));
   }
 
-  /**
-   * Locks a directory by locking the named file in it, which is created if necessary.
-   *
-   * @throws Fault {@code STORE_LOCKED} if the directory is already locked
-   */
+  /// Locks a directory by locking the named file in it, which is created if necessary.
+  ///
+  /// @throws Fault `STORE_LOCKED` if the directory is already locked
   public static DirectoryLock acquire(Path directory, String fileName) throws IOException {
     Path realPath = directory.toRealPath();
     if (!LOCKED_BY_THIS_PROCESS.add(realPath)) {
@@ -83,16 +79,14 @@ public final class DirectoryLock implements AutoCloseable {
     return StoreError.STORE_LOCKED.fault("%s is locked by %s.", directory, holder);
   }
 
-  /**
-   * Returns whether the path still leads to the directory that is locked. It does not once that
-   * directory has been moved, deleted, unmounted or mounted over. The path may then lead to someone
-   * else's files, so nothing may be written or deleted through it.
-   */
+  /// Returns whether the path still leads to the directory that is locked. It does not once that
+  /// directory has been moved, deleted, unmounted or mounted over. The path may then lead to
+  /// someone else's files, so nothing may be written or deleted through it.
   public boolean isInPlace() throws IOException {
     return lockedDirectory.isInPlace() && lockedFile.isInPlace();
   }
 
-  /** Releases the lock. */
+  /// Releases the lock.
   @Override
   public void close() throws IOException {
     try {

@@ -20,10 +20,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.UUID;
 
-/** Crash-safe file operations. They also work on a thread whose interrupt flag is set. */
+/// Crash-safe file operations. They also work on a thread whose interrupt flag is set.
 @Api(Audience.ADAPTERS)
 public final class DurableFile {
-  /** Stale files with this suffix are deleted, so it must be one that users would not choose. */
+  /// Stale files with this suffix are deleted, so it must be one that users would not choose.
   static final String TEMP_SUFFIX = ".pawl-tmp";
 
   private static final Set<OpenOption> CREATE_OPTIONS =
@@ -34,20 +34,16 @@ public final class DurableFile {
 
   private DurableFile() {}
 
-  /**
-   * Replaces a file atomically, so that a crash or failure leaves either the old or the new
-   * content. Writes and syncs a temporary file, renames it, and syncs the directory.
-   */
+  /// Replaces a file atomically, so that a crash or failure leaves either the old or the new
+  /// content. Writes and syncs a temporary file, renames it, and syncs the directory.
   public static void replace(Path file, Bytes content) throws IOException {
     Path temp = file.resolveSibling(file.getFileName() + TEMP_SUFFIX);
     Files.deleteIfExists(temp);
     replace(file, temp, content);
   }
 
-  /**
-   * Replaces a file atomically with one that only its owner can read. The temporary file has an
-   * unpredictable name, so an attacker cannot plant a file or symlink there first.
-   */
+  /// Replaces a file atomically with one that only its owner can read. The temporary file has an
+  /// unpredictable name, so an attacker cannot plant a file or symlink there first.
   public static void replacePrivately(Path file, Bytes content) throws IOException {
     Path temp = file.resolveSibling("." + UUID.randomUUID() + TEMP_SUFFIX);
     replace(file, temp, content, OWNER_ONLY);
@@ -66,11 +62,9 @@ public final class DurableFile {
     sync(parentOf(file));
   }
 
-  /**
-   * Creates a file that only its owner can read, and deletes it again if the write fails.
-   *
-   * @throws FileAlreadyExistsException if the path exists, even as a symlink
-   */
+  /// Creates a file that only its owner can read, and deletes it again if the write fails.
+  ///
+  /// @throws FileAlreadyExistsException if the path exists, even as a symlink
   public static void create(Path file, Bytes content) throws IOException {
     // Open the file outside the try block. If opening fails, any file at this path belongs to
     // someone else, and must not be deleted.
@@ -84,7 +78,7 @@ public final class DurableFile {
     }
   }
 
-  /** Writes through the channel that created the file, so that it cannot be swapped in between. */
+  /// Writes through the channel that created the file, so that it cannot be swapped in between.
   private static void writeAndClose(FileChannel channel, Bytes content) throws IOException {
     Uninterrupted.run(() -> {
       try (channel) {
@@ -98,7 +92,7 @@ public final class DurableFile {
     });
   }
 
-  /** Durably creates a directory and any missing parents, with mode 0700. */
+  /// Durably creates a directory and any missing parents, with mode 0700.
   public static void createDirectories(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
       return;
@@ -109,7 +103,7 @@ public final class DurableFile {
     sync(parent);
   }
 
-  /** Flushes a file's content or a directory's entries to disk. */
+  /// Flushes a file's content or a directory's entries to disk.
   public static void sync(Path path) throws IOException {
     Uninterrupted.run(() -> {
       try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {

@@ -8,14 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * A decorator that makes a store fail-stop. Once a commit or a sync has failed, every call but
- * {@link #close} throws that failure, without reaching the engine.
- *
- * <p>Retrying would not be safe. When an {@code fsync} fails, Linux may discard the data that it
- * could not write, and the next {@code fsync} then succeeds without that data. Only opening the
- * store again shows which commits have survived.
- */
+/// A decorator that makes a store fail-stop. Once a commit or a sync has failed, every call but
+/// [#close] throws that failure, without reaching the engine.
+///
+/// Retrying would not be safe. When an `fsync` fails, Linux may discard the data that it could not
+/// write, and the next `fsync` then succeeds without that data. Only opening the store again shows
+/// which commits have survived.
 public final class FailStopStore extends InterceptedStore {
   private volatile Optional<Fault> failure = Optional.empty();
 

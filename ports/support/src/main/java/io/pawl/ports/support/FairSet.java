@@ -5,10 +5,8 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import java.util.Optional;
 
-/**
- * A bounded set whose elements have owners. When it overflows, it evicts the oldest element of the
- * owner that has the most. Every operation takes constant time. Thread-safe.
- */
+/// A bounded set whose elements have owners. When it overflows, it evicts the oldest element of the
+/// owner that has the most. Every operation takes constant time. Thread-safe.
 public final class FairSet<K, E> {
   private final int capacity;
   private final SetMultimap<K, E> elements = LinkedHashMultimap.create();
@@ -19,7 +17,7 @@ public final class FairSet<K, E> {
     this.capacity = capacity;
   }
 
-  /** Adds an element, and returns the one that was evicted to make room for it. */
+  /// Adds an element, and returns the one that was evicted to make room for it.
   public synchronized Optional<E> add(K owner, E element) {
     if (elements.put(owner, element)) {
       recount(owner, 1);
@@ -39,7 +37,7 @@ public final class FairSet<K, E> {
     }
   }
 
-  /** A count changes by one at a time, so the highest count is found without a search. */
+  /// A count changes by one at a time, so the highest count is found without a search.
   private void recount(K owner, int change) {
     int count = elements.get(owner).size();
     ownersByCount.remove(count - change, owner);

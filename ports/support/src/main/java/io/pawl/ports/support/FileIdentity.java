@@ -8,10 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 
-/**
- * Remembers which file or directory a path leads to, by its device and inode numbers. No other file
- * can take those numbers while this one exists or is open.
- */
+/// Remembers which file or directory a path leads to, by its device and inode numbers. No other
+/// file can take those numbers while this one exists or is open.
 public final class FileIdentity {
   private final Path path;
   private final Optional<Object> key;
@@ -21,7 +19,7 @@ public final class FileIdentity {
     this.key = keyOf(path);
   }
 
-  /** Returns false once the file has been moved, deleted, unmounted or mounted over. */
+  /// Returns false once the file has been moved, deleted, unmounted or mounted over.
   public boolean isInPlace() throws IOException {
     try {
       return keyOf(path).equals(key);
@@ -30,7 +28,7 @@ public final class FileIdentity {
     }
   }
 
-  /** Call this before writing or deleting through the path. */
+  /// Call this before writing or deleting through the path.
   public void requireInPlace() throws IOException {
     if (!isInPlace()) {
       throw new IOException(path + " was moved, deleted, unmounted or mounted over");

@@ -12,11 +12,9 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
-/**
- * A decorator that makes a store safe to close while other threads are using it, which could
- * otherwise crash the process in an engine's native code. {@link #close} aborts running scans and
- * waits for calls in progress. Later calls throw {@code STORE_CLOSED}.
- */
+/// A decorator that makes a store safe to close while other threads are using it, which could
+/// otherwise crash the process in an engine's native code. [#close] aborts running scans and waits
+/// for calls in progress. Later calls throw `STORE_CLOSED`.
 @Api(Audience.ADAPTERS)
 public final class GuardedStore extends InterceptedStore {
   private final ReadWriteLock lock = new ReentrantReadWriteLock();

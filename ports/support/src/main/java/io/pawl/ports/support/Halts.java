@@ -8,15 +8,13 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Reports the failures after which a node cannot continue. */
+/// Reports the failures after which a node cannot continue.
 public final class Halts {
   private Halts() {}
 
-  /**
-   * Calls the listener once {@code reason} completes, unless that future is canceled. The listener
-   * runs on its own thread, so it may wait for the thread that has failed. The listener's thread
-   * starts now, because the failure may be that no more threads can be started.
-   */
+  /// Calls the listener once `reason` completes, unless that future is canceled. The listener runs
+  /// on its own thread, so it may wait for the thread that has failed. The listener's thread starts
+  /// now, because the failure may be that no more threads can be started.
   public static void listen(
       ThreadOwner threads, CompletableFuture<Fault> reason, Consumer<Fault> listener) {
     threads.start(ThreadRole.HALT, () -> await(reason, listener));
@@ -32,10 +30,8 @@ public final class Halts {
     listener.accept(fault);
   }
 
-  /**
-   * Converts a failure to a fault. A {@link Fault} is returned unchanged. Anything else is reported
-   * as a bug, unless memory or threads have run out.
-   */
+  /// Converts a failure to a fault. A [Fault] is returned unchanged. Anything else is reported as a
+  /// bug, unless memory or threads have run out.
   public static Fault faultOf(Throwable failure) {
     if (failure instanceof Fault fault) {
       return fault;

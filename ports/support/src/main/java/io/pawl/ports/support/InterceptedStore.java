@@ -11,7 +11,7 @@ import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
-/** Base class for decorators that treat all operations alike, apart from {@link #close}. */
+/// Base class for decorators that treat all operations alike, apart from [#close].
 @Api(Audience.ADAPTERS)
 public abstract class InterceptedStore implements WriterRegistryStore {
   private final WriterRegistryStore delegate;
@@ -20,10 +20,10 @@ public abstract class InterceptedStore implements WriterRegistryStore {
     this.delegate = delegate;
   }
 
-  /** Runs an operation of the underlying store, and returns its result. */
+  /// Runs an operation of the underlying store, and returns its result.
   protected abstract <T> T intercept(Supplier<T> operation);
 
-  /** Like {@link #intercept(Supplier)}, for an operation without a result. */
+  /// Like [#intercept(Supplier)], for an operation without a result.
   protected final void intercept(Runnable operation) {
     intercept(() -> {
       operation.run();
@@ -61,7 +61,7 @@ public abstract class InterceptedStore implements WriterRegistryStore {
     intercept(() -> delegate.verifyFiles(pace));
   }
 
-  /** Closes the underlying store, without interception. */
+  /// Closes the underlying store, without interception.
   @Override
   public void close() {
     delegate.close();

@@ -11,29 +11,25 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/**
- * Makes files and directories private from the moment they are created, whatever the umask. A file
- * system without POSIX permissions applies its own defaults.
- */
+/// Makes files and directories private from the moment they are created, whatever the umask. A file
+/// system without POSIX permissions applies its own defaults.
 public final class OwnerOnly {
   private OwnerOnly() {}
 
-  /**
-   * Creates a file with mode 0600, and opens it.
-   *
-   * @throws FileAlreadyExistsException if the path exists, even as a symlink
-   */
+  /// Creates a file with mode 0600, and opens it.
+  ///
+  /// @throws FileAlreadyExistsException if the path exists, even as a symlink
   public static OutputStream newOutputStream(Path file) throws IOException {
     Files.createFile(file, fileAttributes(file));
     return Files.newOutputStream(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /** Returns the attributes that create a file with mode 0600. */
+  /// Returns the attributes that create a file with mode 0600.
   public static FileAttribute<?>[] fileAttributes(Path file) {
     return attributes(file, "rw-------");
   }
 
-  /** Returns the attributes that create a directory with mode 0700. */
+  /// Returns the attributes that create a directory with mode 0700.
   static FileAttribute<?>[] directoryAttributes(Path directory) {
     return attributes(directory, "rwx------");
   }

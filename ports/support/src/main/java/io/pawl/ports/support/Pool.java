@@ -15,33 +15,29 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A thread pool that grows only under demand, and shrinks again. Thread-safe.
- *
- * <p>A <em>worker</em> is a thread that runs queued tasks until none is left, and then becomes
- * idle. The thread that became idle last is woken first, so the others time out. Tasks stay queued
- * while the pool is at its limit, or the process cannot start a thread. A shortage of threads
- * therefore never fails a submitter, which may be a timer or an event loop.
- *
- * <p>The JDK's pools cannot do this. They either start a thread although others are idle, or refuse
- * a task instead of queueing it.
- */
+/// A thread pool that grows only under demand, and shrinks again. Thread-safe.
+///
+/// A *worker* is a thread that runs queued tasks until none is left, and then becomes idle. The
+/// thread that became idle last is woken first, so the others time out. Tasks stay queued while the
+/// pool is at its limit, or the process cannot start a thread. A shortage of threads therefore
+/// never fails a submitter, which may be a timer or an event loop.
+///
+/// The JDK's pools cannot do this. They either start a thread although others are idle, or refuse a
+/// task instead of queueing it.
 final class Pool implements Executor {
-  /** How long an idle thread stays. The last one stays until the pool is closed. */
+  /// How long an idle thread stays. The last one stays until the pool is closed.
   static final Duration KEEP_ALIVE = Duration.ofSeconds(20);
 
-  /**
-   * The limit on workers for overdue tasks, while the queue moves quickly. A slow queue gets up to
-   * this many additional workers at a time.
-   */
+  /// The limit on workers for overdue tasks, while the queue moves quickly. A slow queue gets up to
+  /// this many additional workers at a time.
   static final int GROWTH = 64;
 
   private static final System.Logger LOG = System.getLogger(Pool.class.getName());
 
-  /** A task is overdue if two consecutive checks find it in the queue. */
+  /// A task is overdue if two consecutive checks find it in the queue.
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(5);
 
-  /** The queue is slow if one task stays in it for a whole round of this many checks. */
+  /// The queue is slow if one task stays in it for a whole round of this many checks.
   private static final int CHECKS_PER_ROUND = 20;
 
   private final Consumer<Runnable> starter;
@@ -59,15 +55,15 @@ final class Pool implements Executor {
   @GuardedBy("this")
   private int workers;
 
-  /** A new task gets a worker at once while there are fewer than this. */
+  /// A new task gets a worker at once while there are fewer than this.
   @GuardedBy("this")
   private int wantedWorkers;
 
-  /** The tasks that have been queued since before the last check. */
+  /// The tasks that have been queued since before the last check.
   @GuardedBy("this")
   private int olderTasks;
 
-  /** The tasks that have been queued since before the current round of checks. */
+  /// The tasks that have been queued since before the current round of checks.
   @GuardedBy("this")
   private int oldestTasks;
 
@@ -83,12 +79,10 @@ final class Pool implements Executor {
   private volatile boolean keepsIdleThreads = true;
   private volatile boolean interruptsTasks;
 
-  /**
-   * @param starter runs a task on a new thread, or throws {@link OutOfMemoryError}
-   * @param parallelism how many tasks start at once. Further ones get a worker once they are
-   *     overdue
-   * @param limit the most tasks that run at a time
-   */
+  /// @param starter runs a task on a new thread, or throws [OutOfMemoryError]
+  /// @param parallelism how many tasks start at once. Further ones get a worker once they are
+  ///   overdue
+  /// @param limit the most tasks that run at a time
   Pool(Consumer<Runnable> starter, int parallelism, int limit, Duration keepAlive) {
     this.starter = starter;
     this.parallelism = parallelism;
@@ -97,11 +91,9 @@ final class Pool implements Executor {
     this.wantedWorkers = parallelism;
   }
 
-  /**
-   * Starts the first thread of a new pool.
-   *
-   * @throws OutOfMemoryError if that fails. The pool must then not be used
-   */
+  /// Starts the first thread of a new pool.
+  ///
+  /// @throws OutOfMemoryError if that fails. The pool must then not be used
   void prestart() {
     synchronized (this) {
       workers++;
@@ -114,7 +106,7 @@ final class Pool implements Executor {
     startWorkers(enqueue(task));
   }
 
-  /** Returns the number of workers to start. */
+  /// Returns the number of workers to start.
   private synchronized int enqueue(Runnable task) {
     if (refusesTasks) {
       throw new RejectedExecutionException("The owner of this thread pool is closed.");
@@ -127,7 +119,7 @@ final class Pool implements Executor {
     return reserved;
   }
 
-  /** A pool at its limit needs no check, because a worker retires only once the queue is empty. */
+  /// A pool at its limit needs no check, because a worker retires only once the queue is empty.
   @GuardedBy("this")
   private void scheduleCheck() {
     if (!isCheckScheduled && workers < limit) {
@@ -136,7 +128,7 @@ final class Pool implements Executor {
     }
   }
 
-  /** Returns the number of workers to start for the overdue tasks. */
+  /// Returns the number of workers to start for the overdue tasks.
   private synchronized int check() {
     isCheckScheduled = false;
     if (queue.isEmpty()) {
@@ -154,7 +146,7 @@ final class Pool implements Executor {
     return reserveWorkers(overdue, Math.min(isSlow ? workers + GROWTH : GROWTH, limit));
   }
 
-  /** Reserves up to {@code needed} new workers within a ceiling, and returns how many to start. */
+  /// Reserves up to `needed` new workers within a ceiling, and returns how many to start.
   @GuardedBy("this")
   private int reserveWorkers(int needed, int ceiling) {
     int reserved = Math.max(0, Math.min(needed, ceiling - workers));
@@ -163,17 +155,15 @@ final class Pool implements Executor {
     return reserved;
   }
 
-  /**
-   * Records that workers have retired. The remaining workers may all be blocked, so this leaves
-   * room for new tasks to get a worker at once.
-   */
+  /// Records that workers have retired. The remaining workers may all be blocked, so this leaves
+  /// room for new tasks to get a worker at once.
   @GuardedBy("this")
   private void releaseWorkers(int count) {
     workers -= count;
     wantedWorkers = Math.min(wantedWorkers, IntMath.saturatedAdd(workers, parallelism));
   }
 
-  /** Records that workers have died or failed to start. The next check replaces them. */
+  /// Records that workers have died or failed to start. The next check replaces them.
   private synchronized void loseWorkers(int count) {
     releaseWorkers(count);
     scheduleCheck();
@@ -256,7 +246,7 @@ final class Pool implements Executor {
     return task;
   }
 
-  /** Returns false if the thread must exit instead. */
+  /// Returns false if the thread must exit instead.
   private boolean awaitWakeUp(Worker self) {
     long start = System.nanoTime();
     while (self.isIdle) {
@@ -270,24 +260,24 @@ final class Pool implements Executor {
     return true;
   }
 
-  /** An open pool keeps its last thread, so that it works even if no other can be started. */
+  /// An open pool keeps its last thread, so that it works even if no other can be started.
   private synchronized boolean tryExit(Worker self) {
     boolean isLast = workers + idle.size() == 1;
     return !(keepsIdleThreads && isLast) && idle.removeLastOccurrence(self);
   }
 
-  /** Sets whether idle threads stay for later tasks, or exit at once. */
+  /// Sets whether idle threads stay for later tasks, or exit at once.
   synchronized void keepIdleThreads(boolean keep) {
     keepsIdleThreads = keep;
     idle.forEach(worker -> LockSupport.unpark(worker.thread));
   }
 
-  /** Refuses later tasks. The queued ones still run, so that nobody waits for them forever. */
+  /// Refuses later tasks. The queued ones still run, so that nobody waits for them forever.
   synchronized void refuseTasks() {
     refusesTasks = true;
   }
 
-  /** Makes each remaining task start with its interrupt flag set. */
+  /// Makes each remaining task start with its interrupt flag set.
   void interruptLaterTasks() {
     interruptsTasks = true;
   }

@@ -9,12 +9,12 @@ import java.util.Deque;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Closes resources in the reverse order of their addition, even if some fail to close. */
+/// Closes resources in the reverse order of their addition, even if some fail to close.
 @Api(Audience.ADAPTERS)
 public final class ResourceStack implements AutoCloseable {
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
-  /** Creates an object that owns a new stack. If that fails, closes what it has added so far. */
+  /// Creates an object that owns a new stack. If that fails, closes what it has added so far.
   public static <T> T ownedBy(Function<ResourceStack, T> constructor) {
     ResourceStack stack = new ResourceStack();
     try {
@@ -31,7 +31,7 @@ public final class ResourceStack implements AutoCloseable {
     return resource;
   }
 
-  /** Closes all resources and throws the first failure, with any others added as suppressed. */
+  /// Closes all resources and throws the first failure, with any others added as suppressed.
   @Override
   public void close() {
     @Nullable RuntimeException first = null;
@@ -55,15 +55,13 @@ public final class ResourceStack implements AutoCloseable {
     }
   }
 
-  /** Closes all resources while handling {@code failure}, which the caller then throws. */
+  /// Closes all resources while handling `failure`, which the caller then throws.
   public void closeAfter(Throwable failure) {
     closeAfter(failure, this);
   }
 
-  /**
-   * Closes a resource while handling {@code failure}, which the caller then throws. An exception
-   * from closing is added to it as suppressed.
-   */
+  /// Closes a resource while handling `failure`, which the caller then throws. An exception from
+  /// closing is added to it as suppressed.
   public static void closeAfter(Throwable failure, AutoCloseable resource) {
     try {
       resource.close();

@@ -29,19 +29,17 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/**
- * Reads a file, and returns filler in place of each bad sector. The caller <b>must verify what it
- * reads</b>, and so treats a bad sector like any other corruption.
- *
- * <p>A sector is <em>bad</em> if it keeps failing while the disk works otherwise. A read that
- * succeeds on a retry returns its data. Any other failure is thrown, and says nothing about the
- * file's content. Not thread-safe.
- */
+/// Reads a file, and returns filler in place of each bad sector. The caller **must verify what it
+/// reads**, and so treats a bad sector like any other corruption.
+///
+/// A sector is *bad* if it keeps failing while the disk works otherwise. A read that succeeds on a
+/// retry returns its data. Any other failure is thrown, and says nothing about the file's content.
+/// Not thread-safe.
 public final class SectorReader extends InputStream {
   static final int SECTOR_BYTES = 4096;
   static final int RETRIES = 4;
 
-  /** Not zero, which would look like padding or a torn write. */
+  /// Not zero, which would look like padding or a torn write.
   static final byte FILLER = (byte) 0xff;
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(250);
@@ -51,7 +49,7 @@ public final class SectorReader extends InputStream {
   private final RandomAccessFile file; // Unlike a channel, this is not closed by an interrupt.
   private final Duration retryDelay;
 
-  /** The offsets of the bad sectors that have been found. */
+  /// The offsets of the bad sectors that have been found.
   private final NavigableSet<Long> badSectors = new TreeSet<>();
 
   private long position;
@@ -62,11 +60,9 @@ public final class SectorReader extends InputStream {
     this.retryDelay = retryDelay;
   }
 
-  /**
-   * Opens a file.
-   *
-   * @throws NoSuchFileException if it does not exist
-   */
+  /// Opens a file.
+  ///
+  /// @throws NoSuchFileException if it does not exist
   public static SectorReader open(Path path) throws IOException {
     try {
       return new SectorReader(path, new RandomAccessFile(path.toFile(), "r"), RETRY_DELAY);
@@ -82,10 +78,8 @@ public final class SectorReader extends InputStream {
     }
   }
 
-  /**
-   * Rereads a file or a directory tree, to explain the failure of another reader. Returns a file
-   * that has a bad sector, or empty if none can be shown to have one.
-   */
+  /// Rereads a file or a directory tree, to explain the failure of another reader. Returns a file
+  /// that has a bad sector, or empty if none can be shown to have one.
   public static Optional<Path> findBadSector(Path tree) {
     try {
       if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
@@ -113,7 +107,7 @@ public final class SectorReader extends InputStream {
     }
   }
 
-  /** Returns whether any byte that was read between an offset and the position is filler. */
+  /// Returns whether any byte that was read between an offset and the position is filler.
   public boolean hasBadSectorSince(long offset) {
     return offset < position && !badSectors.subSet(sectorAt(offset), position).isEmpty();
   }
@@ -163,10 +157,8 @@ public final class SectorReader extends InputStream {
     return count;
   }
 
-  /**
-   * Waits for the next retry, or records the sector as bad. A sector that directly follows a bad
-   * one is not retried.
-   */
+  /// Waits for the next retry, or records the sector as bad. A sector that directly follows a bad
+  /// one is not retried.
   private void onFailure(long sector, int retries, IOException failure) throws IOException {
     requireAccess(path);
     requireWorkingDisk(failure);
@@ -187,7 +179,7 @@ public final class SectorReader extends InputStream {
     path.getFileSystem().provider().checkAccess(path, AccessMode.READ);
   }
 
-  /** Writes, syncs and reads a temporary file. */
+  /// Writes, syncs and reads a temporary file.
   private void requireWorkingDisk(IOException failure) throws IOException {
     Path probe = path.resolveSibling("." + UUID.randomUUID() + DurableFile.TEMP_SUFFIX);
     try (FileChannel channel = createUncached(probe)) {
@@ -202,7 +194,7 @@ public final class SectorReader extends InputStream {
     }
   }
 
-  /** Bypasses the page cache if possible, because it would serve a read that the disk cannot. */
+  /// Bypasses the page cache if possible, because it would serve a read that the disk cannot.
   private static FileChannel createUncached(Path probe) throws IOException {
     try {
       return FileChannel.open(probe, CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE, directIo());
@@ -214,7 +206,7 @@ public final class SectorReader extends InputStream {
     }
   }
 
-  /** Uses reflection, because the compiler's warning about this API cannot be suppressed. */
+  /// Uses reflection, because the compiler's warning about this API cannot be suppressed.
   private static OpenOption directIo() throws ReflectiveOperationException {
     return (OpenOption)
         Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);

@@ -16,27 +16,25 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
-/**
- * Detects files that were modified while a store was closed, for storage engines that cannot detect
- * this themselves. A clean shutdown records the files' checksum in a marker file, and the next open
- * verifies and deletes it.
- *
- * @param glob selects the files in the directory that the checksum covers. A subdirectory that
- *     matches is covered in full
- */
+/// Detects files that were modified while a store was closed, for storage engines that cannot
+/// detect this themselves. A clean shutdown records the files' checksum in a marker file, and the
+/// next open verifies and deletes it.
+///
+/// @param glob selects the files in the directory that the checksum covers. A subdirectory that
+///   matches is covered in full
 @Api(Audience.ADAPTERS)
 public record ShutdownMarker(Path directory, String glob) {
   private static final String MARKER_FILE = "pawl.closed";
 
-  /** The result of verifying the files against the marker. */
+  /// The result of verifying the files against the marker.
   public enum Verdict {
     UNCHANGED,
     CHANGED,
-    /** There is no marker: the files are new, or were not closed cleanly. */
+    /// There is no marker: the files are new, or were not closed cleanly.
     NOT_CLOSED
   }
 
-  /** Verifies the files against the marker. This reads them in full. */
+  /// Verifies the files against the marker. This reads them in full.
   public Verdict verify() throws IOException {
     Path marker = directory.resolve(MARKER_FILE);
     if (Files.notExists(marker)) {
@@ -47,18 +45,18 @@ public record ShutdownMarker(Path directory, String glob) {
         : Verdict.CHANGED;
   }
 
-  /** Deletes the marker. Call this before modifying the files. */
+  /// Deletes the marker. Call this before modifying the files.
   public void markOpen() throws IOException {
     Files.deleteIfExists(directory.resolve(MARKER_FILE));
     DurableFile.sync(directory);
   }
 
-  /** Records the checksum. Call this after closing the files and before releasing their lock. */
+  /// Records the checksum. Call this after closing the files and before releasing their lock.
   public void markClosed() throws IOException {
     writeMarker(checksum());
   }
 
-  /** Makes the next verification fail. Call this on finding corruption while the files are open. */
+  /// Makes the next verification fail. Call this on finding corruption while the files are open.
   public void markCorrupted() throws IOException {
     writeMarker("damaged");
   }

@@ -1,20 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.support;
 
-/**
- * Makes an application's thread that recurses too deeply overflow its stack before it enters code
- * that other threads share. An overflow there can leave a lock held in spite of {@code finally},
- * and so block the applier for good. Java cannot ask how much stack is left, so this class probes
- * the stack with a recursion of its own. A probe costs in proportion to its depth.
- */
+/// Makes an application's thread that recurses too deeply overflow its stack before it enters code
+/// that other threads share. An overflow there can leave a lock held in spite of `finally`, and so
+/// block the applier for good. Java cannot ask how much stack is left, so this class probes the
+/// stack with a recursion of its own. A probe costs in proportion to its depth.
 public enum StackReserve {
-  /** Enough for data structures in memory, and for a cipher. */
+  /// Enough for data structures in memory, and for a cipher.
   SMALL(8 << 10),
 
-  /** Enough for a storage engine, or for the network. */
+  /// Enough for a storage engine, or for the network.
   LARGE(32 << 10);
 
-  /** Even a compiled frame holds six longs and a return address. */
+  /// Even a compiled frame holds six longs and a return address.
   private static final int MIN_FRAME_BYTES = 56;
 
   private final int frames;
@@ -23,16 +21,14 @@ public enum StackReserve {
     this.frames = bytes / MIN_FRAME_BYTES;
   }
 
-  /** Throws {@link StackOverflowError} unless this thread has this much stack left. */
+  /// Throws [StackOverflowError] unless this thread has this much stack left.
   public void require() {
     descend(frames, new long[6]);
   }
 
-  /**
-   * Recurses to use up stack. The deepest call changes the array, so the compiler cannot postpone
-   * the reads. The operators alternate, so it cannot combine the values either, and must keep all
-   * six in each frame.
-   */
+  /// Recurses to use up stack. The deepest call changes the array, so the compiler cannot postpone
+  /// the reads. The operators alternate, so it cannot combine the values either, and must keep all
+  /// six in each frame.
   private static long descend(int frames, long[] ballast) {
     if (frames == 0) {
       return ++ballast[0];

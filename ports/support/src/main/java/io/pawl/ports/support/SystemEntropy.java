@@ -5,10 +5,8 @@ import io.pawl.ports.system.Entropy;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 
-/**
- * Reads keys and incarnations directly from the operating system. The state of an in-process
- * generator would be cloned along with the process, and the clones would produce the same values.
- */
+/// Reads keys and incarnations directly from the operating system. The state of an in-process
+/// generator would be cloned along with the process, and the clones would produce the same values.
 public final class SystemEntropy implements Entropy {
   private final SecureRandom random;
 

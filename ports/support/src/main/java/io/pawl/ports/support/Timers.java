@@ -13,13 +13,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The timed methods of {@link CompletableFuture}, on Pawl's own threads. The JDK's timer thread and
- * common pool also run an application's callbacks, which may block. All nodes in the JVM share the
- * threads, which stay for as long as any node {@linkplain #retain retains} them.
- */
+/// The timed methods of [CompletableFuture], on Pawl's own threads. The JDK's timer thread and
+/// common pool also run an application's callbacks, which may block. All nodes in the JVM share the
+/// threads, which stay for as long as any node [retains][#retain] them.
 public final class Timers {
-  /** Applies while no node is open. It is short, so that a closed node leaves no thread behind. */
+  /// Applies while no node is open. It is short, so that a closed node leaves no thread behind.
   private static final Duration UNUSED_KEEP_ALIVE = Duration.ofMillis(50);
 
   private static final ThreadFactory WORKER_THREADS = threadsOf(ThreadRole.WORKER);
@@ -31,7 +29,7 @@ public final class Timers {
           Integer.MAX_VALUE,
           Pool.KEEP_ALIVE);
 
-  /** Takes the place of the common pool. Its tasks may block. */
+  /// Takes the place of the common pool. Its tasks may block.
   public static final Executor WORKERS = POOL;
 
   private static final ScheduledThreadPoolExecutor TIMER =
@@ -52,10 +50,8 @@ public final class Timers {
     return role.newFactory(Thread.currentThread().getThreadGroup(), Timers.class.getClassLoader());
   }
 
-  /**
-   * Keeps the threads until the result is closed, which must happen only once. Meanwhile, timers
-   * work even if the process cannot start another thread.
-   */
+  /// Keeps the threads until the result is closed, which must happen only once. Meanwhile, timers
+  /// work even if the process cannot start another thread.
   public static synchronized AutoCloseable retain() {
     TIMER.allowCoreThreadTimeOut(false);
     POOL.keepIdleThreads(true);
@@ -75,12 +71,12 @@ public final class Timers {
     TIMER.allowCoreThreadTimeOut(true);
   }
 
-  /** Runs a task that does not block after a delay. */
+  /// Runs a task that does not block after a delay.
   public static void schedule(Runnable task, long delay, TimeUnit unit) {
     TIMER.schedule(task, delay, unit);
   }
 
-  /** Completes a future with a value unless it completes in time, and returns that future. */
+  /// Completes a future with a value unless it completes in time, and returns that future.
   @CanIgnoreReturnValue
   public static <T extends @Nullable Object> CompletableFuture<T> completeOnTimeout(
       CompletableFuture<T> future, @Nullable T value, long timeout, TimeUnit unit) {
@@ -88,7 +84,7 @@ public final class Timers {
     return future;
   }
 
-  /** Like {@link #completeOnTimeout}, but fails the future with a {@link TimeoutException}. */
+  /// Like [#completeOnTimeout], but fails the future with a [TimeoutException].
   public static <T> CompletableFuture<T> orTimeout(
       CompletableFuture<T> future, long timeout, TimeUnit unit) {
     onTimeout(future, () -> future.completeExceptionally(new TimeoutException()), timeout, unit);

@@ -4,14 +4,12 @@ package io.pawl.ports.support;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs file channel operations on a thread whose interrupt flag may be set. The flag would close
- * the channel, so it is cleared for the operation and restored afterwards.
- */
+/// Runs file channel operations on a thread whose interrupt flag may be set. The flag would close
+/// the channel, so it is cleared for the operation and restored afterwards.
 final class Uninterrupted {
   private Uninterrupted() {}
 
-  /** An operation on a channel. */
+  /// An operation on a channel.
   @FunctionalInterface
   interface ChannelOperation<R extends @Nullable Object> {
     R run() throws IOException;

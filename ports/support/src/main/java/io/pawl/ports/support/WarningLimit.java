@@ -8,10 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Limits a warning that a peer can provoke at will, because an application's log may keep every
- * line. In each minute, it permits one warning per subject, for a few subjects. Thread-safe.
- */
+/// Limits a warning that a peer can provoke at will, because an application's log may keep every
+/// line. In each minute, it permits one warning per subject, for a few subjects. Thread-safe.
 public final class WarningLimit {
   static final Duration PERIOD = Duration.ofMinutes(1);
   static final int MAX_SUBJECTS = 10;
@@ -33,11 +31,9 @@ public final class WarningLimit {
     this.periodStartNanos = ticker.read();
   }
 
-  /**
-   * Returns whether to log the warning now.
-   *
-   * @param subject what tells this warning from others, such as a host and a reason
-   */
+  /// Returns whether to log the warning now.
+  ///
+  /// @param subject what tells this warning from others, such as a host and a reason
   public synchronized boolean permits(Object... subject) {
     long now = ticker.read();
     if (now - periodStartNanos >= PERIOD.toNanos()) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT) // It sleeps between its retries.
 final class BadSectorSearchTest {
-  /** Linux gives this file a size of one page, and fails every read of it. */
+  /// Linux gives this file a size of one page, and fails every read of it.
   private static final Path UNREADABLE = Path.of("/sys/class/net/lo/speed");
 
   @Test

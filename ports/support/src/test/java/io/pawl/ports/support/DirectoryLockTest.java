@@ -15,9 +15,7 @@ import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Covers locking within one process. {@code StoreFilesContract} covers locking across processes.
- */
+/// Covers locking within one process. `StoreFilesContract` covers locking across processes.
 final class DirectoryLockTest {
   private static final String NAME = "lock";
 
@@ -74,7 +72,7 @@ final class DirectoryLockTest {
     DirectoryLock.acquire(directory, NAME).close();
   }
 
-  /** A copy of the class in another class loader would share nothing but the file lock. */
+  /// A copy of the class in another class loader would share nothing but the file lock.
   @Test
   void a_lock_held_by_another_class_loader_is_respected() throws IOException {
     try (FileChannel channel =

@@ -177,7 +177,7 @@ final class DurableFileTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  /** A process that is out of file descriptors is not told that the file exists. */
+  /// A process that is out of file descriptors is not told that the file exists.
   @Test
   void a_failed_creation_never_deletes_an_existing_file() throws IOException {
     Files.writeString(file, "the only copy of a key");

@@ -16,7 +16,7 @@ import net.jqwik.api.constraints.Size;
 final class FairSetProperties {
   private static final int CAPACITY = 6;
 
-  /** A positive step adds an element for that owner, and a negative one removes its newest. */
+  /// A positive step adds an element for that owner, and a negative one removes its newest.
   @Property
   void a_full_set_evicts_the_oldest_element_of_the_largest_owner(
       @ForAll @Size(min = 20, max = 60) List<@IntRange(min = -4, max = 8) Integer> steps) {

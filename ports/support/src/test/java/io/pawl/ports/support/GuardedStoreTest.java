@@ -71,7 +71,7 @@ final class GuardedStoreTest {
     assertThat(calls).containsExactly("visit", "close");
   }
 
-  /** A visitor may wait for a lock that another caller holds, while closing waits for the scan. */
+  /// A visitor may wait for a lock that another caller holds, while closing waits for the scan.
   @RepeatedTest(value = 30, failureThreshold = 1)
   void a_call_that_races_with_closing_does_not_wait_for_a_scan() {
     List<CompletableFuture<Void>> callers =
@@ -103,7 +103,7 @@ final class GuardedStoreTest {
     return CompletableFuture.runAsync(task, it -> new Thread(it).start());
   }
 
-  /** Has two rows, and records the calls that return nothing. */
+  /// Has two rows, and records the calls that return nothing.
   private final class Engine implements WriterRegistryStore {
     @Override
     public Optional<Bytes> get(Bytes key) {

@@ -158,9 +158,7 @@ final class PoolTest {
     return started.stream().allMatch(thread -> thread.getState() == Thread.State.TIMED_WAITING);
   }
 
-  /**
-   * The test's timeout ends this wait. The test kit has a better one, but depends on this module.
-   */
+  /// The test's timeout ends this wait. The test kit has a better one, but depends on this module.
   private static void await(BooleanSupplier condition) {
     while (!condition.getAsBoolean()) {
       Uninterruptibles.sleepUninterruptibly(Duration.ofNanos(100_000));

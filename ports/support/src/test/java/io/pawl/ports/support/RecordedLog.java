@@ -6,7 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Records what a class logs until it is closed, and keeps those lines off the console. */
+/// Records what a class logs until it is closed, and keeps those lines off the console.
 final class RecordedLog implements AutoCloseable {
   private final List<String> messages = new CopyOnWriteArrayList<>();
   private final Logger logger;

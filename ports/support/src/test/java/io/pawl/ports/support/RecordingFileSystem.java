@@ -35,12 +35,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A view of a real directory that records what decides the outcome of a power loss: the order of
- * writes, syncs and changes to directories. It supports only what this package uses.
- */
+/// A view of a real directory that records what decides the outcome of a power loss: the order of
+/// writes, syncs and changes to directories. It supports only what this package uses.
 final class RecordingFileSystem extends FileSystem {
-  /** Such as {@code sync a/b}. A temporary file is called {@code TEMP}, and the root {@code /}. */
+  /// Such as `sync a/b`. A temporary file is called `TEMP`, and the root `/`.
   final List<String> operations = new ArrayList<>();
 
   private final Path root;
@@ -51,7 +49,7 @@ final class RecordingFileSystem extends FileSystem {
     this.root = root;
   }
 
-  /** Makes one of the operations, or {@code open FILE}, fail with an I/O error. */
+  /// Makes one of the operations, or `open FILE`, fail with an I/O error.
   void failAt(String operation) {
     failing = operation;
   }

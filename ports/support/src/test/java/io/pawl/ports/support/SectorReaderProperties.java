@@ -41,7 +41,7 @@ final class SectorReaderProperties {
     file = Files.write(directory.resolve("file"), content);
   }
 
-  /** Fails if the reader has left a file behind. */
+  /// Fails if the reader has left a file behind.
   @AfterProperty
   void delete() throws IOException {
     Files.delete(file);
@@ -125,7 +125,7 @@ final class SectorReaderProperties {
     }
   }
 
-  /** Filler would pass for corruption, and the member would discard intact data. */
+  /// Filler would pass for corruption, and the member would discard intact data.
   @Example
   void a_failure_is_thrown_if_the_whole_file_has_become_inaccessible() throws IOException {
     Path aside = directory.resolve("aside");

@@ -46,7 +46,7 @@ final class ShutdownMarkerTest {
     assertThat(marker.verify()).isEqualTo(Verdict.CHANGED);
   }
 
-  /** A marker that came back after a power loss would make a healthy store look modified. */
+  /// A marker that came back after a power loss would make a healthy store look modified.
   @Test
   void the_marker_is_deleted_durably() throws IOException {
     new ShutdownMarker(directory, "*.data").markClosed();

@@ -179,7 +179,7 @@ final class ThreadOwnerTest {
     }
   }
 
-  /** The callbacks of {@code orTimeout} run on one thread, which the whole JVM shares. */
+  /// The callbacks of `orTimeout` run on one thread, which the whole JVM shares.
   @Test
   void a_timer_fires_while_an_applications_timeout_callback_waits_for_it() {
     CompletableFuture<Void> call = new CompletableFuture<>();

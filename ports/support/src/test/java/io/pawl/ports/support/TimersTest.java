@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 final class TimersTest {
-  /** Several times as long as an unused thread stays. */
+  /// Several times as long as an unused thread stays.
   private static final long IDLE_MILLIS = 200;
 
   @Test

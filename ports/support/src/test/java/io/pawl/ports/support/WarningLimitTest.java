@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class WarningLimitTest {
-  /** A ticker can start at any value. */
+  /// A ticker can start at any value.
   private long nanos = 1L << 40;
 
   private final WarningLimit limit =

@@ -11,15 +11,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/**
- * The deadline for everything that a test waits for. It only detects a hang, so it is far longer
- * than any wait takes on a slow and busy machine. On expiry, the test fails with a {@link
- * HangReport}.
- */
+/// The deadline for everything that a test waits for. It only detects a hang, so it is far longer
+/// than any wait takes on a slow and busy machine. On expiry, the test fails with a [HangReport].
 public final class Deadline {
   public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** For APIs that take a timeout as an {@code int}, such as sockets. */
+  /// For APIs that take a timeout as an `int`, such as sockets.
   public static final int TIMEOUT_MILLIS = (int) TIMEOUT.toMillis();
 
   private static final long MIN_POLL_MILLIS = 5;
@@ -27,16 +24,14 @@ public final class Deadline {
 
   private Deadline() {}
 
-  /** Waits until a condition holds. */
+  /// Waits until a condition holds.
   public static void await(BooleanSupplier condition) {
     await(() -> "the condition holds", condition);
   }
 
-  /**
-   * Waits until a condition holds.
-   *
-   * @param description completes "waiting until", and is evaluated only on expiry
-   */
+  /// Waits until a condition holds.
+  ///
+  /// @param description completes "waiting until", and is evaluated only on expiry
   public static void await(Supplier<String> description, BooleanSupplier condition) {
     long start = System.nanoTime();
     long pause = MIN_POLL_MILLIS;
@@ -54,7 +49,7 @@ public final class Deadline {
     }
   }
 
-  /** Like {@link CompletableFuture#join}. */
+  /// Like [CompletableFuture#join].
   public static <T> T join(CompletableFuture<T> future) {
     try {
       return future.get(TIMEOUT.toNanos(), NANOSECONDS);
@@ -67,7 +62,7 @@ public final class Deadline {
     }
   }
 
-  /** Like {@link BlockingQueue#take}. */
+  /// Like [BlockingQueue#take].
   public static <T> T take(BlockingQueue<T> queue, String element) throws InterruptedException {
     T next = queue.poll(TIMEOUT.toNanos(), NANOSECONDS);
     if (next == null) {
@@ -76,7 +71,7 @@ public final class Deadline {
     return next;
   }
 
-  /** Returns the failure of a test that has waited for {@link #TIMEOUT} by other means. */
+  /// Returns the failure of a test that has waited for [#TIMEOUT] by other means.
   public static AssertionError expired(String description) {
     return HangReport.create(
         "Timed out after %s seconds waiting until %s".formatted(TIMEOUT.toSeconds(), description));

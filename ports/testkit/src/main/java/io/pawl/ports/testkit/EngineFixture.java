@@ -12,18 +12,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.function.Executable;
 
-/** What the store contract shares with the child processes that it starts. */
+/// What the store contract shares with the child processes that it starts.
 abstract class EngineFixture {
 
-  /** The engine under test. */
+  /// The engine under test.
   protected abstract Engine engine();
 
-  /** How long a rule may take before it fails as a deadlock. */
+  /// How long a rule may take before it fails as a deadlock.
   protected Duration timeout() {
     return Duration.ofMinutes(5);
   }
 
-  /** Runs a rule on another thread, because a deadlocked one may ignore interrupts. */
+  /// Runs a rule on another thread, because a deadlocked one may ignore interrupts.
   final void withTimeout(Executable rule) {
     assertTimeoutPreemptively(
         timeout(), rule, () -> HangReport.create("The engine may have deadlocked.").getMessage());
@@ -33,7 +33,7 @@ abstract class EngineFixture {
     return Bytes.wrap(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  /** Returns all rows in scan order. */
+  /// Returns all rows in scan order.
   static Map<Bytes, Bytes> scanAll(WriterRegistryStore store) {
     Map<Bytes, Bytes> rows = new LinkedHashMap<>();
     store.scan(Bytes.EMPTY, (key, row) -> rows.put(key, row) == null);

@@ -19,21 +19,17 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.PreInterruptCallback;
 import org.junit.jupiter.api.extension.PreInterruptContext;
 
-/**
- * Explains a hang with the state of all running members, and the threads of this JVM and of those
- * that it has started. JUnit also loads it as an extension, for a test that exceeds its overall
- * timeout.
- */
+/// Explains a hang with the state of all running members, and the threads of this JVM and of those
+/// that it has started. JUnit also loads it as an extension, for a test that exceeds its overall
+/// timeout.
 public final class HangReport implements PreInterruptCallback {
-  /**
-   * Limits each query, because whatever has made the test hang may also keep a member or a JVM from
-   * responding.
-   */
+  /// Limits each query, because whatever has made the test hang may also keep a member or a JVM
+  /// from responding.
   private static final long QUERY_TIMEOUT_SECONDS = 20;
 
   private static final Map<String, Supplier<?>> MEMBERS = new ConcurrentHashMap<>();
 
-  /** Includes a member's state in reports, until it is {@linkplain #forget forgotten}. */
+  /// Includes a member's state in reports, until it is [forgotten][#forget].
   public static void watch(Path directory, Supplier<?> state) {
     MEMBERS.put(directory.toString(), state);
   }
@@ -48,7 +44,7 @@ public final class HangReport implements PreInterruptCallback {
     throw create("Timed out in " + test.getDisplayName());
   }
 
-  /** Prints the threads, which are too many for a message, and returns the members' state. */
+  /// Prints the threads, which are too many for a message, and returns the members' state.
   static AssertionError create(String summary) {
     String members = members();
     System.err.printf("%s%n%s%n%s%n", summary, members, threads());
@@ -79,10 +75,8 @@ public final class HangReport implements PreInterruptCallback {
     return !jvm.info().commandLine().orElse("").contains("-XX:+DisableAttachMechanism");
   }
 
-  /**
-   * Collects the dump in a file. A JVM pauses until it has written its whole dump, so this JVM
-   * could not drain a pipe that carries its own.
-   */
+  /// Collects the dump in a file. A JVM pauses until it has written its whole dump, so this JVM
+  /// could not drain a pipe that carries its own.
   private static String threadsOf(ProcessHandle jvm) {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     try {
@@ -119,7 +113,7 @@ public final class HangReport implements PreInterruptCallback {
     thread.start();
   }
 
-  /** Starts all queries before it waits for any. */
+  /// Starts all queries before it waits for any.
   private static String collect(Stream<CompletableFuture<String>> queries) {
     return queries.toList().stream().map(CompletableFuture::join).collect(joining("\n"));
   }

@@ -13,10 +13,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * A fake KEK whose key is one repeated seed byte, so equal seeds yield the same key. All instances
- * share a nonce counter, so nonces are unique within the process.
- */
+/// A fake KEK whose key is one repeated seed byte, so equal seeds yield the same key. All instances
+/// share a nonce counter, so nonces are unique within the process.
 public class InMemoryKek implements Kek {
   private static final AtomicLong NONCE_COUNTER = new AtomicLong();
 

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
-/** Appends the entries of one term, and responds once its process has applied them. */
+/// Appends the entries of one term, and responds once its process has applied them.
 final class InMemoryLeader {
   private final long term;
   private final InMemoryLogDisk disk;
@@ -29,7 +29,7 @@ final class InMemoryLeader {
 
   private record Pending(Proposal proposal, CompletableFuture<Result> result) {}
 
-  /** Starts the term with a configuration, as Ratis does. */
+  /// Starts the term with a configuration, as Ratis does.
   InMemoryLeader(long term, InMemoryLogDisk disk, LogCipher cipher, Runnable onAppend) {
     this.term = term;
     this.disk = disk;
@@ -43,14 +43,14 @@ final class InMemoryLeader {
     append(/* isConfiguration= */ true, cipher::macConfiguration);
   }
 
-  /** Queues a proposal for the next {@link #flush}. */
+  /// Queues a proposal for the next [#flush].
   CompletableFuture<Result> add(Proposal proposal) {
     Pending pending = new Pending(proposal, new CompletableFuture<>());
     queue.add(pending);
     return pending.result();
   }
 
-  /** Appends one entry for the queued proposals, or refuses all of them. */
+  /// Appends one entry for the queued proposals, or refuses all of them.
   void flush() {
     List<Pending> batch = List.copyOf(queue);
     queue.clear();
@@ -76,7 +76,7 @@ final class InMemoryLeader {
     onAppend.run();
   }
 
-  /** Completes the proposals of an applied entry, if it is of this term. */
+  /// Completes the proposals of an applied entry, if it is of this term.
   void respond(LogPosition entry, List<Result> results) {
     List<Pending> batch = requireNonNullElse(appended.remove(entry), List.of());
     for (int i = 0; i < batch.size(); i++) {
@@ -84,10 +84,8 @@ final class InMemoryLeader {
     }
   }
 
-  /**
-   * The index of this term's first entry. Once that entry is applied, so is everything that earlier
-   * leaders have acknowledged.
-   */
+  /// The index of this term's first entry. Once that entry is applied, so is everything that
+  /// earlier leaders have acknowledged.
   long firstIndex() {
     return firstIndex;
   }

@@ -22,22 +22,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** One member's entries and its snapshot. They are durable as soon as they are stored. */
+/// One member's entries and its snapshot. They are durable as soon as they are stored.
 final class InMemoryLogDisk {
   private final NavigableMap<Long, Entry> entries = new TreeMap<>();
 
-  /** The last entry that has been purged. The snapshot covers at least that much. */
+  /// The last entry that has been purged. The snapshot covers at least that much.
   private LogPosition purged = new LogPosition(0, 0);
 
-  /** The newest configuration among the purged entries, which a snapshot does not replace. */
+  /// The newest configuration among the purged entries, which a snapshot does not replace.
   private Optional<Entry> configuration = Optional.empty();
 
   private Snapshot snapshot = new Snapshot(0, Bytes.EMPTY, Optional.empty());
 
-  /**
-   * A stored entry. A configuration entry has only a MAC and no content, and models the entries
-   * that Raft appends by itself.
-   */
+  /// A stored entry. A configuration entry has only a MAC and no content, and models the entries
+  /// that Raft appends by itself.
   record Entry(LogPosition position, boolean isConfiguration, Bytes envelope) {
     static byte[] contextOf(LogPosition position) {
       return position.toShortString().getBytes(UTF_8);
@@ -69,7 +67,7 @@ final class InMemoryLogDisk {
     entries.put(entry.position().index(), entry);
   }
 
-  /** Empty if the entry has been purged. */
+  /// Empty if the entry has been purged.
   Optional<Entry> entry(long index) {
     return Optional.ofNullable(entries.get(index));
   }
@@ -78,16 +76,14 @@ final class InMemoryLogDisk {
     return entries.isEmpty() ? purged : entries.lastEntry().getValue().position();
   }
 
-  /**
-   * Whether this log has an entry at this position, or has been purged at least that far. If so, it
-   * matches any other log with that entry, up to this position.
-   */
+  /// Whether this log has an entry at this position, or has been purged at least that far. If so,
+  /// it matches any other log with that entry, up to this position.
   boolean contains(LogPosition position) {
     return !position.isAfter(purged)
         || entry(position.index()).filter(it -> it.position().equals(position)).isPresent();
   }
 
-  /** Everything that a restart must authenticate. */
+  /// Everything that a restart must authenticate.
   List<Entry> stored() {
     boolean isSuperseded = entries.values().stream().anyMatch(Entry::isConfiguration);
     return Stream.concat(
@@ -95,7 +91,7 @@ final class InMemoryLogDisk {
         .toList();
   }
 
-  /** Adopts the leader's entries, and also its snapshot if it has purged any that are missing. */
+  /// Adopts the leader's entries, and also its snapshot if it has purged any that are missing.
   void follow(InMemoryLogDisk leader) {
     if (!contains(leader.purged)) {
       entries.clear();
@@ -109,7 +105,7 @@ final class InMemoryLogDisk {
     List.copyOf(leader.entries.tailMap(last().index(), false).values()).forEach(this::append);
   }
 
-  /** Deletes the entries up to an index, as far as the snapshot covers them. */
+  /// Deletes the entries up to an index, as far as the snapshot covers them.
   void purge(long index) {
     while (purged.index() < Math.min(index, snapshot.index())) {
       Entry first = entries.pollFirstEntry().getValue();
@@ -141,7 +137,7 @@ final class InMemoryLogDisk {
     });
   }
 
-  /** Returns the index of the last entry that the state now contains. */
+  /// Returns the index of the last entry that the state now contains.
   long readSnapshot(Snapshots state) {
     return withTemporaryFile(file -> {
       state.readSnapshot(Files.write(file, snapshot.content().toArray()));

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/** A fake store. It remains usable after {@link #close}, as if it had been reopened. */
+/// A fake store. It remains usable after [#close], as if it had been reopened.
 public final class InMemoryStore implements WriterRegistryStore {
   private final NavigableMap<Bytes, Bytes> rows = new TreeMap<>();
 

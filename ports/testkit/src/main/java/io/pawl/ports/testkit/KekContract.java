@@ -20,17 +20,15 @@ import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * The contract tests for {@link Kek}. The test class of each KEK provider implements this
- * interface. {@code docs/reference/kek-contract.md} explains the rules.
- */
+/// The contract tests for [Kek]. The test class of each KEK provider implements this interface.
+/// `docs/reference/kek-contract.md` explains the rules.
 @Api(Audience.TESTS)
 public interface KekContract {
 
-  /** Opens the KEK under test. Every call must return a new handle to the same key. */
+  /// Opens the KEK under test. Every call must return a new handle to the same key.
   Kek open();
 
-  /** Opens a different KEK from the same provider. */
+  /// Opens a different KEK from the same provider.
   Kek openAnother();
 
   @Test
@@ -85,7 +83,7 @@ public interface KekContract {
     }
   }
 
-  /** With the same key and binding, a repeated nonce would repeat the result. */
+  /// With the same key and binding, a repeated nonce would repeat the result.
   @Test
   default void wrap_never_reuses_a_nonce() {
     Set<Bytes> results = new HashSet<>();
@@ -152,7 +150,7 @@ public interface KekContract {
     }
   }
 
-  /** Each thread uses a different DEK, so a buffer shared between threads yields a wrong result. */
+  /// Each thread uses a different DEK, so a buffer shared between threads yields a wrong result.
   @Test
   default void a_kek_is_thread_safe() {
     try (Kek kek = open()) {
@@ -167,7 +165,7 @@ public interface KekContract {
     }
   }
 
-  /** Makes one round trip, and returns a task that expects the same result from many more. */
+  /// Makes one round trip, and returns a task that expects the same result from many more.
   private static Runnable repeatedRoundTrip(Kek kek, byte value) {
     List<String> alone = roundTrip(kek, value);
     return () -> {

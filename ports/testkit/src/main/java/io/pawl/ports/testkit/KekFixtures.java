@@ -13,14 +13,14 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Keys and bindings for tests. */
+/// Keys and bindings for tests.
 final class KekFixtures {
   static final ClusterId CLUSTER = new ClusterId(7, 8);
   static final KeyBinding BINDING = new KeyBinding(CLUSTER, new DekId(5), Purpose.STORAGE);
 
   private KekFixtures() {}
 
-  /** Bindings that differ from {@link #BINDING} in one component. */
+  /// Bindings that differ from [#BINDING] in one component.
   static List<KeyBinding> otherBindings() {
     return List.of(
         new KeyBinding(new ClusterId(7, 9), BINDING.id(), BINDING.purpose()),
@@ -31,7 +31,7 @@ final class KekFixtures {
         new KeyBinding(CLUSTER, BINDING.id(), Purpose.RAFT));
   }
 
-  /** Bindings with boundary values for the ids, for every purpose. */
+  /// Bindings with boundary values for the ids, for every purpose.
   static List<KeyBinding> boundaryBindings() {
     List<KeyBinding> bindings = new ArrayList<>();
     for (long cluster : new long[] {0, 1, Long.MAX_VALUE, Long.MIN_VALUE, -1}) {
@@ -44,7 +44,7 @@ final class KekFixtures {
     return bindings;
   }
 
-  /** A key that consists of one repeated byte. */
+  /// A key that consists of one repeated byte.
   static SecretBytes dek(byte value) {
     byte[] bytes = new byte[SecretBytes.LENGTH];
     Arrays.fill(bytes, value);
@@ -63,7 +63,7 @@ final class KekFixtures {
     return SecretBytes.copyOf(bytes, SecretAccess.granted());
   }
 
-  /** Returns the first bytes of a secret in the encodings in which they might leak into a log. */
+  /// Returns the first bytes of a secret in the encodings in which they might leak into a log.
   static List<String> encodings(SecretBytes secret) {
     byte[] bytes = secret.toArray(SecretAccess.granted());
     byte[] prefix = Arrays.copyOf(bytes, 6);

@@ -9,13 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** An ext4 file system on a loop device, which can lose everything that was not synced. */
+/// An ext4 file system on a loop device, which can lose everything that was not synced.
 final class LoopDisk implements AutoCloseable {
   private static final String OPT_IN = "PAWL_TEST_POWER_LOSS";
   private static final String REQUIREMENTS =
       "It needs root on Linux, loop devices, e2fsprogs and xfsprogs.";
 
-  /** Keeps ext4 from flushing a renamed file or its journal unless the engine asks it to. */
+  /// Keeps ext4 from flushing a renamed file or its journal unless the engine asks it to.
   private static final String MOUNT_OPTIONS = "loop,noatime,noauto_da_alloc,commit=600";
 
   private final Path image;
@@ -26,14 +26,14 @@ final class LoopDisk implements AutoCloseable {
     this.root = root;
   }
 
-  /** Skips the calling test unless the user has opted in to mounting file systems. */
+  /// Skips the calling test unless the user has opted in to mounting file systems.
   static void assumeEnabled() {
     if (!Boolean.parseBoolean(System.getenv(OPT_IN))) {
       abort("Durability is untested. Set %s=true to run it. %s".formatted(OPT_IN, REQUIREMENTS));
     }
   }
 
-  /** Formats and mounts a disk. Its sparse image and its mount point are in {@code directory}. */
+  /// Formats and mounts a disk. Its sparse image and its mount point are in `directory`.
   static LoopDisk create(Path directory) throws IOException {
     LoopDisk disk =
         new LoopDisk(
@@ -49,14 +49,14 @@ final class LoopDisk implements AutoCloseable {
     return disk;
   }
 
-  /** Durably creates an empty directory on the disk. */
+  /// Durably creates an empty directory on the disk.
   Path createDirectory(String name) throws IOException {
     Path directory = root.resolve(name);
     DurableFile.createDirectories(directory);
     return directory;
   }
 
-  /** Discards unsynced writes and remounts the disk, as a reboot would. No file may be open. */
+  /// Discards unsynced writes and remounts the disk, as a reboot would. No file may be open.
   void losePower() throws IOException {
     // ext4 supports the shutdown ioctl of XFS, which stops all I/O without flushing anything.
     run("xfs_io", "-x", "-c", "shutdown", root.toString());
@@ -68,13 +68,13 @@ final class LoopDisk implements AutoCloseable {
     run("mount", "-o", MOUNT_OPTIONS, image.toString(), root.toString());
   }
 
-  /** Unmounts the disk, even if a faulty engine has left files open. */
+  /// Unmounts the disk, even if a faulty engine has left files open.
   @Override
   public void close() throws IOException {
     run("umount", "--lazy", root.toString());
   }
 
-  /** Runs a system command, and throws if it fails. */
+  /// Runs a system command, and throws if it fails.
   static void run(String... command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -10,15 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/**
- * Simulates the data loss that {@link WriterRegistryStore} permits in a crash: the most recent
- * commits since the last sync. An undo log makes the loss exact and repeatable, which killing a
- * process does not.
- */
+/// Simulates the data loss that [WriterRegistryStore] permits in a crash: the most recent commits
+/// since the last sync. An undo log makes the loss exact and repeatable, which killing a process
+/// does not.
 public final class LossyStore implements WriterRegistryStore {
   private final WriterRegistryStore store;
 
-  /** The rows that each unsynced commit overwrote, newest first. */
+  /// The rows that each unsynced commit overwrote, newest first.
   private final Deque<Map<Bytes, Optional<Bytes>>> undoLog = new ArrayDeque<>();
 
   public LossyStore(WriterRegistryStore store) {
@@ -29,7 +27,7 @@ public final class LossyStore implements WriterRegistryStore {
     return undoLog.size();
   }
 
-  /** Reverts up to this many unsynced commits. */
+  /// Reverts up to this many unsynced commits.
   public void lose(int commits) {
     for (int i = 0; i < commits && !undoLog.isEmpty(); i++) {
       store.commit(undoLog.pop());

@@ -7,11 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Test;
 
-/** Marks a test as a rule of a contract. The test's name is the name of the rule. */
+/// Marks a test as a rule of a contract. The test's name is the name of the rule.
 @Test
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 @interface Rule {
-  /** Why the rule matters, which a {@link RuleReport} adds to its failures. */
+  /// Why the rule matters, which a [RuleReport] adds to its failures.
   String value();
 }

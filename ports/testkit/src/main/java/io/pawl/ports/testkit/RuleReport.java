@@ -16,16 +16,14 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.opentest4j.TestAbortedException;
 
-/**
- * Explains each failure of a {@link Rule}, and prints the rules that did not run. Build tools show
- * only the number of skipped tests, and do not count those that they filter out.
- */
+/// Explains each failure of a [Rule], and prints the rules that did not run. Build tools show only
+/// the number of skipped tests, and do not count those that they filter out.
 final class RuleReport
     implements BeforeAllCallback,
         BeforeEachCallback,
         TestExecutionExceptionHandler,
         AfterAllCallback {
-  /** Maps each rule that has not run to the reason. */
+  /// Maps each rule that has not run to the reason.
   private final Map<String, String> notRun = new ConcurrentSkipListMap<>();
 
   static AssertionError violation(String rule, String why, Throwable cause) {

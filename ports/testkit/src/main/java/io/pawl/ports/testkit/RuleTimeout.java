@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
-/** Applies {@link EngineFixture#timeout} to every rule, however JUnit is configured. */
+/// Applies [EngineFixture#timeout] to every rule, however JUnit is configured.
 final class RuleTimeout implements InvocationInterceptor {
   @Override
   public void interceptTestMethod(

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** Assertions whose failures show keys and rows, which {@link Bytes#toString} hides. */
+/// Assertions whose failures show keys and rows, which [Bytes#toString] hides.
 final class StoreAssertions {
   private static final int MAX_BYTES_SHOWN = 16;
 
@@ -35,7 +35,7 @@ final class StoreAssertions {
     }
   }
 
-  /** Compares the result of a scan after {@code event}, and reports the first difference. */
+  /// Compares the result of a scan after `event`, and reports the first difference.
   static void assertRows(String event, Map<Bytes, Bytes> actual, Map<Bytes, Bytes> expected) {
     for (Bytes key : Sets.union(expected.keySet(), actual.keySet())) {
       Optional<Bytes> found = Optional.ofNullable(actual.get(key));
@@ -65,7 +65,7 @@ final class StoreAssertions {
     }
   }
 
-  /** Shows alphanumeric bytes as text, and others in hex. A hash tells long rows apart. */
+  /// Shows alphanumeric bytes as text, and others in hex. A hash tells long rows apart.
   static String show(Bytes bytes) {
     if (bytes.length() > MAX_BYTES_SHOWN) {
       return "%d bytes (hash %08x)".formatted(bytes.length(), bytes.hashCode());

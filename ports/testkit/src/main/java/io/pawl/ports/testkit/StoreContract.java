@@ -47,10 +47,8 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import org.junit.jupiter.api.Tag;
 
-/**
- * The contract tests for {@link WriterRegistryStore}. The test class of each engine extends this
- * class. {@code docs/reference/store-contract.md} explains the rules.
- */
+/// The contract tests for [WriterRegistryStore]. The test class of each engine extends this class.
+/// `docs/reference/store-contract.md` explains the rules.
 @Api(Audience.TESTS)
 public abstract class StoreContract extends StoreFilesContract {
   @Rule("The name selects the engine in a node's configuration, and is part of a directory's name.")
@@ -170,10 +168,8 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  /**
-   * Threads rarely overlap on a busy machine. One thread therefore sleeps between its lookups,
-   * because each time it wakes up, it preempts the other at a random point.
-   */
+  /// Threads rarely overlap on a busy machine. One thread therefore sleeps between its lookups,
+  /// because each time it wakes up, it preempts the other at a random point.
   @Rule("Requests read on many threads. A wrong row counts as corruption.")
   void concurrent_lookups_return_their_own_rows() {
     try (WriterRegistryStore store = open()) {
@@ -281,7 +277,7 @@ public abstract class StoreContract extends StoreFilesContract {
     }
   }
 
-  /** The action that follows a commit. */
+  /// The action that follows a commit.
   enum Then {
     COMMIT,
     SYNC,

@@ -32,17 +32,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The part of {@link StoreContract} that covers files, locking and crashes. */
+/// The part of [StoreContract] that covers files, locking and crashes.
 @ExtendWith({RuleReport.class, RuleTimeout.class})
 abstract class StoreFilesContract extends EngineFixture {
   private static final int CRASH_ROUNDS = Integer.getInteger("pawl.crash.rounds", 3);
 
   @TempDir Path directory;
 
-  /**
-   * Returns whether the engine can recover a store after a crash. If not, it must report {@code
-   * STORE_CORRUPTED}.
-   */
+  /// Returns whether the engine can recover a store after a crash. If not, it must report
+  /// `STORE_CORRUPTED`.
   protected boolean survivesCrashes() {
     return true;
   }
@@ -59,7 +57,7 @@ abstract class StoreFilesContract extends EngineFixture {
     return CompletableFuture.runAsync(task, started -> new Thread(started).start());
   }
 
-  /** Repeats {@code check} for as long as {@code task} runs on another thread. */
+  /// Repeats `check` for as long as `task` runs on another thread.
   static void whileRunning(Runnable task, Runnable check) {
     CompletableFuture<Void> running = inBackground(task);
     do {
@@ -109,7 +107,7 @@ abstract class StoreFilesContract extends EngineFixture {
     }
   }
 
-  /** Kills the process as soon as its files shrink, or else after its last commit. */
+  /// Kills the process as soon as its files shrink, or else after its last commit.
   @Rule("Until their replacement is complete, the old files hold the only copy of synced commits.")
   @Tag("faults")
   void a_kill_during_compaction_loses_no_synced_commit() throws IOException, InterruptedException {
@@ -166,7 +164,7 @@ abstract class StoreFilesContract extends EngineFixture {
     }
   }
 
-  /** The first process is killed while opening the store, and later ones while writing. */
+  /// The first process is killed while opening the store, and later ones while writing.
   @Rule("Replay cannot fill a gap, and synced commits may already be purged from the log.")
   void a_killed_process_loses_only_its_last_commits() throws IOException, InterruptedException {
     Random random = new Random();
@@ -195,7 +193,7 @@ abstract class StoreFilesContract extends EngineFixture {
     }
   }
 
-  /** Stops the writer right after a sync, before a routine flush can make up for a missing one. */
+  /// Stops the writer right after a sync, before a routine flush can make up for a missing one.
   private void assertSyncIsDurable(LoopDisk disk) throws IOException {
     Path crashed = disk.createDirectory("crashed");
     for (int round = 0; round < CRASH_ROUNDS; round++) {
@@ -224,12 +222,10 @@ abstract class StoreFilesContract extends EngineFixture {
     }
   }
 
-  /**
-   * Checks that a store holds a prefix of a workload's commits, including all that were synced, and
-   * that it keeps the next commit, which may follow the remains of a torn write.
-   *
-   * @return false if the engine reported corruption instead, and is allowed to
-   */
+  /// Checks that a store holds a prefix of a workload's commits, including all that were synced,
+  /// and that it keeps the next commit, which may follow the remains of a torn write.
+  ///
+  /// @return false if the engine reported corruption instead, and is allowed to
   private boolean verifyRecovery(Path crashed, Workload workload, String crash, long synced) {
     long commits;
     try (WriterRegistryStore store = engine().open(crashed)) {
@@ -287,7 +283,7 @@ abstract class StoreFilesContract extends EngineFixture {
     }
   }
 
-  /** The next open must report the corruption too, so that a restart cannot hide it. */
+  /// The next open must report the corruption too, so that a restart cannot hide it.
   private void assertReportedOrHarmless(Path copy, String damage, Map<Bytes, Bytes> expected) {
     try (WriterRegistryStore store = engine().open(copy)) {
       assertRows(damage + ", which the store did not report", scanAll(store), expected);
@@ -300,10 +296,8 @@ abstract class StoreFilesContract extends EngineFixture {
     }
   }
 
-  /**
-   * An engine without checksums may return wrong rows instead, which the scrub then fails to
-   * decrypt.
-   */
+  /// An engine without checksums may return wrong rows instead, which the scrub then fails to
+  /// decrypt.
   @Rule("Damage must be found while the other members' copies are intact.")
   void a_scrub_finds_corruption_behind_the_cache() throws IOException {
     Map<Bytes, Bytes> written = storeIncompressibleRows();
@@ -328,7 +322,7 @@ abstract class StoreFilesContract extends EngineFixture {
     }
   }
 
-  /** Stores 256 KiB, which fit into any cache and make up most of the files. */
+  /// Stores 256 KiB, which fit into any cache and make up most of the files.
   private Map<Bytes, Bytes> storeIncompressibleRows() {
     Random random = new Random(1);
     try (WriterRegistryStore store = open()) {

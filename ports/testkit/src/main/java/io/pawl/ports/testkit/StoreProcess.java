@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A child process that opens a store, runs a {@link StoreScenario}, and never closes the store. */
+/// A child process that opens a store, runs a [StoreScenario], and never closes the store.
 final class StoreProcess implements AutoCloseable {
   private static final String LOG = "log";
 
@@ -26,7 +26,7 @@ final class StoreProcess implements AutoCloseable {
     this.scratch = scratch;
   }
 
-  /** Starts the process, and returns when it is about to open the store. */
+  /// Starts the process, and returns when it is about to open the store.
   static StoreProcess start(StoreScenario scenario, Class<?> contract, Path directory)
       throws IOException {
     // A killed process leaves its extracted native libraries behind.
@@ -52,7 +52,7 @@ final class StoreProcess implements AutoCloseable {
     return started;
   }
 
-  /** Waits for the process to report its next sync. */
+  /// Waits for the process to report its next sync.
   void awaitSync() throws IOException {
     @Nullable String line = output.readLine();
     if (line == null) {
@@ -61,7 +61,7 @@ final class StoreProcess implements AutoCloseable {
     synced = Long.parseLong(line);
   }
 
-  /** Waits for the scenario to succeed, and returns the number of commits it had synced. */
+  /// Waits for the scenario to succeed, and returns the number of commits it had synced.
   long awaitSuccess() throws IOException {
     long last = lastSync();
     if (process.onExit().join().exitValue() != 0) {
@@ -74,7 +74,7 @@ final class StoreProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Kills the process and returns the number of commits it had synced. */
+  /// Kills the process and returns the number of commits it had synced.
   long kill() {
     // Process.destroyForcibly would also close the output.
     process.toHandle().destroyForcibly();
@@ -97,7 +97,7 @@ final class StoreProcess implements AutoCloseable {
     MoreFiles.deleteRecursively(scratch, RecursiveDeleteOption.ALLOW_INSECURE);
   }
 
-  /** Takes the arguments of {@link #start}. Prints the number of commits after each sync. */
+  /// Takes the arguments of [#start]. Prints the number of commits after each sync.
   @SuppressWarnings("SystemOut")
   public static void main(String[] args) throws ReflectiveOperationException, IOException {
     PrintStream progress = System.out;

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
-/** What a {@link StoreProcess} does with its store. */
+/// What a [StoreProcess] does with its store.
 enum StoreScenario {
-  /** Commits and syncs the {@link Workload#SMALL} workload until it is killed. */
+  /// Commits and syncs the [Workload#SMALL] workload until it is killed.
   ENDLESS {
     @Override
     void run(WriterRegistryStore store, LongConsumer synced) {
@@ -29,7 +29,7 @@ enum StoreScenario {
     }
   },
 
-  /** Commits and syncs 80 MiB of the {@link Workload#LARGE} workload. */
+  /// Commits and syncs 80 MiB of the [Workload#LARGE] workload.
   OVERWRITES {
     @Override
     void run(WriterRegistryStore store, LongConsumer synced) {
@@ -41,7 +41,7 @@ enum StoreScenario {
     }
   },
 
-  /** Commits and syncs the {@link Workload#LARGE} workload, until a write fails. */
+  /// Commits and syncs the [Workload#LARGE] workload, until a write fails.
   FAILING_WRITES {
     @Override
     void run(WriterRegistryStore store, LongConsumer synced) throws IOException {
@@ -62,10 +62,8 @@ enum StoreScenario {
     }
   },
 
-  /**
-   * Stores large rows, fills the heap, and then makes small commits that affect all of those rows.
-   * The free heap is the same for every engine, whatever it keeps in memory.
-   */
+  /// Stores large rows, fills the heap, and then makes small commits that affect all of those rows.
+  /// The free heap is the same for every engine, whatever it keeps in memory.
   LOW_MEMORY {
     @Override
     void run(WriterRegistryStore store, LongConsumer synced) {
@@ -95,7 +93,7 @@ enum StoreScenario {
   private static final int MIB = 1 << 20;
   private static final long FREE_BYTES = 48 * MIB;
 
-  /** Runs the scenario, and reports the position after each successful sync. */
+  /// Runs the scenario, and reports the position after each successful sync.
   abstract void run(WriterRegistryStore store, LongConsumer synced) throws IOException;
 
   private static Object fillHeap() {

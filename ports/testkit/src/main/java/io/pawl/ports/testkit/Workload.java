@@ -16,23 +16,21 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 
-/**
- * A repeatable sequence of commits. Each writes its number to a position row and to a random subset
- * of the other rows, so the position determines what the whole store must hold.
- *
- * @param rows the number of rows besides the position. Every key has 8 bytes
- * @param period a commit writes one in this many rows
- */
+/// A repeatable sequence of commits. Each writes its number to a position row and to a random
+/// subset of the other rows, so the position determines what the whole store must hold.
+///
+/// @param rows the number of rows besides the position. Every key has 8 bytes
+/// @param period a commit writes one in this many rows
 record Workload(int rows, int period, int rowBytes) {
-  /** About 10 tiny rows per commit. */
+  /// About 10 tiny rows per commit.
   static final Workload SMALL = new Workload(1000, 100, Long.BYTES);
 
-  /** About 200 KiB per commit and 8 MiB in all, which makes an engine flush its buffers. */
+  /// About 200 KiB per commit and 8 MiB in all, which makes an engine flush its buffers.
   static final Workload LARGE = new Workload(2000, 40, 4096);
 
   private static final Bytes POSITION = bytes("position");
 
-  /** Returns the number of commits that a store has applied. */
+  /// Returns the number of commits that a store has applied.
   static long positionOf(WriterRegistryStore store) {
     return numberIn(store.get(POSITION));
   }
@@ -41,14 +39,14 @@ record Workload(int rows, int period, int rowBytes) {
     return row.map(present -> Rows.number(present.prefix(Long.BYTES))).orElse(0L);
   }
 
-  /** Makes the commits from {@code first} to {@code last}. They are numbered from 1. */
+  /// Makes the commits from `first` to `last`. They are numbered from 1.
   void commit(WriterRegistryStore store, long first, long last) {
     for (long number = first; number <= last; number++) {
       store.commit(changes(number));
     }
   }
 
-  /** Commits and syncs from a scan's visitor, and asserts that only a later scan notices. */
+  /// Commits and syncs from a scan's visitor, and asserts that only a later scan notices.
   void commitDuringScan(WriterRegistryStore store, long first, long last) {
     Map<Bytes, Bytes> seen = new HashMap<>();
     store.scan(
@@ -87,14 +85,14 @@ record Workload(int rows, int period, int rowBytes) {
     return expected;
   }
 
-  /** Asserts that a scan finds every commit up to its position, and no part of a later one. */
+  /// Asserts that a scan finds every commit up to its position, and no part of a later one.
   void assertScanIsConsistent(WriterRegistryStore store) {
     Map<Bytes, Bytes> actual = scanAll(store);
     long position = numberIn(Optional.ofNullable(actual.get(POSITION)));
     assertRows("commit " + position, actual, rowsAt(position));
   }
 
-  /** Asserts that no lookup finds an older commit than an earlier one. The period must be 1. */
+  /// Asserts that no lookup finds an older commit than an earlier one. The period must be 1.
   void assertLookupsAreConsistent(WriterRegistryStore store) {
     long newest = 0;
     for (int key : new Random().ints(100, 0, rows).toArray()) {

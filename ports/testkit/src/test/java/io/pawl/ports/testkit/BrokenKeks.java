@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** KEKs that each violate one rule of {@link KekContract}. {@link ContractsTest} runs them. */
+/// KEKs that each violate one rule of [KekContract]. [ContractsTest] runs them.
 final class BrokenKeks {
   private BrokenKeks() {}
 
@@ -30,7 +30,7 @@ final class BrokenKeks {
       return broken(2);
     }
 
-    /** Returns a broken KEK. Equal seeds yield the same key. */
+    /// Returns a broken KEK. Equal seeds yield the same key.
     abstract Kek broken(int seed);
   }
 

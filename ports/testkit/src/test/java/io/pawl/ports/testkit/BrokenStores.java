@@ -26,13 +26,13 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
 
-/** Engines that each violate one rule of {@link StoreContract}. {@link ContractsTest} runs them. */
+/// Engines that each violate one rule of [StoreContract]. [ContractsTest] runs them.
 final class BrokenStores {
   static final String POWER_LOSS_RULE = "a_power_loss_loses_only_unsynced_commits";
 
   private BrokenStores() {}
 
-  /** The contract, applied to an engine that a subclass defines by implementing {@code open}. */
+  /// The contract, applied to an engine that a subclass defines by implementing `open`.
   abstract static class EngineUnderTest extends StoreContract implements Engine {
     @Override
     protected final Engine engine() {
@@ -45,7 +45,7 @@ final class BrokenStores {
     }
   }
 
-  /** A correct engine, into which each subclass injects a defect. */
+  /// A correct engine, into which each subclass injects a defect.
   abstract static class Broken extends EngineUnderTest {
     @Override
     public WriterRegistryStore open(Path directory) {
@@ -61,7 +61,7 @@ final class BrokenStores {
     }
   }
 
-  /** Keeps its rows in memory, for the rules that need no files. */
+  /// Keeps its rows in memory, for the rules that need no files.
   abstract static class BrokenInMemory extends Broken {
     private final Map<Path, InMemoryStore> stores = new HashMap<>();
 

@@ -39,14 +39,14 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
 
-/** Tests the contracts themselves: every rule can fail. */
+/// Tests the contracts themselves: every rule can fail.
 final class ContractsTest {
   static final List<Class<?>> BROKEN_STORES = broken(StoreContract.class).toList();
   static final List<Class<?>> BROKEN_KEKS = broken(KekContract.class).toList();
 
   private static final String MODEL = "the_store_behaves_like_a_sorted_map";
 
-  /** The failures are expected, so jqwik should not print, store or shrink them. */
+  /// The failures are expected, so jqwik should not print, store or shrink them.
   private static final Map<String, String> QUIET =
       Map.of(
           "jqwik.reporting.usejunitplatform", "true",
@@ -98,7 +98,7 @@ final class ContractsTest {
         .stream();
   }
 
-  /** The model-based property covers several rules, so it is checked separately. */
+  /// The model-based property covers several rules, so it is checked separately.
   @ParameterizedTest
   @ValueSource(
       classes = {
@@ -162,7 +162,7 @@ final class ContractsTest {
     }
   }
 
-  /** Runs a contract, and returns the failure message for each rule that was violated. */
+  /// Runs a contract, and returns the failure message for each rule that was violated.
   private static Map<String, String> failures(String engine, DiscoverySelector rules) {
     return EngineTestKit.engine(engine)
         .enableImplicitConfigurationParameters(true)

@@ -29,20 +29,18 @@ import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
-/**
- * The correct store into which {@link BrokenStores} injects defects. It keeps its rows in memory,
- * and saves them to a compressed file, whose format has a checksum. The file is in a subdirectory,
- * where the contract must find it.
- *
- * <p>It rejects everything beyond the port's limits, which shows that no rule demands more.
- */
+/// The correct store into which [BrokenStores] injects defects. It keeps its rows in memory, and
+/// saves them to a compressed file, whose format has a checksum. The file is in a subdirectory,
+/// where the contract must find it.
+///
+/// It rejects everything beyond the port's limits, which shows that no rule demands more.
 final class FileStore extends ForwardingStore {
   private final Path file;
   private final ResourceStack resources;
   private final Saver onSync;
   private final Saver onClose;
 
-  /** Replaces the content of a file atomically. */
+  /// Replaces the content of a file atomically.
   interface Saver {
     void save(Path file, Bytes content) throws IOException;
   }
@@ -121,7 +119,7 @@ final class FileStore extends ForwardingStore {
     super.commit(changes);
   }
 
-  /** The total length of a commit's keys and rows. */
+  /// The total length of a commit's keys and rows.
   static long sizeOf(Map<Bytes, Optional<Bytes>> changes) {
     return changes.entrySet().stream()
         .mapToLong(it -> (long) it.getKey().length() + it.getValue().orElse(Bytes.EMPTY).length())

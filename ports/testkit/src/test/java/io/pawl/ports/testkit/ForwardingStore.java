@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
 
-/** Forwards every call to another store. */
+/// Forwards every call to another store.
 abstract class ForwardingStore implements WriterRegistryStore {
   private final WriterRegistryStore delegate;
 

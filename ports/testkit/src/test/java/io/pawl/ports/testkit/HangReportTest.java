@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class HangReportTest {
-  /** Announces itself, and then waits for input that never comes. */
+  /// Announces itself, and then waits for input that never comes.
   static final class Child {
     public static void main(String[] args) throws IOException {
       System.out.println();
@@ -20,7 +20,7 @@ final class HangReportTest {
     private Child() {}
   }
 
-  /** Reports on itself, with far more threads than a pipe has room for. */
+  /// Reports on itself, with far more threads than a pipe has room for.
   static final class Crowded {
     public static void main(String[] arguments) {
       for (int i = 0; i < 2000; i++) {

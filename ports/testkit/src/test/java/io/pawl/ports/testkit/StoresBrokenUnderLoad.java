@@ -40,7 +40,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
 
-/** More {@link BrokenStores}, whose defects need large data, many calls, threads or a full disk. */
+/// More [BrokenStores], whose defects need large data, many calls, threads or a full disk.
 final class StoresBrokenUnderLoad {
   private StoresBrokenUnderLoad() {}
 
@@ -238,7 +238,7 @@ final class StoresBrokenUnderLoad {
     }
   }
 
-  /** Pretends to compact its files after every 100 commits. */
+  /// Pretends to compact its files after every 100 commits.
   private static class CompactingStore extends ForwardingStore {
     private int commits;
 

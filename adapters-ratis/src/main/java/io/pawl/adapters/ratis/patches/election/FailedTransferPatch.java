@@ -10,17 +10,13 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Ends a leadership transfer that has failed at once (RATIS-2834). Ratis replies to the request,
- * but keeps it pending and sets no timeout. The leader then refuses every write for the rest of its
- * term.
- */
+/// Ends a leadership transfer that has failed at once (RATIS-2834). Ratis replies to the request,
+/// but keeps it pending and sets no timeout. The leader then refuses every write for the rest of
+/// its term.
 public final class FailedTransferPatch {
   private FailedTransferPatch() {}
 
-  /**
-   * Starts a transfer. By the time that the result completes, the transfer is no longer pending.
-   */
+  /// Starts a transfer. By the time that the result completes, the transfer is no longer pending.
   public static CompletableFuture<RaftClientReply> transfer(
       RaftServer.Division division, TransferLeadershipRequest request) throws IOException {
     return division
@@ -29,7 +25,7 @@ public final class FailedTransferPatch {
         .whenComplete((_, _) -> clearIfReplied(division));
   }
 
-  /** A pending transfer without a reply is another one, which is still in progress. */
+  /// A pending transfer without a reply is another one, which is still in progress.
   private static void clearIfReplied(RaftServer.Division division) {
     @SuppressWarnings("unchecked") // The type of its content is not public.
     var pending =

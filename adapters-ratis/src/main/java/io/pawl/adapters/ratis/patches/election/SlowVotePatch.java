@@ -17,27 +17,23 @@ import org.apache.ratis.util.Timestamp;
 import org.apache.ratis.util.function.CheckedRunnable;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Gives voters with slow disks the time to store their votes.
- *
- * <p>It extends Ratis' election timeout while a candidate waits for votes, and until the winner has
- * applied its first entry. Followers and pre-votes wait for no disk and keep the usual timeout, so
- * a failed leader or the end of a partition is noticed just as soon.
- */
+/// Gives voters with slow disks the time to store their votes.
+///
+/// It extends Ratis' election timeout while a candidate waits for votes, and until the winner has
+/// applied its first entry. Followers and pre-votes wait for no disk and keep the usual timeout, so
+/// a failed leader or the end of a partition is noticed just as soon.
 public final class SlowVotePatch implements DivisionProperties {
-  /**
-   * How many disk writes an election allows time for: a voter's term, its vote, and one more as a
-   * margin.
-   */
+  /// How many disk writes an election allows time for: a voter's term, its vote, and one more as a
+  /// margin.
   private static final int WRITES_PER_ELECTION = 3;
 
   private final RaftServer.Division division;
   private final DivisionProperties usual;
 
-  /** The extension for the votes that this candidate is about to request. */
+  /// The extension for the votes that this candidate is about to request.
   private final AtomicLong nextExtensionMillis = new AtomicLong();
 
-  /** The extension for the latest round of requests, which is zero for a pre-vote. */
+  /// The extension for the latest round of requests, which is zero for a pre-vote.
   private volatile long extensionMillis;
 
   private volatile @Nullable Timestamp storingSince;
@@ -50,22 +46,20 @@ public final class SlowVotePatch implements DivisionProperties {
     this.usual = division.properties();
   }
 
-  /** Replaces the timeouts of a division that has not started yet. */
+  /// Replaces the timeouts of a division that has not started yet.
   public static void install(RaftServer.Division division) {
     RatisField.DIVISION_PROPERTIES.set(division, new SlowVotePatch(division));
   }
 
-  /** Returns empty if the patch is not installed in the division. */
+  /// Returns empty if the patch is not installed in the division.
   public static Optional<SlowVotePatch> of(RaftServer.Division division) {
     return division.properties() instanceof SlowVotePatch timeout
         ? Optional.of(timeout)
         : Optional.empty();
   }
 
-  /**
-   * Runs the write of a term and vote. On a candidate, the duration of the write determines how far
-   * the election timeout is extended. The caller holds the server's lock.
-   */
+  /// Runs the write of a term and vote. On a candidate, the duration of the write determines how
+  /// far the election timeout is extended. The caller holds the server's lock.
   public void measure(CheckedRunnable<IOException> write) throws IOException {
     Timestamp start = Timestamp.currentTime();
     storingSince = start;
@@ -79,7 +73,7 @@ public final class SlowVotePatch implements DivisionProperties {
     }
   }
 
-  /** Records that a member granted a pre-vote, but that its vote did not arrive in time. */
+  /// Records that a member granted a pre-vote, but that its vote did not arrive in time.
   void onMissedVote(long term, Duration waited) {
     missed = new MissedVote(term, waited);
   }
@@ -97,26 +91,24 @@ public final class SlowVotePatch implements DivisionProperties {
     state.requirePreVotes();
   }
 
-  /** Whether this member is storing a vote, or waiting for slow voters. Never blocks. */
+  /// Whether this member is storing a vote, or waiting for slow voters. Never blocks.
   boolean isElectionWaitingForDisk() {
     return storingSince != null || (division.getInfo().isCandidate() && extensionMillis > 0);
   }
 
-  /** Whether a vote is taking longer to store than on any disk that can serve writes. */
+  /// Whether a vote is taking longer to store than on any disk that can serve writes.
   public boolean isWriteOverdue() {
     Timestamp start = storingSince;
     return start != null && start.elapsedTimeMs() > Timeouts.VOTE.toMillis();
   }
 
-  /**
-   * Returns the minimum election timeout, and updates the extension as a side effect, because Ratis
-   * has no other hook at the start of a round of vote requests.
-   *
-   * <p>A candidate calls this once per round, before {@link #maxRpcTimeout}. On a candidate, this
-   * method activates the round's extension. On a follower, which calls it to set its timer, it
-   * clears the extension. A leftover extension would make the member refuse pre-votes the next time
-   * that it is a candidate.
-   */
+  /// Returns the minimum election timeout, and updates the extension as a side effect, because
+  /// Ratis has no other hook at the start of a round of vote requests.
+  ///
+  /// A candidate calls this once per round, before [#maxRpcTimeout]. On a candidate, this method
+  /// activates the round's extension. On a follower, which calls it to set its timer, it clears the
+  /// extension. A leftover extension would make the member refuse pre-votes the next time that it
+  /// is a candidate.
   @Override
   public TimeDuration minRpcTimeout() {
     if (division.getInfo().isFollower()) {
@@ -130,10 +122,8 @@ public final class SlowVotePatch implements DivisionProperties {
     return extend(usual.minRpcTimeout());
   }
 
-  /**
-   * A leader steps down after this time without replies. At the start of a term, followers do not
-   * reply while they store the term or truncate their logs.
-   */
+  /// A leader steps down after this time without replies. At the start of a term, followers do not
+  /// reply while they store the term or truncate their logs.
   @Override
   public TimeDuration maxRpcTimeout() {
     DivisionInfo info = division.getInfo();

@@ -8,15 +8,13 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 
-/**
- * Reserves the terms 1, 101, 201 and so on for elections in which a member is alone (ADR 0087).
- *
- * <p>A member that was once the only one can be rewound to that time by editing its disk, and then
- * elects itself. If it could do so in the cluster's current term, that term would have two leaders,
- * and Raft could not tell their entries apart.
- */
+/// Reserves the terms 1, 101, 201 and so on for elections in which a member is alone (ADR 0087).
+///
+/// A member that was once the only one can be rewound to that time by editing its disk, and then
+/// elects itself. If it could do so in the cluster's current term, that term would have two
+/// leaders, and Raft could not tell their entries apart.
 public final class SoloElectionPatch {
-  /** Large enough that an election among several members rarely has to skip a term. */
+  /// Large enough that an election among several members rarely has to skip a term.
   private static final long INTERVAL = 100;
 
   private final RaftServer.Division division;
@@ -27,11 +25,9 @@ public final class SoloElectionPatch {
     this.state = new RaftState(division);
   }
 
-  /**
-   * Cancels an election that has just started, if a sole member holds it in an unreserved term, or
-   * a larger cluster in a reserved one. It does so by advancing the term: Ratis disregards an
-   * election whose term has passed, and starts another in the next term.
-   */
+  /// Cancels an election that has just started, if a sole member holds it in an unreserved term, or
+  /// a larger cluster in a reserved one. It does so by advancing the term: Ratis disregards an
+  /// election whose term has passed, and starts another in the next term.
   public void cancelElectionInWrongTerm() throws IOException {
     DivisionInfo info = division.getInfo();
     long term = info.getCurrentTerm();
@@ -40,11 +36,9 @@ public final class SoloElectionPatch {
     }
   }
 
-  /**
-   * Drops the old members from a joint configuration that adds the second member. Otherwise, Ratis
-   * would elect the first member without the second one's vote. This does not change the quorum,
-   * which is both members either way.
-   */
+  /// Drops the old members from a joint configuration that adds the second member. Otherwise, Ratis
+  /// would elect the first member without the second one's vote. This does not change the quorum,
+  /// which is both members either way.
   public void requireVoteOfSecondMember() throws IOException {
     RaftConfiguration members = division.getRaftConf();
     if (members.getPreviousPeers().size() == 1 && !isAlone()) {
@@ -55,15 +49,13 @@ public final class SoloElectionPatch {
     }
   }
 
-  /** Returns whether this member was elected alone, and now leads other members. */
+  /// Returns whether this member was elected alone, and now leads other members.
   public boolean needsReelection() {
     DivisionInfo info = division.getInfo();
     return info.isLeader() && isSolo(info.getCurrentTerm()) && !isAlone();
   }
 
-  /**
-   * Starts an election without waiting for a timeout, if one is {@link #needsReelection needed}.
-   */
+  /// Starts an election without waiting for a timeout, if one is [needed][#needsReelection].
   public void reelect() {
     synchronized (division) {
       try {

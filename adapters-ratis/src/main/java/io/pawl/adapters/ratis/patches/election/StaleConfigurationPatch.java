@@ -15,19 +15,17 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.function.CheckedSupplier;
 
-/**
- * Makes a server take part in elections as Raft requires: it votes whatever its own configuration
- * says, and stands for election exactly when that configuration includes it.
- *
- * <p>A configuration is out of date whenever a server has missed a membership change. Ratis then
- * refuses to vote, refuses to stand, or shuts down, and a running majority can be left without a
- * leader for good.
- */
+/// Makes a server take part in elections as Raft requires: it votes whatever its own configuration
+/// says, and stands for election exactly when that configuration includes it.
+///
+/// A configuration is out of date whenever a server has missed a membership change. Ratis then
+/// refuses to vote, refuses to stand, or shuts down, and a running majority can be left without a
+/// leader for good.
 public final class StaleConfigurationPatch {
   private final RaftServer.Division division;
   private final RaftState state;
 
-  /** Whether elections are paused, because this server is not in its own configuration. */
+  /// Whether elections are paused, because this server is not in its own configuration.
   private volatile boolean isPaused;
 
   public StaleConfigurationPatch(RaftServer.Division division) {
@@ -35,7 +33,7 @@ public final class StaleConfigurationPatch {
     this.state = new RaftState(division);
   }
 
-  /** Must be called once the division has started, and before it receives a request. */
+  /// Must be called once the division has started, and before it receives a request.
   public void start() throws IOException {
     synchronized (division) {
       followConfiguration();
@@ -45,7 +43,7 @@ public final class StaleConfigurationPatch {
     }
   }
 
-  /** Must be called after every request that may have changed the configuration. */
+  /// Must be called after every request that may have changed the configuration.
   public void followConfiguration() throws IOException {
     boolean mustPause = !isMember(division.getId());
     if (isPaused == mustPause) {
@@ -63,11 +61,9 @@ public final class StaleConfigurationPatch {
     }
   }
 
-  /**
-   * Restarts the election timer. Must be called when a snapshot transfer ends or fails. Ratis
-   * suspends the timer while a request is outstanding, and two kinds of request stay outstanding
-   * forever: a rejected chunk, and an append that a snapshot has replaced.
-   */
+  /// Restarts the election timer. Must be called when a snapshot transfer ends or fails. Ratis
+  /// suspends the timer while a request is outstanding, and two kinds of request stay outstanding
+  /// forever: a rejected chunk, and an append that a snapshot has replaced.
   public void restartTimer(long leaderTerm) throws IOException {
     synchronized (division) {
       DivisionInfo info = division.getInfo();
@@ -77,22 +73,18 @@ public final class StaleConfigurationPatch {
     }
   }
 
-  /**
-   * Refuses a pre-vote that would disrupt an election which is only waiting for a disk. The reply
-   * echoes the candidate's term. A later term would make the candidate write to its disk, and so
-   * delay its vote in the current election. Never blocks.
-   */
+  /// Refuses a pre-vote that would disrupt an election which is only waiting for a disk. The reply
+  /// echoes the candidate's term. A later term would make the candidate write to its disk, and so
+  /// delay its vote in the current election. Never blocks.
   public Optional<RequestVoteReplyProto> refuseIfDisruptive(RequestVoteRequestProto request) {
     return SlowVotePatch.of(division)
         .filter(votes -> request.getPreVote() && votes.isElectionWaitingForDisk())
         .map(votes -> reply(request.getServerRequest(), false, request.getCandidateTerm()).build());
   }
 
-  /**
-   * Decides a vote.
-   *
-   * @param ratis decides instead if the configuration includes both the voter and the candidate
-   */
+  /// Decides a vote.
+  ///
+  /// @param ratis decides instead if the configuration includes both the voter and the candidate
   public RequestVoteReplyProto vote(
       RequestVoteRequestProto request, CheckedSupplier<RequestVoteReplyProto, IOException> ratis)
       throws IOException {
@@ -117,18 +109,16 @@ public final class StaleConfigurationPatch {
         .anyMatch(member -> member.getId().equals(id));
   }
 
-  /**
-   * Returns whether this server knows a leader other than the candidate. It then refuses to vote,
-   * so that a removed member cannot depose the leader. A leader that requests votes itself must
-   * have stepped down, even if this server's timer has not fired yet.
-   */
+  /// Returns whether this server knows a leader other than the candidate. It then refuses to vote,
+  /// so that a removed member cannot depose the leader. A leader that requests votes itself must
+  /// have stepped down, even if this server's timer has not fired yet.
   private boolean hasLeaderOtherThan(RaftPeerId candidate) {
     DivisionInfo info = division.getInfo();
     RaftPeerId leader = info.getLeaderId();
     return info.isLeader() || (info.isFollower() && leader != null && !leader.equals(candidate));
   }
 
-  /** Raft's two conditions: a log that is at least as up to date, and one vote per term. */
+  /// Raft's two conditions: a log that is at least as up to date, and one vote per term.
   private boolean qualifies(RaftPeerId candidate, RequestVoteRequestProto request)
       throws IOException {
     long term = division.getInfo().getCurrentTerm();
@@ -140,15 +130,13 @@ public final class StaleConfigurationPatch {
         && TermIndex.valueOf(request.getCandidateLastEntry()).compareTo(lastProtectedEntry()) >= 0;
   }
 
-  /**
-   * Returns the entry that a candidate's log must reach to get this member's vote. That is normally
-   * this member's last entry.
-   *
-   * <p>A member that is being removed cannot stand for election, so its longer log must not block
-   * other candidates. It therefore disregards the entry that removes it, and all later ones. This
-   * is safe because those entries commit only on a majority of the remaining members, and the
-   * candidate needs a vote from that majority too.
-   */
+  /// Returns the entry that a candidate's log must reach to get this member's vote. That is
+  /// normally this member's last entry.
+  ///
+  /// A member that is being removed cannot stand for election, so its longer log must not block
+  /// other candidates. It therefore disregards the entry that removes it, and all later ones. This
+  /// is safe because those entries commit only on a majority of the remaining members, and the
+  /// candidate needs a vote from that majority too.
   private TermIndex lastProtectedEntry() throws IOException {
     TermIndex last = state.lastEntry();
     RaftConfiguration members = division.getRaftConf();

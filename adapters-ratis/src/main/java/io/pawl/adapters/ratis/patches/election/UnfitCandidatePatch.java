@@ -31,35 +31,29 @@ import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.Timestamp;
 import org.apache.ratis.util.function.CheckedRunnable;
 
-/**
- * Stops this member from requesting votes while it is unable to lead, for example because it cannot
- * unwrap its keys.
- *
- * <p>Ratis has no hook that runs before an election, so this class fails the outgoing vote requests
- * instead. The pre-vote then fails, and the candidate retries later without increasing its term.
- *
- * <p>This class also clears the flag with which a voter tells a removed candidate to shut down.
- * Ratis would obey a single voter, even one that was rolled back to an old configuration. A member
- * learns of its removal through its join requests instead.
- *
- * <p>A {@link DeadConnectionPatch} replaces the channel to an unreachable voter, and {@link
- * StaleAddressPatch} keeps the voters' addresses current.
- */
+/// Stops this member from requesting votes while it is unable to lead, for example because it
+/// cannot unwrap its keys.
+///
+/// Ratis has no hook that runs before an election, so this class fails the outgoing vote requests
+/// instead. The pre-vote then fails, and the candidate retries later without increasing its term.
+///
+/// This class also clears the flag with which a voter tells a removed candidate to shut down. Ratis
+/// would obey a single voter, even one that was rolled back to an old configuration. A member
+/// learns of its removal through its join requests instead.
+///
+/// A [DeadConnectionPatch] replaces the channel to an unreachable voter, and [StaleAddressPatch]
+/// keeps the voters' addresses current.
 public final class UnfitCandidatePatch {
-  /**
-   * A cancelled request causes a reconnection only if it has waited this long. Ratis also cancels
-   * requests to healthy voters, as soon as the election is decided.
-   */
+  /// A cancelled request causes a reconnection only if it has waited this long. Ratis also cancels
+  /// requests to healthy voters, as soon as the election is decided.
   private static final long SLOW_VOTE_MILLIS = 500;
 
   private final DeadConnectionPatch reconnector;
   private final RaftServer server;
   private final Supplier<Optional<String>> notReadyReason;
 
-  /**
-   * The members that granted the latest pre-vote. They were reachable a moment ago, so a missing
-   * vote from one of them suggests a slow disk.
-   */
+  /// The members that granted the latest pre-vote. They were reachable a moment ago, so a missing
+  /// vote from one of them suggests a slow disk.
   private final Set<RaftPeerId> supporters = ConcurrentHashMap.newKeySet();
 
   private UnfitCandidatePatch(
@@ -71,12 +65,10 @@ public final class UnfitCandidatePatch {
     this.notReadyReason = notReadyReason;
   }
 
-  /**
-   * Wraps the outgoing RPCs of a server.
-   *
-   * @param beforeStart runs just before the port is opened
-   * @param notReadyReason the reason why this member cannot lead, or empty if it can
-   */
+  /// Wraps the outgoing RPCs of a server.
+  ///
+  /// @param beforeStart runs just before the port is opened
+  /// @param notReadyReason the reason why this member cannot lead, or empty if it can
   public static GrpcServices wrap(
       GrpcServicesImpl services,
       RaftServer server,
@@ -139,17 +131,15 @@ public final class UnfitCandidatePatch {
     }
   }
 
-  /** Tells {@link SlowVotePatch} that a vote did not arrive in time. */
+  /// Tells [SlowVotePatch] that a vote did not arrive in time.
   private void onMissedVote(RequestVoteRequestProto request, Duration waited) throws IOException {
     RaftGroupId id = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
     SlowVotePatch.of(server.getDivision(id))
         .ifPresent(votes -> votes.onMissedVote(request.getCandidateTerm(), waited));
   }
 
-  /**
-   * Resends a vote request whenever its deadline expires, because an election on slow disks can
-   * outlast the deadline that Ratis gives every request.
-   */
+  /// Resends a vote request whenever its deadline expires, because an election on slow disks can
+  /// outlast the deadline that Ratis gives every request.
   private static RequestVoteReplyProto sendUntilCancelled(Invocation invocation) throws Throwable {
     while (true) {
       try {

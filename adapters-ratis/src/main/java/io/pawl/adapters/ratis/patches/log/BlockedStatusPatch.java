@@ -7,26 +7,24 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tracks the changes to a log, so that its status can be read without blocking. Ratis' log reports
- * its last entry under a lock, which a writer holds while it waits for the disk.
- */
+/// Tracks the changes to a log, so that its status can be read without blocking. Ratis' log reports
+/// its last entry under a lock, which a writer holds while it waits for the disk.
 public final class BlockedStatusPatch {
   private final AtomicInteger writers = new AtomicInteger();
   private volatile @Nullable TermIndex lastEntry;
 
-  /** Returns the last entry, or null if the log is empty. */
+  /// Returns the last entry, or null if the log is empty.
   public @Nullable TermIndex lastEntry() {
     return lastEntry;
   }
 
-  /** Returns whether a change to the log is in progress, or an entry has yet to be synced. */
+  /// Returns whether a change to the log is in progress, or an entry has yet to be synced.
   public boolean isWaitingForDisk(RaftLog log) {
     TermIndex last = lastEntry;
     return writers.get() > 0 || (last != null && last.getIndex() > log.getFlushIndex());
   }
 
-  /** Runs a call that changes the log. */
+  /// Runs a call that changes the log.
   <T, X extends Exception> T track(RaftLog log, CheckedSupplier<T, X> change) throws X {
     writers.incrementAndGet();
     try {

@@ -14,13 +14,11 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.StateMachine;
 
-/**
- * Tells the state machine when a leader finds corruption in the files that it replicates from.
- * Ratis would resend a corrupt snapshot, or reread a corrupt segment, forever.
- */
+/// Tells the state machine when a leader finds corruption in the files that it replicates from.
+/// Ratis would resend a corrupt snapshot, or reread a corrupt segment, forever.
 public record CorruptSourcePatch(StateMachine stateMachine) {
 
-  /** Reports a snapshot whose content no longer matches its digest, and returns the fault. */
+  /// Reports a snapshot whose content no longer matches its digest, and returns the fault.
   public Fault onChanged(Path snapshot) {
     if (stateMachine.getStateMachineStorage() instanceof SnapshotDirectory directory) {
       directory.markDamaged(snapshot);
@@ -28,14 +26,14 @@ public record CorruptSourcePatch(StateMachine stateMachine) {
     return report("The snapshot %s has changed on disk.".formatted(snapshot));
   }
 
-  /** Reports a failure to authenticate a snapshot, if it proves that the snapshot is damaged. */
+  /// Reports a failure to authenticate a snapshot, if it proves that the snapshot is damaged.
   public void onUnauthenticated(Fault failure) {
     if (failure.sentinel() == LogError.SNAPSHOT_MALFORMED) {
       stateMachine.event().notifyLogFailed(failure, null);
     }
   }
 
-  /** Reports a missing snapshot, unless it was deleted because there is a newer one. */
+  /// Reports a missing snapshot, unless it was deleted because there is a newer one.
   public void onMissing(SnapshotInfo snapshot) {
     if (snapshot.equals(stateMachine.getStateMachineStorage().getLatestSnapshot())) {
       throw report("The snapshot %s is missing.".formatted(snapshot.getFiles().get(0).getPath()));
@@ -48,7 +46,7 @@ public record CorruptSourcePatch(StateMachine stateMachine) {
     return corruption;
   }
 
-  /** Reports a failed read if it proves corruption. A read also fails if its entry was purged. */
+  /// Reports a failed read if it proves corruption. A read also fails if its entry was purged.
   public void onReadFailure(RaftLogIOException failure, StoredLog log) {
     if (Throwables.getCausalChain(failure).stream().anyMatch(ChecksumException.class::isInstance)) {
       stateMachine.event().notifyLogFailed(failure, null);

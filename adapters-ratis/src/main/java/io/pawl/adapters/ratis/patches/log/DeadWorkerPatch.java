@@ -9,18 +9,14 @@ import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.DataBlockingQueue;
 import org.apache.ratis.util.TimeDuration;
 
-/**
- * Ratis does not notice when the thread that writes its log dies. It runs that thread's loop as the
- * only task of an executor, and never checks the task's result.
- */
+/// Ratis does not notice when the thread that writes its log dies. It runs that thread's loop as
+/// the only task of an executor, and never checks the task's result.
 final class DeadWorkerPatch {
   private DeadWorkerPatch() {}
 
-  /**
-   * Fails the log if the loop ends without being told to, for example because of an {@link Error}.
-   * This method queues a second task, which runs when the loop ends. After a failure, that task
-   * lasts until the log closes.
-   */
+  /// Fails the log if the loop ends without being told to, for example because of an [Error]. This
+  /// method queues a second task, which runs when the loop ends. After a failure, that task lasts
+  /// until the log closes.
   static void watch(RaftLog log, StateMachine.EventApi events) {
     Object worker = RatisField.LOG_WORKER.get(log);
     Executor executor = (Executor) RatisField.WORKER_EXECUTOR.get(worker);
@@ -39,10 +35,8 @@ final class DeadWorkerPatch {
     return (boolean) RatisField.WORKER_RUNNING.get(worker);
   }
 
-  /**
-   * Empties the writer's queue until the log closes. Otherwise, an append could wait for room while
-   * it holds the lock that closing needs. A discarded write is never acknowledged.
-   */
+  /// Empties the writer's queue until the log closes. Otherwise, an append could wait for room
+  /// while it holds the lock that closing needs. A discarded write is never acknowledged.
   private static void discardTasks(Object worker) {
     var queue = (DataBlockingQueue<?>) RatisField.WORKER_QUEUE.get(worker);
     try {

@@ -10,20 +10,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/**
- * Lets a follower finish writing its log before a snapshot replaces it (RATIS-2902).
- *
- * <p>Ratis changes its log in memory first, and queues a task for the thread that writes the files.
- * Installing a snapshot discards the queued tasks, but Ratis goes on as if they had run. It then
- * fails on a segment that was never created, or leaves one behind that was never deleted, and the
- * discarded appends get no reply.
- *
- * <p>The tasks run in order, so this patch queues one that does nothing, as a barrier.
- */
+/// Lets a follower finish writing its log before a snapshot replaces it (RATIS-2902).
+///
+/// Ratis changes its log in memory first, and queues a task for the thread that writes the files.
+/// Installing a snapshot discards the queued tasks, but Ratis goes on as if they had run. It then
+/// fails on a segment that was never created, or leaves one behind that was never deleted, and the
+/// discarded appends get no reply.
+///
+/// The tasks run in order, so this patch queues one that does nothing, as a barrier.
 public final class DiscardedWritesPatch {
   private DiscardedWritesPatch() {}
 
-  /** Returns a future that completes once the files reflect every earlier change to the log. */
+  /// Returns a future that completes once the files reflect every earlier change to the log.
   public static CompletableFuture<?> barrier(RaftLog log) throws IOException {
     Object writer =
         RatisField.LOG_WORKER.get(log instanceof ForwardingLog patched ? patched.log : log);

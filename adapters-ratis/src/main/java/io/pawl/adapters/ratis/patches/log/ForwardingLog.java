@@ -13,10 +13,8 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Forwards the methods that {@link PatchedLog} leaves unchanged. Ratis calls them dozens of times
- * per entry, which is too often for a dynamic proxy.
- */
+/// Forwards the methods that [PatchedLog] leaves unchanged. Ratis calls them dozens of times per
+/// entry, which is too often for a dynamic proxy.
 abstract class ForwardingLog implements RaftLog {
   final RaftLog log;
 

@@ -14,23 +14,19 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reads and writes the term and the vote in place of Ratis. On a full disk, Ratis would replace
- * their file with an empty one, and continue in a term that it had not stored.
- */
+/// Reads and writes the term and the vote in place of Ratis. On a full disk, Ratis would replace
+/// their file with an empty one, and continue in a term that it had not stored.
 final class LostVotePatch {
   private static final Logger LOG = LoggerFactory.getLogger(LostVotePatch.class);
 
-  /**
-   * How far the term may be ahead of the last entry. A century of failed elections stays below
-   * this, and it is far from overflowing.
-   */
+  /// How far the term may be ahead of the last entry. A century of failed elections stays below
+  /// this, and it is far from overflowing.
   private static final long MAX_TERMS_WITHOUT_ENTRY = 1L << 33;
 
   private final RaftServer.Division division;
   private final FileIdentity directory;
 
-  /** The latest term and vote that this process has written. */
+  /// The latest term and vote that this process has written.
   private volatile RaftStorageMetadata durableVote = RaftStorageMetadata.getDefault();
 
   LostVotePatch(RaftServer.Division division, FileIdentity directory) {
@@ -38,19 +34,17 @@ final class LostVotePatch {
     this.directory = directory;
   }
 
-  /** Returns whether the current term is stored. No entry may be appended until it is. */
+  /// Returns whether the current term is stored. No entry may be appended until it is.
   boolean isTermDurable() {
     return durableVote.getTerm() >= division.getInfo().getCurrentTerm();
   }
 
-  /**
-   * Reads the term and vote, and rejects an implausible term, because the file is not
-   * authenticated.
-   *
-   * <p>A term that is far ahead of the last entry may be forged. Every other member would adopt it,
-   * and no election could succeed once their terms had overflowed. A term that is behind the last
-   * entry means that a later vote was lost.
-   */
+  /// Reads the term and vote, and rejects an implausible term, because the file is not
+  /// authenticated.
+  ///
+  /// A term that is far ahead of the last entry may be forged. Every other member would adopt it,
+  /// and no election could succeed once their terms had overflowed. A term that is behind the last
+  /// entry means that a later vote was lost.
   RaftStorageMetadata read(RaftLog log) throws IOException {
     RaftStorageMetadata vote = log.loadMetadata();
     TermIndex last = log.getLastEntryTermIndex();
@@ -68,10 +62,8 @@ final class LostVotePatch {
     return vote;
   }
 
-  /**
-   * Writes the current term and vote, rather than those that Ratis passes. A candidate does not
-   * hold the server's lock, and could otherwise overwrite a later vote with its own.
-   */
+  /// Writes the current term and vote, rather than those that Ratis passes. A candidate does not
+  /// hold the server's lock, and could otherwise overwrite a later vote with its own.
   RaftStorageMetadata write() throws IOException {
     synchronized (division) {
       new SoloElectionPatch(division).cancelElectionInWrongTerm();

@@ -12,17 +12,13 @@ import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.TransactionContext;
 
-/**
- * Lets the state machine replace an entry once its term and index are known. Ratis assigns them
- * after its last call to the state machine, by calling {@code initLogEntry} on the transaction.
- */
+/// Lets the state machine replace an entry once its term and index are known. Ratis assigns them
+/// after its last call to the state machine, by calling `initLogEntry` on the transaction.
 public final class MissingAppendHookPatch {
   private MissingAppendHookPatch() {}
 
-  /**
-   * Returns a transaction that yields only the replaced entry. It fails every other call, so that
-   * the original entry cannot reach the log.
-   */
+  /// Returns a transaction that yields only the replaced entry. It fails every other call, so that
+  /// the original entry cannot reach the log.
   public static TransactionContext wrap(
       TransactionContext transaction, UnaryOperator<LogEntryProto> replace) {
     Handler initLogEntry = call -> replace.apply((LogEntryProto) requireNonNull(call.proceed()));

@@ -8,30 +8,26 @@ import java.util.concurrent.ExecutionException;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.function.CheckedRunnable;
 
-/**
- * Tells the {@link SyncMarkWriter} when the log has been synced or truncated. Ratis has no callback
- * at those points. It only calls the state machine's data API beforehand, and waits for the
- * returned future afterwards, so this patch uses that wait as the callback.
- */
+/// Tells the [SyncMarkWriter] when the log has been synced or truncated. Ratis has no callback at
+/// those points. It only calls the state machine's data API beforehand, and waits for the returned
+/// future afterwards, so this patch uses that wait as the callback.
 public record MissingSyncHookPatch(SyncMarkWriter mark) implements StateMachine.DataApi {
 
-  /** Ratis waits for the result after the sync, and before it acknowledges the entries. */
+  /// Ratis waits for the result after the sync, and before it acknowledges the entries.
   @Override
   public CompletableFuture<Void> flush(long index) {
     return new Deferred(() -> mark.afterSync(index));
   }
 
-  /** Ratis calls this when it queues the truncation, and waits once the entries are gone. */
+  /// Ratis calls this when it queues the truncation, and waits once the entries are gone.
   @Override
   public CompletableFuture<Void> truncate(long index) {
     mark.beforeTruncation(index);
     return new Deferred(() -> mark.afterTruncation(index));
   }
 
-  /**
-   * A task that runs on the one thread that waits for it. It is incomplete until then, so a Ratis
-   * that waited in any other way would stall instead of skipping the task.
-   */
+  /// A task that runs on the one thread that waits for it. It is incomplete until then, so a Ratis
+  /// that waited in any other way would stall instead of skipping the task.
   private static final class Deferred extends CompletableFuture<Void> {
     private final CheckedRunnable<IOException> task;
 

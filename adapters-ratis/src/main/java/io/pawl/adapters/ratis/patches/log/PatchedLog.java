@@ -21,7 +21,7 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.util.function.CheckedSupplier;
 
-/** Takes the place of Ratis' log, and passes its calls through the patches in this package. */
+/// Takes the place of Ratis' log, and passes its calls through the patches in this package.
 public final class PatchedLog extends ForwardingLog {
   private final RaftServer.Division division;
   private final FileIdentity directory;
@@ -43,14 +43,12 @@ public final class PatchedLog extends ForwardingLog {
     this.vote = new LostVotePatch(division, directory);
   }
 
-  /**
-   * Wraps the log of a division that has not started yet, and that has a {@link SlowVotePatch}.
-   *
-   * @param directory the log's directory. Once its path leads elsewhere, every change fails
-   * @param commitLimit supplies the last index that this member may commit
-   * @param onOpen called once Ratis has read the log, and before it votes or stands for election.
-   *     If it throws, the server does not start
-   */
+  /// Wraps the log of a division that has not started yet, and that has a [SlowVotePatch].
+  ///
+  /// @param directory the log's directory. Once its path leads elsewhere, every change fails
+  /// @param commitLimit supplies the last index that this member may commit
+  /// @param onOpen called once Ratis has read the log, and before it votes or stands for election.
+  ///   If it throws, the server does not start
   public static void install(
       RaftServer.Division division,
       FileIdentity directory,
@@ -89,7 +87,7 @@ public final class PatchedLog extends ForwardingLog {
     }
   }
 
-  /** Ratis would commit entries that overwrite others before they are synced. */
+  /// Ratis would commit entries that overwrite others before they are synced.
   @Override
   public boolean updateCommitIndex(long index, long term, boolean isLeader) {
     return log.updateCommitIndex(Math.min(index, commitLimit.getAsLong()), term, isLeader);
@@ -159,7 +157,7 @@ public final class PatchedLog extends ForwardingLog {
         });
   }
 
-  /** Ratis creates, renames and deletes segments by path, and would do so in another directory. */
+  /// Ratis creates, renames and deletes segments by path, and would do so in another directory.
   private void requireInPlace() {
     try {
       directory.requireInPlace();

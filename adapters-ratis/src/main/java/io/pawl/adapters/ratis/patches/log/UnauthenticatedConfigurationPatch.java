@@ -10,18 +10,14 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/**
- * Adds a link and a MAC to the configuration entries that the leader writes. Ratis appends those
- * entries without consulting the state machine. Followers store them unchanged, both in the log and
- * in {@code raft-meta.conf}.
- */
+/// Adds a link and a MAC to the configuration entries that the leader writes. Ratis appends those
+/// entries without consulting the state machine. Followers store them unchanged, both in the log
+/// and in `raft-meta.conf`.
 final class UnauthenticatedConfigurationPatch {
   private UnauthenticatedConfigurationPatch() {}
 
-  /**
-   * Appends a configuration, and returns its index. Ratis holds the server's lock, so no other
-   * entry can take that index.
-   */
+  /// Appends a configuration, and returns its index. Ratis holds the server's lock, so no other
+  /// entry can take that index.
   static long append(
       RaftServer.Division division, RaftLog log, long term, RaftConfiguration configuration) {
     Authenticator authenticator = Authenticator.of(division).orElseThrow();

@@ -9,18 +9,14 @@ import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.util.AutoCloseableLock;
 
-/**
- * Closes a log's open segment on demand. Ratis purges only closed segments, and closes one only
- * when it is full or the term changes, so a quiet cluster would keep its entries indefinitely.
- */
+/// Closes a log's open segment on demand. Ratis purges only closed segments, and closes one only
+/// when it is full or the term changes, so a quiet cluster would keep its entries indefinitely.
 public final class UnpurgedSegmentPatch {
   private UnpurgedSegmentPatch() {}
 
-  /**
-   * Closes the segment as Ratis does when it installs a snapshot. The next entry starts a new one.
-   *
-   * @return the index of the last entry in the log
-   */
+  /// Closes the segment as Ratis does when it installs a snapshot. The next entry starts a new one.
+  ///
+  /// @return the index of the last entry in the log
   public static long close(RaftLog hooked) throws IOException {
     SegmentedRaftLog log = (SegmentedRaftLog) ((ForwardingLog) hooked).log;
     AutoCloseableLock lock = log.writeLock();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Patches to how Ratis writes and reads its log and its vote. */
+/// Patches to how Ratis writes and reads its log and its vote.
 @Internal
 @NullMarked
 package io.pawl.adapters.ratis.patches.log;

@@ -13,23 +13,21 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Intercepts the methods of a Ratis interface. */
+/// Intercepts the methods of a Ratis interface.
 public final class Interceptor<T> {
   private final Class<T> type;
   private final Map<Executable, Handler> handlers;
   private final Handler fallback;
 
-  /** Handles a call in place of the target. */
+  /// Handles a call in place of the target.
   @FunctionalInterface
   public interface Handler {
     @Nullable Object handle(Invocation invocation) throws Throwable;
   }
 
-  /**
-   * Creates an interceptor.
-   *
-   * @param fallback handles the methods that have no handler
-   */
+  /// Creates an interceptor.
+  ///
+  /// @param fallback handles the methods that have no handler
   public Interceptor(Class<T> type, Map<RatisMethod, Handler> handlers, Handler fallback) {
     this.type = type;
     this.handlers =
@@ -37,17 +35,17 @@ public final class Interceptor<T> {
     this.fallback = fallback;
   }
 
-  /** Returns a proxy that passes calls for {@code target} to the handlers. */
+  /// Returns a proxy that passes calls for `target` to the handlers.
   public T wrap(T target) {
     return Reflection.newProxy(type, new Dispatcher(target));
   }
 
-  /** Returns the target of a proxy that {@link #wrap} created. */
+  /// Returns the target of a proxy that [#wrap] created.
   public static Object unwrap(Object proxy) {
     return ((Interceptor<?>.Dispatcher) Proxy.getInvocationHandler(proxy)).target;
   }
 
-  /** An intercepted call. */
+  /// An intercepted call.
   public static final class Invocation {
     private final Object target;
     private final Method method;
@@ -71,7 +69,7 @@ public final class Interceptor<T> {
       return argumentType.cast(requireNonNull(arguments[0]));
     }
 
-    /** Forwards the call to the target, and returns or throws whatever the target does. */
+    /// Forwards the call to the target, and returns or throws whatever the target does.
     public @Nullable Object proceed() throws Throwable {
       try {
         return method.invoke(target, arguments);

@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Finds the fields and methods of Ratis' classes, or throws {@code LOG_UNSUPPORTED}. Classes are
- * named relative to {@code org.apache.ratis}, and types by their simple names, because most of them
- * are not public.
- */
+/// Finds the fields and methods of Ratis' classes, or throws `LOG_UNSUPPORTED`. Classes are named
+/// relative to `org.apache.ratis`, and types by their simple names, because most of them are not
+/// public.
 final class Members {
   private Members() {}
 
@@ -25,7 +23,7 @@ final class Members {
         owner, declaration, Stream.of(load(owner).getDeclaredFields()), Members::declaration);
   }
 
-  /** A constructor has the name {@code new}. */
+  /// A constructor has the name `new`.
   static Executable method(String owner, String signature) {
     Class<?> type = load(owner);
     Method[] methods = type.isInterface() ? type.getMethods() : type.getDeclaredMethods();

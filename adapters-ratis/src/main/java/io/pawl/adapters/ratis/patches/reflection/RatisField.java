@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.util.MemoizedSupplier;
 
-/** The private fields of Ratis that the patches read or replace. */
+/// The private fields of Ratis that the patches read or replace.
 @SuppressWarnings("ImmutableEnumChecker") // The supplier only caches a lookup.
 public enum RatisField {
   SERVER_LIFE_CYCLE("server.impl.RaftServerProxy", "LifeCycle lifeCycle"),
@@ -85,24 +85,22 @@ public enum RatisField {
     }
   }
 
-  /** Passes the value of a lazily initialized field through a function, once Ratis creates it. */
+  /// Passes the value of a lazily initialized field through a function, once Ratis creates it.
   public void decorate(Object owner, UnaryOperator<Object> decorator) {
     Supplier<?> original = (Supplier<?>) get(owner);
     set(owner, MemoizedSupplier.valueOf(() -> decorator.apply(original.get())));
   }
 
-  /** Replaces a factory whose interface has one method, but is not public. */
+  /// Replaces a factory whose interface has one method, but is not public.
   public void setFactory(Object owner, Supplier<?> factory) {
     set(
         owner,
         Reflection.newProxy(resolve().getType(), (proxy, method, arguments) -> factory.get()));
   }
 
-  /**
-   * Replaces the value, even if the field is final.
-   *
-   * @throws Fault {@code LOG_UNSUPPORTED} if the JVM denies that, as JEP 500 plans to by default
-   */
+  /// Replaces the value, even if the field is final.
+  ///
+  /// @throws Fault `LOG_UNSUPPORTED` if the JVM denies that, as JEP 500 plans to by default
   public void set(Object owner, Object value) {
     try {
       resolve().set(owner, value);

@@ -13,7 +13,7 @@ import java.lang.reflect.Method;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The methods and constructors of Ratis that Pawl selects by name. */
+/// The methods and constructors of Ratis that Pawl selects by name.
 @SuppressWarnings("ImmutableEnumChecker") // The supplier only caches a lookup.
 public enum RatisMethod {
   // Methods that the patches call, although they are not public.
@@ -67,7 +67,7 @@ public enum RatisMethod {
     return method.get();
   }
 
-  /** Calls the constructor. */
+  /// Calls the constructor.
   public Object construct(@Nullable Object... arguments) {
     try {
       return ((Constructor<?>) resolve()).newInstance(arguments);
@@ -76,7 +76,7 @@ public enum RatisMethod {
     }
   }
 
-  /** Calls the method, and returns or throws whatever it does. */
+  /// Calls the method, and returns or throws whatever it does.
   @CanIgnoreReturnValue
   public @Nullable Object call(Object target, Object... arguments) throws IOException {
     try {

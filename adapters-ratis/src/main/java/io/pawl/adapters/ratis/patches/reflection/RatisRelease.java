@@ -9,12 +9,10 @@ import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/**
- * The one release of Ratis that Pawl runs on. The patches depend on its private members and on the
- * order of its steps, so another release could lose data even if it links.
- */
+/// The one release of Ratis that Pawl runs on. The patches depend on its private members and on the
+/// order of its steps, so another release could lose data even if it links.
 public final class RatisRelease {
-  /** Raise this only after reviewing every patch against the new release. */
+  /// Raise this only after reviewing every patch against the new release.
   private static final String VERSION = "3.3.1";
 
   private static final List<String> ARTIFACTS =
@@ -22,11 +20,9 @@ public final class RatisRelease {
 
   private RatisRelease() {}
 
-  /**
-   * Checks the version of Ratis, and resolves every {@link RatisField} and {@link RatisMethod}.
-   *
-   * @throws Fault {@code LOG_UNSUPPORTED} if the version differs, or a field or method is missing
-   */
+  /// Checks the version of Ratis, and resolves every [RatisField] and [RatisMethod].
+  ///
+  /// @throws Fault `LOG_UNSUPPORTED` if the version differs, or a field or method is missing
   public static void check() {
     for (String artifact : ARTIFACTS) {
       String found = versionOf(artifact);
@@ -39,7 +35,7 @@ public final class RatisRelease {
     Stream.of(RatisMethod.values()).forEach(RatisMethod::resolve);
   }
 
-  /** Reads Maven's metadata, which unlike a manifest survives when jars are merged. */
+  /// Reads Maven's metadata, which unlike a manifest survives when jars are merged.
   private static String versionOf(String artifact) {
     String resource = "META-INF/maven/org.apache.ratis/%s/pom.properties".formatted(artifact);
     try (InputStream in = RatisRelease.class.getClassLoader().getResourceAsStream(resource)) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** All reflective access to Ratis, which {@link RatisRelease} checks at startup. */
+/// All reflective access to Ratis, which [RatisRelease] checks at startup.
 @Internal
 @NullMarked
 package io.pawl.adapters.ratis.patches.reflection;

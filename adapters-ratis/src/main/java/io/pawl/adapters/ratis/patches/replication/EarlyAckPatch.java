@@ -16,39 +16,35 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.function.CheckedSupplier;
 
-/**
- * Ensures that a follower acknowledges only entries that are durable in its log. Each group needs
- * its own instance.
- *
- * <p>A Ratis follower acknowledges too early in three cases:
- *
- * <ul>
- *   <li>The leader resends entries on a new connection while the first append is waiting for the
- *       disk. Ratis finds them in memory and acknowledges them immediately. This class waits for
- *       all earlier appends.
- *   <li>Entries overwrite those of a previous leader. Ratis treats them as synced up to the old end
- *       of the log. This class waits for the flush index to reach them.
- *   <li>The follower grants a vote after validating a request but before appending its entries, so
- *       the vote ignores them. This class makes the two steps atomic with respect to votes and
- *       other appends.
- * </ul>
- *
- * <p>In each case a single failure could lose a committed writer registration, which would allow
- * nonce reuse.
- *
- * <p>There is no timeout, because a late acknowledgement is still useful. If the entries have been
- * overwritten in the meantime, the append fails and the leader retries on a new connection.
- */
+/// Ensures that a follower acknowledges only entries that are durable in its log. Each group needs
+/// its own instance.
+///
+/// A Ratis follower acknowledges too early in three cases:
+///
+/// - The leader resends entries on a new connection while the first append is waiting for the disk.
+///   Ratis finds them in memory and acknowledges them immediately. This class waits for all earlier
+///   appends.
+/// - Entries overwrite those of a previous leader. Ratis treats them as synced up to the old end of
+///   the log. This class waits for the flush index to reach them.
+/// - The follower grants a vote after validating a request but before appending its entries, so the
+///   vote ignores them. This class makes the two steps atomic with respect to votes and other
+///   appends.
+///
+/// In each case a single failure could lose a committed writer registration, which would allow
+/// nonce reuse.
+///
+/// There is no timeout, because a late acknowledgement is still useful. If the entries have been
+/// overwritten in the meantime, the append fails and the leader retries on a new connection.
 public final class EarlyAckPatch {
   private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
   private static final Executor AFTER_POLL_INTERVAL = SharedTimer.after(Duration.ofMillis(1));
 
   private final Supplier<RaftLog> log;
 
-  /** The highest term seen in a request from a leader or candidate. */
+  /// The highest term seen in a request from a leader or candidate.
   private volatile long highestTerm;
 
-  /** Completes once all appends started so far have finished. */
+  /// Completes once all appends started so far have finished.
   @GuardedBy("this")
   private CompletableFuture<?> earlierAppends = DONE;
 
@@ -56,17 +52,15 @@ public final class EarlyAckPatch {
     this.log = log;
   }
 
-  /** Handles a request from a leader or candidate, excluding other such requests. */
+  /// Handles a request from a leader or candidate, excluding other such requests.
   public synchronized <T> T exclusively(long requestTerm, CheckedSupplier<T, IOException> call)
       throws IOException {
     highestTerm = Math.max(highestTerm, requestTerm);
     return call.get();
   }
 
-  /**
-   * Appends entries. The reply completes once they are durable, or fails if they are overwritten
-   * first.
-   */
+  /// Appends entries. The reply completes once they are durable, or fails if they are overwritten
+  /// first.
   public CompletableFuture<AppendEntriesReplyProto> append(
       AppendEntriesRequestProto request,
       CheckedSupplier<CompletableFuture<AppendEntriesReplyProto>, IOException> call)
@@ -101,7 +95,7 @@ public final class EarlyAckPatch {
     return TermIndex.valueOf(last.getTerm(), last.getIndex());
   }
 
-  /** Completes with {@code reply} once the log is synced through {@code last}. */
+  /// Completes with `reply` once the log is synced through `last`.
   private CompletableFuture<AppendEntriesReplyProto> whenSynced(
       TermIndex last, AppendEntriesReplyProto reply) {
     RaftLog raftLog = log.get();

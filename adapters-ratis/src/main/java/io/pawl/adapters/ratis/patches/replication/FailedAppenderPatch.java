@@ -9,19 +9,15 @@ import java.util.function.Supplier;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/**
- * Ratis has two defects in how it replaces an appender that has died. For a joining node, it starts
- * no replacement, and then adds the node as if it had caught up. For a member, it marks the
- * replacement as not caught up, and so removes it when any later join fails.
- */
+/// Ratis has two defects in how it replaces an appender that has died. For a joining node, it
+/// starts no replacement, and then adds the node as if it had caught up. For a member, it marks the
+/// replacement as not caught up, and so removes it when any later join fails.
 final class FailedAppenderPatch {
   private FailedAppenderPatch() {}
 
-  /**
-   * Replaces an appender, or fails the log. The caller holds the server's lock.
-   *
-   * @param running supplies the follower's running appender, if it has one
-   */
+  /// Replaces an appender, or fails the log. The caller holds the server's lock.
+  ///
+  /// @param running supplies the follower's running appender, if it has one
   static void replace(
       LeaderState leader, LogAppender failed, Supplier<Optional<LogAppender>> running) {
     boolean isJoining = leader.isFollowerBootstrapping(failed.getFollower());

@@ -5,38 +5,36 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.Timestamp;
 
-/**
- * Decides when to tell a follower of a new commit index. Ratis would wait for the next entry or the
- * next periodic heartbeat, and the follower cannot apply the committed entries until then.
- *
- * <p>An index that somebody is waiting for is sent at once. Any other is sent after a short delay,
- * because under load the next entry carries it for free.
- */
+/// Decides when to tell a follower of a new commit index. Ratis would wait for the next entry or
+/// the next periodic heartbeat, and the follower cannot apply the committed entries until then.
+///
+/// An index that somebody is waiting for is sent at once. Any other is sent after a short delay,
+/// because under load the next entry carries it for free.
 public final class LateCommitPatch {
-  /** The Ratis property with which tests change the delay. */
+  /// The Ratis property with which tests change the delay.
   public static final String DELAY_MILLIS_KEY = "pawl.commit.announcement.delay.millis";
 
-  /** Exceeds the gap between a client's consecutive writes, even on a slow disk. */
+  /// Exceeds the gap between a client's consecutive writes, even on a slow disk.
   private static final long DEFAULT_DELAY_MILLIS = 25;
 
   private final long delayMillis;
 
-  /** The highest commit index sent. If that request is lost, a periodic heartbeat repeats it. */
+  /// The highest commit index sent. If that request is lost, a periodic heartbeat repeats it.
   private volatile long sent = RaftLog.INVALID_LOG_INDEX;
 
-  /** The highest commit index that the follower is waiting for. */
+  /// The highest commit index that the follower is waiting for.
   private volatile long awaited = RaftLog.INVALID_LOG_INDEX;
 
   LateCommitPatch(RaftProperties properties) {
     this.delayMillis = properties.getLong(DELAY_MILLIS_KEY, DEFAULT_DELAY_MILLIS);
   }
 
-  /** Records that the follower is waiting for an index. Calls must not overlap. */
+  /// Records that the follower is waiting for an index. Calls must not overlap.
   void expedite(long index) {
     awaited = Math.max(awaited, index);
   }
 
-  /** Only the appender's thread may call this. */
+  /// Only the appender's thread may call this.
   void onSent(long index) {
     sent = Math.max(sent, index);
   }
@@ -45,7 +43,7 @@ public final class LateCommitPatch {
     return index <= sent;
   }
 
-  /** Returns how much longer a new commit index may wait for an entry to carry it. */
+  /// Returns how much longer a new commit index may wait for an entry to carry it.
   long millisLeft(Timestamp lastEntriesSentAt) {
     return hasSent(awaited) ? delayMillis - lastEntriesSentAt.elapsedTimeMs() : 0;
   }

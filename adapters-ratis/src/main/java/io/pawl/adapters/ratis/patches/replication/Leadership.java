@@ -31,28 +31,26 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One term in which this member is the leader. Runs the heartbeat rounds with which {@link
- * StaleReadPatch} confirms that it still is.
- */
+/// One term in which this member is the leader. Runs the heartbeat rounds with which
+/// [StaleReadPatch] confirms that it still is.
 final class Leadership {
-  /** How long a round waits before it involves all followers. Exceeds a typical LAN round trip. */
+  /// How long a round waits before it involves all followers. Exceeds a typical LAN round trip.
   private static final long FAN_OUT_DELAY_MILLIS = 5;
 
-  /** Keeps an appender that fails at once from spinning. */
+  /// Keeps an appender that fails at once from spinning.
   private static final Executor AFTER_RESTART_DELAY = SharedTimer.after(Duration.ofMillis(50));
 
   private final RaftServer.Division division;
   private final LeaderState state;
   private final Timestamp startedAt = Timestamp.currentTime();
 
-  /** Every follower of this term, including those whose appender has stopped. */
+  /// Every follower of this term, including those whose appender has stopped.
   private final Map<RaftPeerId, FollowerInfo> followers = new ConcurrentHashMap<>();
 
   @GuardedBy("this")
   private final Map<RaftPeerId, PatchedAppender> appenders = new HashMap<>();
 
-  /** Reads that arrived after the current round started. */
+  /// Reads that arrived after the current round started.
   @GuardedBy("this")
   private List<CompletableFuture<Boolean>> waiting = new ArrayList<>();
 
@@ -69,7 +67,7 @@ final class Leadership {
     return state == other;
   }
 
-  /** Creates an appender for a follower, replacing any previous one. */
+  /// Creates an appender for a follower, replacing any previous one.
   synchronized LogAppender appender(FollowerInfo follower) {
     PatchedAppender appender =
         new PatchedAppender(
@@ -82,10 +80,8 @@ final class Leadership {
     return appender;
   }
 
-  /**
-   * Replaces a failed appender on another thread, because Ratis may be waiting for the appender's
-   * thread under the server's lock.
-   */
+  /// Replaces a failed appender on another thread, because Ratis may be waiting for the appender's
+  /// thread under the server's lock.
   private void onFailure(LogAppender appender) {
     AFTER_RESTART_DELAY.execute(() -> replace(appender));
   }
@@ -123,13 +119,11 @@ final class Leadership {
     return startedAt.elapsedTimeMs();
   }
 
-  /**
-   * Completes with true once a quorum has acknowledged requests sent after this call, or with false
-   * if none does so within the maximum election timeout.
-   *
-   * <p>Only one round of heartbeats runs at a time. Reads that arrive during a round share the next
-   * one.
-   */
+  /// Completes with true once a quorum has acknowledged requests sent after this call, or with
+  /// false if none does so within the maximum election timeout.
+  ///
+  /// Only one round of heartbeats runs at a time. Reads that arrive during a round share the next
+  /// one.
   CompletableFuture<Boolean> confirm() {
     CompletableFuture<Boolean> read = new CompletableFuture<>();
     synchronized (this) {
@@ -142,7 +136,7 @@ final class Leadership {
     return read;
   }
 
-  /** Sends heartbeats to just enough followers for a quorum, and to the rest if those are slow. */
+  /// Sends heartbeats to just enough followers for a quorum, and to the rest if those are slow.
   private void startRound() {
     Round round;
     List<PatchedAppender> targets;
@@ -171,10 +165,8 @@ final class Leadership {
     }
   }
 
-  /**
-   * Extends an unfinished round to all followers. Its timeout starts only now, which saves most
-   * rounds a timer.
-   */
+  /// Extends an unfinished round to all followers. Its timeout starts only now, which saves most
+  /// rounds a timer.
   private void onSlowRound(Round round) {
     if (round.result.isDone()) {
       return;
@@ -200,7 +192,7 @@ final class Leadership {
     others.forEach(LogAppender::triggerHeartbeat);
   }
 
-  /** Completes the reads in arrival order. */
+  /// Completes the reads in arrival order.
   private void finishRound(Round round, boolean confirmed) {
     List<CompletableFuture<Boolean>> reads = new ArrayList<>(round.reads);
     synchronized (this) {
@@ -214,7 +206,7 @@ final class Leadership {
     reads.forEach(read -> read.complete(confirmed));
   }
 
-  /** Called for every follower reply, except those that carry a higher term. */
+  /// Called for every follower reply, except those that carry a higher term.
   private void onReply(LogAppender appender, AppendEntriesReplyProto reply) {
     Round round;
     boolean isSuccess;
@@ -243,10 +235,8 @@ final class Leadership {
     }
   }
 
-  /**
-   * Ratis stops a single appender to replace it, and all of them when the term ends. Once none is
-   * left, the current round cannot succeed.
-   */
+  /// Ratis stops a single appender to replace it, and all of them when the term ends. Once none is
+  /// left, the current round cannot succeed.
   private void onStop(LogAppender appender) {
     Round round;
     synchronized (this) {
@@ -261,20 +251,18 @@ final class Leadership {
     }
   }
 
-  /** One round of heartbeats. All but {@code result} is guarded by the {@link Leadership} lock. */
+  /// One round of heartbeats. All but `result` is guarded by the [Leadership] lock.
   private static final class Round {
     private final CompletableFuture<Boolean> result = new CompletableFuture<>();
     private final List<CompletableFuture<Boolean>> reads;
 
-    /**
-     * For each appender, the first call ID sent after the reads arrived. An appender that is
-     * missing from the map was created later, so all of its calls count.
-     */
+    /// For each appender, the first call ID sent after the reads arrived. An appender that is
+    /// missing from the map was created later, so all of its calls count.
     private final Map<PatchedAppender, Long> firstCallIds = new HashMap<>();
 
     private final Set<RaftPeerId> confirmedBy = new HashSet<>();
 
-    /** During joint consensus, both the old and the new configuration need a majority. */
+    /// During joint consensus, both the old and the new configuration need a majority.
     private final List<Collection<RaftPeer>> configurations;
 
     Round(
@@ -300,10 +288,8 @@ final class Leadership {
       return configuration.isEmpty() || 2 * confirmed > configuration.size();
     }
 
-    /**
-     * Whether this follower has yet to be sent a heartbeat in this round. Ratis can drop a
-     * heartbeat trigger while it is sending entries, so this is checked again on each reply.
-     */
+    /// Whether this follower has yet to be sent a heartbeat in this round. Ratis can drop a
+    /// heartbeat trigger while it is sending entries, so this is checked again on each reply.
     boolean needsHeartbeat(PatchedAppender appender) {
       return !confirmedBy.contains(appender.getFollowerId())
           && appender.lastHeartbeatCallId() < firstCallId(appender);

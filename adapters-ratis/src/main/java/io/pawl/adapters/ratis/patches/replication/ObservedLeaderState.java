@@ -13,15 +13,13 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Forwards to Ratis' leader state and reports every AppendEntries reply to a listener. {@link
- * Leadership} needs the replies to confirm reads, and Ratis does not expose them.
- *
- * <p>It also makes Ratis notice that a joining node has died. Ratis checks for that only when the
- * node replies or the leader is idle, so under load a dead node blocks all membership changes.
- *
- * @param onFailure must replace an appender that has died, in place of Ratis
- */
+/// Forwards to Ratis' leader state and reports every AppendEntries reply to a listener.
+/// [Leadership] needs the replies to confirm reads, and Ratis does not expose them.
+///
+/// It also makes Ratis notice that a joining node has died. Ratis checks for that only when the
+/// node replies or the leader is idle, so under load a dead node blocks all membership changes.
+///
+/// @param onFailure must replace an appender that has died, in place of Ratis
 record ObservedLeaderState(
     LeaderState delegate,
     BiConsumer<LogAppender, AppendEntriesReplyProto> listener,
@@ -39,7 +37,7 @@ record ObservedLeaderState(
     onFailure.accept(appender);
   }
 
-  /** Omits every member's address and commit index, which only Ratis' own clients would read. */
+  /// Omits every member's address and commit index, which only Ratis' own clients would read.
   @Override
   public AppendEntriesRequestProto newAppendEntriesRequestProto(
       FollowerInfo follower,
@@ -65,10 +63,8 @@ record ObservedLeaderState(
     return delegate.onFollowerTerm(follower, term);
   }
 
-  /**
-   * Only records the follower's commit index. Ratis would also wake every appender, and update
-   * watch requests, which Pawl does not make.
-   */
+  /// Only records the follower's commit index. Ratis would also wake every appender, and update
+  /// watch requests, which Pawl does not make.
   @Override
   public void onFollowerCommitIndex(FollowerInfo follower, long index) {
     follower.updateCommitIndex(index);

@@ -31,19 +31,15 @@ import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Replicates the log to one follower in place of Ratis' appender. It passes its calls through the
- * patches in its fields, and tracks heartbeats for {@link Leadership}. It also has three patches of
- * its own:
- *
- * <ul>
- *   <li>It sends immediately if no request is in flight. Otherwise it batches entries until the
- *       reply arrives, for at most 5 ms, so that they share a request and an fsync. Ratis waits a
- *       fixed time between requests, which is too long for one entry and too short for many.
- *   <li>It does not spin while an up-to-date follower is disconnected: see {@link #getWaitTimeMs}.
- *   <li>It counts a follower's committed entries as replicated: see {@link #onReply}.
- * </ul>
- */
+/// Replicates the log to one follower in place of Ratis' appender. It passes its calls through the
+/// patches in its fields, and tracks heartbeats for [Leadership]. It also has three patches of its
+/// own:
+///
+/// - It sends immediately if no request is in flight. Otherwise it batches entries until the reply
+///   arrives, for at most 5 ms, so that they share a request and an fsync. Ratis waits a fixed time
+///   between requests, which is too long for one entry and too short for many.
+/// - It does not spin while an up-to-date follower is disconnected: see [#getWaitTimeMs].
+/// - It counts a follower's committed entries as replicated: see [#onReply].
 final class PatchedAppender extends GrpcLogAppender {
   private static final long MAX_BATCH_DELAY_MILLIS = 5;
 
@@ -60,22 +56,22 @@ final class PatchedAppender extends GrpcLogAppender {
   private final LostAckPatch resends;
   private final LateCommitPatch announcements;
 
-  /** Whether the follower needs a snapshot, and gets only heartbeats until it has installed it. */
+  /// Whether the follower needs a snapshot, and gets only heartbeats until it has installed it.
   private volatile boolean awaitsSnapshot;
 
-  /** When entries were last sent. Heartbeats do not count, because every read may cause one. */
+  /// When entries were last sent. Heartbeats do not count, because every read may cause one.
   private volatile Timestamp lastEntriesSentAt = Timestamp.currentTime();
 
-  /** The call ID of the last heartbeat. Call IDs start at 0. */
+  /// The call ID of the last heartbeat. Call IDs start at 0.
   private volatile long lastHeartbeatCallId = -1;
 
-  /** The highest call ID that has received a reply. */
+  /// The highest call ID that has received a reply.
   private volatile long lastReplyCallId = -1;
 
-  /** When the last reply arrived, or when this appender was created if none has. */
+  /// When the last reply arrived, or when this appender was created if none has.
   private volatile long lastReplyNanos = System.nanoTime();
 
-  /** Creates an appender that calls {@code onStop} once it has stopped sending. */
+  /// Creates an appender that calls `onStop` once it has stopped sending.
   PatchedAppender(
       RaftServer.Division server,
       LeaderState state,
@@ -96,7 +92,7 @@ final class PatchedAppender extends GrpcLogAppender {
     this.announcements = new LateCommitPatch(server.getRaftServer().getProperties());
   }
 
-  /** Must not use the fields of this class, because the superclass constructor calls it. */
+  /// Must not use the fields of this class, because the superclass constructor calls it.
   @Override
   public GrpcServicesImpl getServerRpc() {
     return (GrpcServicesImpl) Interceptor.unwrap(getServer().getRaftServer().getServerRpc());
@@ -122,7 +118,7 @@ final class PatchedAppender extends GrpcLogAppender {
     }
   }
 
-  /** Ratis calls this before each request. It always returns null, so Ratis sends no snapshot. */
+  /// Ratis calls this before each request. It always returns null, so Ratis sends no snapshot.
   @Override
   public @Nullable SnapshotInfo shouldInstallSnapshot() {
     awaitsSnapshot = snapshots.advance();
@@ -138,19 +134,15 @@ final class PatchedAppender extends GrpcLogAppender {
     return awaitsSnapshot || window.isFull();
   }
 
-  /**
-   * Returns whether entries are in flight. Ratis then omits the previous entry from heartbeats,
-   * because the follower may not have received it yet.
-   */
+  /// Returns whether entries are in flight. Ratis then omits the previous entry from heartbeats,
+  /// because the follower may not have received it yet.
   @Override
   public boolean hasPendingDataRequests() {
     return !window.isEmpty();
   }
 
-  /**
-   * Reconnects if the follower has stopped responding. Runs on a timer, because a dead connection
-   * can block the appender's own thread.
-   */
+  /// Reconnects if the follower has stopped responding. Runs on a timer, because a dead connection
+  /// can block the appender's own thread.
   private void watchConnection() {
     if (isRunning()) {
       reconnectIfUnresponsive();
@@ -175,19 +167,17 @@ final class PatchedAppender extends GrpcLogAppender {
     return lastReplyNanos;
   }
 
-  /** Whether a heartbeat is in flight. A lost one counts until a later request gets a reply. */
+  /// Whether a heartbeat is in flight. A lost one counts until a later request gets a reply.
   boolean isHeartbeatPending() {
     return lastHeartbeatCallId > lastReplyCallId;
   }
 
-  /**
-   * Records a reply. The caller holds the {@link Leadership} lock.
-   *
-   * <p>A follower rejects entries that it has already committed, and Ratis does not count those as
-   * replicated. Without the match index update, a node that retries a failed join would never catch
-   * up unless more entries followed. Only a rejection has the follower's own commit index. A
-   * successful reply may echo the leader's, and so cover entries that the follower has not synced.
-   */
+  /// Records a reply. The caller holds the [Leadership] lock.
+  ///
+  /// A follower rejects entries that it has already committed, and Ratis does not count those as
+  /// replicated. Without the match index update, a node that retries a failed join would never
+  /// catch up unless more entries followed. Only a rejection has the follower's own commit index. A
+  /// successful reply may echo the leader's, and so cover entries that the follower has not synced.
   void onReply(AppendEntriesReplyProto reply) {
     lastReplyCallId = Math.max(lastReplyCallId, reply.getServerReply().getCallId());
     lastReplyNanos = System.nanoTime();
@@ -213,7 +203,7 @@ final class PatchedAppender extends GrpcLogAppender {
         : 0;
   }
 
-  /** Sends this commit index without delay. The caller holds the {@link Leadership} lock. */
+  /// Sends this commit index without delay. The caller holds the [Leadership] lock.
   void announceCommit(long index) {
     announcements.expedite(index);
     if (!announcements.hasSent(index)) {
@@ -221,10 +211,8 @@ final class PatchedAppender extends GrpcLogAppender {
     }
   }
 
-  /**
-   * Returns the time until a heartbeat must carry the new commit index. Heartbeats cannot carry it
-   * while entries are unacknowledged.
-   */
+  /// Returns the time until a heartbeat must carry the new commit index. Heartbeats cannot carry it
+  /// while entries are unacknowledged.
   private long announcementMillisLeft() {
     return announcements.hasSent(getRaftLog().getLastCommittedIndex())
             || awaitsSnapshot
@@ -248,10 +236,8 @@ final class PatchedAppender extends GrpcLogAppender {
     return batchingMillisLeft() > 0 ? isHeartbeatDue() : super.shouldSendAppendEntries();
   }
 
-  /**
-   * Returns how long to sleep unless signaled. Ratis can return zero with nothing to send, and
-   * would then spin, so the minimum in that case is 1 ms.
-   */
+  /// Returns how long to sleep unless signaled. Ratis can return zero with nothing to send, and
+  /// would then spin, so the minimum in that case is 1 ms.
   @Override
   public long getWaitTimeMs() {
     long batchingMillis = batchingMillisLeft();
@@ -261,7 +247,7 @@ final class PatchedAppender extends GrpcLogAppender {
     return hasAppendEntries() ? super.getWaitTimeMs() : Math.max(1, super.getWaitTimeMs());
   }
 
-  /** Returns null if there is nothing to send yet. */
+  /// Returns null if there is nothing to send yet.
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {

@@ -10,13 +10,11 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 
-/**
- * Lets a follower reply to a heartbeat on the thread that received it. Ratis hands every reply to
- * its server executor, and each read on the leader waits for one.
- *
- * <p>Replies to entries still need the handoff. They become ready on the thread that writes the
- * log, which must not wait for the log's lock.
- */
+/// Lets a follower reply to a heartbeat on the thread that received it. Ratis hands every reply to
+/// its server executor, and each read on the leader waits for one.
+///
+/// Replies to entries still need the handoff. They become ready on the thread that writes the log,
+/// which must not wait for the log's lock.
 public final class SlowHeartbeatPatch extends ForwardingExecutorService {
   private static final ThreadLocal<Boolean> IS_DIRECT = ThreadLocal.withInitial(() -> false);
 
@@ -26,13 +24,13 @@ public final class SlowHeartbeatPatch extends ForwardingExecutorService {
     this.pool = pool;
   }
 
-  /** Wraps the server executor of a division that has not started yet. */
+  /// Wraps the server executor of a division that has not started yet.
   public static void install(RaftServer.Division division) {
     ExecutorService pool = (ExecutorService) RatisField.SERVER_EXECUTOR.get(division);
     RatisField.SERVER_EXECUTOR.set(division, new SlowHeartbeatPatch(pool));
   }
 
-  /** Passes a request to the server. The calling thread must be allowed to block. */
+  /// Passes a request to the server. The calling thread must be allowed to block.
   public static CompletableFuture<AppendEntriesReplyProto> append(
       RaftServer server, AppendEntriesRequestProto request) throws IOException {
     IS_DIRECT.set(request.getEntriesCount() == 0);

@@ -7,18 +7,14 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/**
- * The requests with entries that are on their way to one follower. Ratis forgets a request after
- * three seconds, although it stays in the stream. On a slow link, it then queues duplicates behind
- * the request, and blocks the thread that also sends the heartbeats.
- *
- * <p>Thread-safe. Times are values of {@link System#nanoTime}.
- */
+/// The requests with entries that are on their way to one follower. Ratis forgets a request after
+/// three seconds, although it stays in the stream. On a slow link, it then queues duplicates behind
+/// the request, and blocks the thread that also sends the heartbeats.
+///
+/// Thread-safe. Times are values of [System#nanoTime].
 final class SlowLinkPatch {
-  /**
-   * The unacknowledged bytes at which further entries must wait. This is below 32 KiB, because once
-   * gRPC has buffered that much, the next send blocks, whatever its size.
-   */
+  /// The unacknowledged bytes at which further entries must wait. This is below 32 KiB, because
+  /// once gRPC has buffered that much, the next send blocks, whatever its size.
   private static final int CAPACITY_BYTES = 16 << 10;
 
   private static final int MEBIBYTE = 1 << 20;
@@ -29,15 +25,13 @@ final class SlowLinkPatch {
   private final long nanosPerMebibyte;
   private long bytes;
 
-  /** When the oldest request was sent, or its predecessor was acknowledged if that was later. */
+  /// When the oldest request was sent, or its predecessor was acknowledged if that was later.
   private long waitingSince;
 
-  /** Doubles with each timeout, so that a link of any speed eventually delivers a request. */
+  /// Doubles with each timeout, so that a link of any speed eventually delivers a request.
   private long backoff = 1;
 
-  /**
-   * @param timeout the initial time that a request gets for each mebibyte, or part of one
-   */
+  /// @param timeout the initial time that a request gets for each mebibyte, or part of one
   SlowLinkPatch(Duration timeout) {
     this.nanosPerMebibyte = timeout.toNanos();
   }
@@ -46,7 +40,7 @@ final class SlowLinkPatch {
     return requests.isEmpty();
   }
 
-  /** Whether further entries must wait for a reply. */
+  /// Whether further entries must wait for a reply.
   synchronized boolean isFull() {
     return bytes >= CAPACITY_BYTES;
   }
@@ -59,7 +53,7 @@ final class SlowLinkPatch {
     bytes += size;
   }
 
-  /** Records the reply to a request with entries. A follower replies to them in order. */
+  /// Records the reply to a request with entries. A follower replies to them in order.
   synchronized void onReply(long callId, long now) {
     if (requests.isEmpty() || callId < requests.element().callId()) {
       return; // The reply arrived on an earlier stream.
@@ -73,13 +67,13 @@ final class SlowLinkPatch {
     waitingSince = now;
   }
 
-  /** Forgets the requests of a stream that has ended. */
+  /// Forgets the requests of a stream that has ended.
   synchronized void clear() {
     requests.clear();
     bytes = 0;
   }
 
-  /** Returns whether the oldest request has timed out, in which case the stream must be ended. */
+  /// Returns whether the oldest request has timed out, in which case the stream must be ended.
   synchronized boolean expire(long now) {
     if (requests.isEmpty() || now - waitingSince <= backoff * initialTimeoutNanos()) {
       return false;

@@ -19,18 +19,16 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes reads linearizable: the leader serves a read only after a quorum has acknowledged a request
- * sent after the read arrived.
- *
- * <p>Ratis contacts a quorum only once per commit index, so a deposed leader that has not yet heard
- * of its successor could return stale data.
- */
+/// Makes reads linearizable: the leader serves a read only after a quorum has acknowledged a
+/// request sent after the read arrived.
+///
+/// Ratis contacts a quorum only once per commit index, so a deposed leader that has not yet heard
+/// of its successor could return stale data.
 public final class StaleReadPatch implements Followers {
-  /** This member's most recent term as leader, which may have ended. Null if it has never led. */
+  /// This member's most recent term as leader, which may have ended. Null if it has never led.
   private volatile @Nullable Leadership latest;
 
-  /** Creates the appender for a follower. A new {@code state} starts a new leadership. */
+  /// Creates the appender for a follower. A new `state` starts a new leadership.
   public LogAppender appender(
       RaftServer.Division division, LeaderState state, FollowerInfo follower) {
     return leadershipFor(division, state).appender(follower);

@@ -4,14 +4,12 @@ package io.pawl.adapters.ratis.patches.replication;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/**
- * A request without a previous entry shows only that its own entries match the leader's log. A
- * Ratis follower would commit one more, which may be left over from another leader.
- */
+/// A request without a previous entry shows only that its own entries match the leader's log. A
+/// Ratis follower would commit one more, which may be left over from another leader.
 final class UnmatchedCommitPatch {
   private UnmatchedCommitPatch() {}
 
-  /** Caps the commit index of a request that has no previous entry. */
+  /// Caps the commit index of a request that has no previous entry.
   static AppendEntriesRequestProto limitCommit(AppendEntriesRequestProto request) {
     int count = request.getEntriesCount();
     long lastMatched =

@@ -9,10 +9,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.Daemon;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The threads of a Ratis server. Ratis does not notice when one of them dies, so the member would
- * look alive, but never commit or stand for election again. This group fails its log instead.
- */
+/// The threads of a Ratis server. Ratis does not notice when one of them dies, so the member would
+/// look alive, but never commit or stand for election again. This group fails its log instead.
 public final class DeadThreadPatch extends ThreadGroup {
   private volatile RaftServer.@Nullable Division division;
 
@@ -20,15 +18,13 @@ public final class DeadThreadPatch extends ThreadGroup {
     super(name);
   }
 
-  /** Must be called before the division starts. */
+  /// Must be called before the division starts.
   public void watch(RaftServer.Division watched) {
     division = watched;
   }
 
-  /**
-   * Lets a closed division be garbage collected. This group can outlive it, because a library may
-   * create a permanent thread or group on one of these threads, as MVStore does.
-   */
+  /// Lets a closed division be garbage collected. This group can outlive it, because a library may
+  /// create a permanent thread or group on one of these threads, as MVStore does.
   public void unwatch() {
     division = null;
   }
@@ -48,14 +44,12 @@ public final class DeadThreadPatch extends ThreadGroup {
     watched.getStateMachine().event().notifyLogFailed(fault, /* failedEntry= */ null);
   }
 
-  /**
-   * Returns whether a thread's death must fail the log. Only Ratis' own threads count, because the
-   * group can also contain threads of other pools, even an application's.
-   *
-   * <p>An {@link Error} is always fatal. An exception is usually harmless, because a thread may
-   * throw one when the member changes its role. It is fatal only in the current leader's event
-   * thread, which Ratis neither guards nor replaces.
-   */
+  /// Returns whether a thread's death must fail the log. Only Ratis' own threads count, because the
+  /// group can also contain threads of other pools, even an application's.
+  ///
+  /// An [Error] is always fatal. An exception is usually harmless, because a thread may throw one
+  /// when the member changes its role. It is fatal only in the current leader's event thread, which
+  /// Ratis neither guards nor replaces.
   private static boolean isFatal(RaftServer.Division division, Thread thread, Throwable failure) {
     return thread instanceof Daemon && (failure instanceof Error || isLeading(division, thread));
   }

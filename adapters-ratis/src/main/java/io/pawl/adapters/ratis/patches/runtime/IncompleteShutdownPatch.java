@@ -9,9 +9,9 @@ import java.util.Arrays;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 
-/** Closes a Ratis server, and ends the threads that Ratis would leave running. */
+/// Closes a Ratis server, and ends the threads that Ratis would leave running.
 public final class IncompleteShutdownPatch {
-  /** Limits the wait for a thread that a hung disk has blocked. */
+  /// Limits the wait for a thread that a hung disk has blocked.
   private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(5);
 
   private IncompleteShutdownPatch() {}
@@ -25,13 +25,11 @@ public final class IncompleteShutdownPatch {
     stopLeaderThread(division);
   }
 
-  /**
-   * A leader's event thread notices that it has been stopped only after an election timeout. An
-   * interrupt could fail a write to the log, so this must wait until the division is closed.
-   *
-   * <p>If the thread is stepping down, it may still be writing the new term. It must end before the
-   * directory is used again.
-   */
+  /// A leader's event thread notices that it has been stopped only after an election timeout. An
+  /// interrupt could fail a write to the log, so this must wait until the division is closed.
+  ///
+  /// If the thread is stepping down, it may still be writing the new term. It must end before the
+  /// directory is used again.
   private static void stopLeaderThread(RaftServer.Division division) {
     String name = division.getMemberId() + "-LeaderStateImpl";
     // The group also has threads of shared pools, if one of the division's threads started them.

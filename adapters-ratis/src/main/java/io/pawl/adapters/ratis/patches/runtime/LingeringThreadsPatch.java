@@ -8,16 +8,14 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.netty.util.concurrent.GlobalEventExecutor;
 
-/**
- * The gRPC and the Netty inside Ratis keep unused threads for a second, and have no setting for
- * less. Netty's thread is not even a daemon, so it delays the exit of the JVM.
- */
+/// The gRPC and the Netty inside Ratis keep unused threads for a second, and have no setting for
+/// less. Netty's thread is not even a daemon, so it delays the exit of the JVM.
 public final class LingeringThreadsPatch {
   private static final long NETTY_IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private LingeringThreadsPatch() {}
 
-  /** Makes these threads exit as soon as they have no work. */
+  /// Makes these threads exit as soon as they have no work.
   public static void endPromptly() {
     Object idleCheck = RatisField.NETTY_IDLE_CHECK.get(GlobalEventExecutor.INSTANCE);
     // A negative period is a fixed delay.
@@ -28,7 +26,7 @@ public final class LingeringThreadsPatch {
         RatisField.GRPC_RESOURCES.getStatic(), ImmediateDestroyer::new);
   }
 
-  /** gRPC schedules the shutdown of a shared pool here, once the pool has no more users. */
+  /// gRPC schedules the shutdown of a shared pool here, once the pool has no more users.
   private static final class ImmediateDestroyer extends ScheduledThreadPoolExecutor {
     ImmediateDestroyer() {
       super(

@@ -9,14 +9,14 @@ import java.lang.management.ManagementFactory;
 import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 
-/** Keeps the {@link SharedTimer} running until the last log in the JVM closes. */
+/// Keeps the [SharedTimer] running until the last log in the JVM closes.
 public final class SharedThreads {
   @GuardedBy("SharedThreads.class")
   private static int openLogs;
 
   private SharedThreads() {}
 
-  /** Keeps the threads until the result is closed, which must happen only once. */
+  /// Keeps the threads until the result is closed, which must happen only once.
   public static synchronized AutoCloseable retain() {
     ResourceStack retained = new ResourceStack();
     retained.add(Timers.retain());
@@ -35,7 +35,7 @@ public final class SharedThreads {
     }
   }
 
-  /** The application may run Ratis servers of its own, whose timeouts must not expire early. */
+  /// The application may run Ratis servers of its own, whose timeouts must not expire early.
   private static boolean isAnyServerRunning() throws MalformedObjectNameException {
     ObjectName servers = new ObjectName("Ratis:service=RaftServer,*");
     return !ManagementFactory.getPlatformMBeanServer().queryNames(servers, null).isEmpty();

@@ -4,14 +4,12 @@ package io.pawl.adapters.ratis.patches.runtime;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Ratis calls {@code System.exit} when it cannot bind its port, and when any thread dies, even one
- * that it did not start.
- */
+/// Ratis calls `System.exit` when it cannot bind its port, and when any thread dies, even one that
+/// it did not start.
 public final class SystemExitPatch {
   private SystemExitPatch() {}
 
-  /** Turns such failures into ordinary exceptions. */
+  /// Turns such failures into ordinary exceptions.
   public static void install() {
     Thread.@Nullable UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
     ExitUtils.disableSystemExit();

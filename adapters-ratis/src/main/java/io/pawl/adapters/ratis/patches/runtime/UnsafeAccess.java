@@ -5,18 +5,14 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/**
- * The Protobuf inside Ratis cannot initialize unless {@code sun.misc.Unsafe} may access memory. A
- * JVM option denies that, and JEP 498 plans to make this the default.
- */
+/// The Protobuf inside Ratis cannot initialize unless `sun.misc.Unsafe` may access memory. A JVM
+/// option denies that, and JEP 498 plans to make this the default.
 public final class UnsafeAccess {
   private UnsafeAccess() {}
 
-  /**
-   * Makes Protobuf initialize now, so that its failure is not mistaken for that of a file.
-   *
-   * @throws Fault {@code LOG_UNSUPPORTED} if it cannot
-   */
+  /// Makes Protobuf initialize now, so that its failure is not mistaken for that of a file.
+  ///
+  /// @throws Fault `LOG_UNSUPPORTED` if it cannot
   public static void check() {
     try {
       var _ = ByteString.copyFromUtf8("Validating text uses Unsafe.").isValidUtf8();

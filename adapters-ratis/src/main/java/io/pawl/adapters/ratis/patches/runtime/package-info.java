@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Patches to Ratis' threads, timers and class loading. */
+/// Patches to Ratis' threads, timers and class loading.
 @Internal
 @NullMarked
 package io.pawl.adapters.ratis.patches.runtime;

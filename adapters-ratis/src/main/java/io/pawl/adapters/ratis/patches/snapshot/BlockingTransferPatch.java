@@ -29,14 +29,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Sends snapshots to one follower, in place of Ratis' sender and in the same format.
- *
- * <p>A transfer runs on its own thread while the appender continues with heartbeats. The follower
- * therefore counts as alive for as long as it responds, however long the transfer takes.
- *
- * <p>Only the appender's thread may call this class.
- */
+/// Sends snapshots to one follower, in place of Ratis' sender and in the same format.
+///
+/// A transfer runs on its own thread while the appender continues with heartbeats. The follower
+/// therefore counts as alive for as long as it responds, however long the transfer takes.
+///
+/// Only the appender's thread may call this class.
 public final class BlockingTransferPatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BlockingTransferPatch.class);
   private static final long RETRY_DELAY_MILLIS = 1_000;
@@ -47,19 +45,17 @@ public final class BlockingTransferPatch implements AutoCloseable {
   private final CorruptSourcePatch source;
   private final DeadConnectionPatch reconnector;
 
-  /** The term in which this member leads. It must not send chunks in any later term. */
+  /// The term in which this member leads. It must not send chunks in any later term.
   private final long term;
 
-  /**
-   * A transfer starts only if the follower has responded after this time, which shows that it is
-   * alive.
-   */
+  /// A transfer starts only if the follower has responded after this time, which shows that it is
+  /// alive.
   private Timestamp notBefore = Timestamp.currentTime();
 
   private final ThreadOwner threads = new ThreadOwner();
   private @Nullable Transfer transfer;
 
-  /** Doubles whenever it expires, so that a link of any speed eventually delivers a chunk. */
+  /// Doubles whenever it expires, so that a link of any speed eventually delivers a chunk.
   private volatile Duration chunkTimeout;
 
   public BlockingTransferPatch(
@@ -76,12 +72,10 @@ public final class BlockingTransferPatch implements AutoCloseable {
     this.term = server.getInfo().getCurrentTerm();
   }
 
-  /**
-   * Records the outcome of a transfer that has ended, and starts one if the follower needs it. Does
-   * not block.
-   *
-   * @return whether entries must wait, because the follower has yet to install a snapshot
-   */
+  /// Records the outcome of a transfer that has ended, and starts one if the follower needs it.
+  /// Does not block.
+  ///
+  /// @return whether entries must wait, because the follower has yet to install a snapshot
   public boolean advance() {
     if (transfer != null) {
       if (!transfer.hasEnded) {
@@ -111,7 +105,7 @@ public final class BlockingTransferPatch implements AutoCloseable {
     }
   }
 
-  /** Cancels the transfer in progress. */
+  /// Cancels the transfer in progress.
   @Override
   public void close() {
     threads.close();
@@ -140,7 +134,7 @@ public final class BlockingTransferPatch implements AutoCloseable {
     return request.build();
   }
 
-  /** One attempt to send a snapshot. It wakes the appender when it ends. */
+  /// One attempt to send a snapshot. It wakes the appender when it ends.
   private final class Transfer implements Runnable {
     private final SnapshotInfo snapshot;
     private volatile boolean isInstalled;
@@ -181,7 +175,7 @@ public final class BlockingTransferPatch implements AutoCloseable {
       }
     }
 
-    /** Startup has authenticated only the first chunk of the snapshot that it found. */
+    /// Startup has authenticated only the first chunk of the snapshot that it found.
     private void authenticate() throws IOException {
       try {
         Authenticator.of(server).orElseThrow().authenticate(snapshot, bytes -> checkCancelled());

@@ -20,17 +20,15 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.TimeDuration;
 
-/**
- * Adopts the configuration that accompanies a snapshot, together with the snapshot.
- *
- * <p>Ratis adopts it with every chunk, even one from a deposed leader, and ignores a failure to
- * store it. A member that restarts during a transfer would have replaced its configuration with one
- * that it cannot authenticate, because the key arrives with the snapshot.
- */
+/// Adopts the configuration that accompanies a snapshot, together with the snapshot.
+///
+/// Ratis adopts it with every chunk, even one from a deposed leader, and ignores a failure to store
+/// it. A member that restarts during a transfer would have replaced its configuration with one that
+/// it cannot authenticate, because the key arrives with the snapshot.
 public final class EarlyConfigurationPatch {
   private EarlyConfigurationPatch() {}
 
-  /** Installs a chunk. No other request may change the term or the log meanwhile. */
+  /// Installs a chunk. No other request may change the term or the log meanwhile.
   public static InstallSnapshotReplyProto install(
       RaftServer.Division division, InstallSnapshotRequestProto request) throws IOException {
     LogEntryProto configuration = request.getLastRaftConfigurationLogEntryProto();
@@ -65,13 +63,11 @@ public final class EarlyConfigurationPatch {
         .installSnapshot(request.toBuilder().clearLastRaftConfigurationLogEntryProto().build());
   }
 
-  /**
-   * Makes Ratis decline a snapshot that ends in the middle of the log. It would keep the later
-   * entries, but rewind its writer to the snapshot, and fail at the next append. The snapshot shows
-   * that its last entry is committed, so the member can apply its own entries instead.
-   *
-   * @throws IOException if that entry is still waiting for the disk. The leader then retries
-   */
+  /// Makes Ratis decline a snapshot that ends in the middle of the log. It would keep the later
+  /// entries, but rewind its writer to the snapshot, and fail at the next append. The snapshot
+  /// shows that its last entry is committed, so the member can apply its own entries instead.
+  ///
+  /// @throws IOException if that entry is still waiting for the disk. The leader then retries
   private static void commitIfLogIsLonger(RaftLog log, TermIndex last) throws IOException {
     if (log.contains(last) && log.getNextIndex() > last.getIndex() + 1) {
       log.updateCommitIndex(last.getIndex(), last.getTerm(), /* isLeader= */ false);
@@ -81,11 +77,9 @@ public final class EarlyConfigurationPatch {
     }
   }
 
-  /**
-   * Truncates the log at the index where a snapshot contradicts it, so that installing the snapshot
-   * discards the whole log. Otherwise, Ratis would keep the segment with that index, and could
-   * later send its uncommitted entries to other members.
-   */
+  /// Truncates the log at the index where a snapshot contradicts it, so that installing the
+  /// snapshot discards the whole log. Otherwise, Ratis would keep the segment with that index, and
+  /// could later send its uncommitted entries to other members.
   private static void truncate(RaftServer.Division division, long leaderTerm, long index)
       throws IOException {
     CompletableFuture<Long> truncated;
@@ -96,7 +90,7 @@ public final class EarlyConfigurationPatch {
     await(truncated, "truncation");
   }
 
-  /** Throws if the disk takes too long. The leader then retries. */
+  /// Throws if the disk takes too long. The leader then retries.
   private static void await(CompletableFuture<?> change, String description) throws IOException {
     IOUtils.getFromFuture(
         change,

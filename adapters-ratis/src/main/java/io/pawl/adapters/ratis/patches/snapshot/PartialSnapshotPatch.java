@@ -20,19 +20,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Supervises the snapshot that a follower is receiving. Ratis writes the chunks to the {@link
- * SnapshotInbox}, but neither syncs them nor deletes those of an interrupted transfer. This class
- * admits one transfer at a time, and empties the inbox however that transfer ends.
- */
+/// Supervises the snapshot that a follower is receiving. Ratis writes the chunks to the
+/// [SnapshotInbox], but neither syncs them nor deletes those of an interrupted transfer. This class
+/// admits one transfer at a time, and empties the inbox however that transfer ends.
 public final class PartialSnapshotPatch {
   private static final Logger LOG = LoggerFactory.getLogger(PartialSnapshotPatch.class);
   private static final Executor AFTER_A_SECOND = SharedTimer.after(Duration.ofSeconds(1));
 
-  /**
-   * Syncing every few chunks keeps the final sync short. The final sync holds Ratis' lock, and a
-   * follower that does not respond to heartbeats for a few seconds counts as dead.
-   */
+  /// Syncing every few chunks keeps the final sync short. The final sync holds Ratis' lock, and a
+  /// follower that does not respond to heartbeats for a few seconds counts as dead.
   private static final int CHUNKS_PER_SYNC = 8;
 
   private final RaftServer.Division division;
@@ -47,11 +43,9 @@ public final class PartialSnapshotPatch {
     this.inbox = new SnapshotInbox(division.getRaftStorage().getStorageDir().getRoot().toPath());
   }
 
-  /**
-   * Handles a chunk.
-   *
-   * @param install passes the chunk to Ratis
-   */
+  /// Handles a chunk.
+  ///
+  /// @param install passes the chunk to Ratis
   public synchronized InstallSnapshotReplyProto receive(
       InstallSnapshotRequestProto request,
       CheckedSupplier<InstallSnapshotReplyProto, IOException> install)
@@ -110,10 +104,8 @@ public final class PartialSnapshotPatch {
     return transfer;
   }
 
-  /**
-   * Deletes an interrupted transfer once its term ends. Ratis does not report a broken stream, and
-   * the next leader may send entries instead of a snapshot that would replace it.
-   */
+  /// Deletes an interrupted transfer once its term ends. Ratis does not report a broken stream, and
+  /// the next leader may send entries instead of a snapshot that would replace it.
   private synchronized void watch(Transfer transfer) {
     if (!transfer.equals(current) || !division.getInfo().isAlive()) {
       return;
@@ -155,10 +147,8 @@ public final class PartialSnapshotPatch {
     }
   }
 
-  /**
-   * Halts the member if an installation failed after pausing the state machine, because Ratis would
-   * never resume it. A restart recovers, with either the old snapshot or the new one.
-   */
+  /// Halts the member if an installation failed after pausing the state machine, because Ratis
+  /// would never resume it. A restart recovers, with either the old snapshot or the new one.
   private void haltIfHalfInstalled(Exception failure) {
     StateMachine machine = division.getStateMachine();
     if (!LostReloadPatch.isPending(division)

@@ -18,10 +18,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.MD5FileUtil;
 
-/**
- * Splits a snapshot into the chunks of one transfer, and verifies it along the way. A follower
- * installs nothing without the last chunk, which is withheld unless the whole file was intact.
- */
+/// Splits a snapshot into the chunks of one transfer, and verifies it along the way. A follower
+/// installs nothing without the last chunk, which is withheld unless the whole file was intact.
 final class SnapshotReader implements Closeable {
   private final String transferId = UUID.randomUUID().toString();
   private final MessageDigest digest = MD5FileUtil.newMD5();
@@ -47,11 +45,9 @@ final class SnapshotReader implements Closeable {
     }
   }
 
-  /**
-   * Returns the next chunk. The last one is marked as done.
-   *
-   * @throws io.pawl.domain.fault.Fault {@code SNAPSHOT_MALFORMED} if the file has changed
-   */
+  /// Returns the next chunk. The last one is marked as done.
+  ///
+  /// @throws io.pawl.domain.fault.Fault `SNAPSHOT_MALFORMED` if the file has changed
   SnapshotChunkProto next() throws IOException {
     byte[] data = new byte[(int) Math.min(chunkSize, file.getFileSize() - offset)];
     boolean isTruncated = in.readNBytes(data, 0, data.length) < data.length;

@@ -20,17 +20,15 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.function.CheckedSupplier;
 
-/**
- * One InstallSnapshot call. It keeps a bounded number of chunks in flight, and fails as soon as the
- * call does, a chunk is rejected, or the next reply is overdue. Its duration is unlimited.
- */
+/// One InstallSnapshot call. It keeps a bounded number of chunks in flight, and fails as soon as
+/// the call does, a chunk is rejected, or the next reply is overdue. Its duration is unlimited.
 final class SnapshotStream implements AutoCloseable {
   private final FollowerInfo follower;
   private final int window;
   private final Duration timeout;
   private final StreamObserver<InstallSnapshotRequestProto> requests;
 
-  /** The replies, followed by the end of the call, which throws. */
+  /// The replies, followed by the end of the call, which throws.
   private final BlockingQueue<CheckedSupplier<InstallSnapshotResult, IOException>> replies =
       new LinkedBlockingQueue<>();
 
@@ -46,20 +44,17 @@ final class SnapshotStream implements AutoCloseable {
     this.requests = stub(clients.getProxy(follower.getId())).installSnapshot(new ReplyObserver());
   }
 
-  /**
-   * Shares Ratis' channel, with its TLS settings, so that a {@code DeadConnectionPatch} covers
-   * both.
-   */
+  /// Shares Ratis' channel, with its TLS settings, so that a `DeadConnectionPatch` covers both.
   private static RaftServerProtocolServiceStub stub(Object client) {
     return (RaftServerProtocolServiceStub) RatisField.ASYNC_STUB.get(client);
   }
 
-  /** Whether the follower has the snapshot, or has committed the entries that it covers. */
+  /// Whether the follower has the snapshot, or has committed the entries that it covers.
   boolean isInstalled() {
     return isInstalled;
   }
 
-  /** Sends a chunk, and waits until there is room for the next or the snapshot is installed. */
+  /// Sends a chunk, and waits until there is room for the next or the snapshot is installed.
   void send(InstallSnapshotRequestProto request)
       throws IOException, InterruptedException, TimeoutException {
     boolean isLast = request.getSnapshotChunk().getDone();
@@ -87,7 +82,7 @@ final class SnapshotStream implements AutoCloseable {
     return reply.get();
   }
 
-  /** Ends the call. Unless the snapshot is installed, it discards the chunks in flight. */
+  /// Ends the call. Unless the snapshot is installed, it discards the chunks in flight.
   @Override
   public void close() {
     if (isInstalled) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Patches to the transfer of snapshots. */
+/// Patches to the transfer of snapshots.
 @Internal
 @NullMarked
 package io.pawl.adapters.ratis.patches.snapshot;

@@ -17,39 +17,35 @@ import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.Timestamp;
 import org.apache.ratis.util.function.CheckedFunction;
 
-/**
- * Replaces the channel to a peer that does not respond, which resolves its name again. If the peer
- * has moved to another IP address, Ratis would use the old connection until TCP gives up on it,
- * after about 15 minutes.
- *
- * <p>The replacement may be dead too, if it was opened during a partition. No timeout can tell that
- * from a slow handshake, but a second connection can. While the replacement is connecting, this
- * class therefore opens <em>probes</em> to the same peer. If a probe connects first, the network
- * has healed, and the channel is replaced again. If handshakes are merely slow, the replacement
- * normally finishes first, because it started first.
- */
+/// Replaces the channel to a peer that does not respond, which resolves its name again. If the peer
+/// has moved to another IP address, Ratis would use the old connection until TCP gives up on it,
+/// after about 15 minutes.
+///
+/// The replacement may be dead too, if it was opened during a partition. No timeout can tell that
+/// from a slow handshake, but a second connection can. While the replacement is connecting, this
+/// class therefore opens *probes* to the same peer. If a probe connects first, the network has
+/// healed, and the channel is replaced again. If handshakes are merely slow, the replacement
+/// normally finishes first, because it started first.
 public final class DeadConnectionPatch {
   private static final List<RatisField> CHANNELS =
       List.of(RatisField.CHANNEL, RatisField.HEARTBEAT_CHANNEL);
 
   private final GrpcServicesImpl rpc;
 
-  /** When each peer's channel was replaced, unless the peer has responded since. */
+  /// When each peer's channel was replaced, unless the peer has responded since.
   private final Map<RaftPeerId, Timestamp> replacedAt = new ConcurrentHashMap<>();
 
   public DeadConnectionPatch(GrpcServicesImpl rpc) {
     this.rpc = rpc;
   }
 
-  /** Records that a peer's channel works, so that it is replaced at once if it fails later. */
+  /// Records that a peer's channel works, so that it is replaced at once if it fails later.
   public void onResponse(RaftPeerId peer) {
     replacedAt.remove(peer);
   }
 
-  /**
-   * Replaces a peer's channel and fails its calls. If that channel is itself a recent replacement,
-   * opens a probe instead. Call this about once a second until the peer responds. Does not block.
-   */
+  /// Replaces a peer's channel and fails its calls. If that channel is itself a recent replacement,
+  /// opens a probe instead. Call this about once a second until the peer responds. Does not block.
   public synchronized void reconnect(RaftPeerId peer) {
     Timestamp last = replacedAt.get(peer);
     if (last == null || last.elapsedTimeMs() >= Timeouts.CONNECT.toMillis()) {
@@ -82,12 +78,12 @@ public final class DeadConnectionPatch {
         });
   }
 
-  /** After a failure, gRPC reports that state during its backoff and all further attempts. */
+  /// After a failure, gRPC reports that state during its backoff and all further attempts.
   private static boolean isTryingToConnect(ConnectivityState state) {
     return state == ConnectivityState.CONNECTING || state == ConnectivityState.TRANSIENT_FAILURE;
   }
 
-  /** Creates channels with the settings of Ratis' own. They connect only on request. */
+  /// Creates channels with the settings of Ratis' own. They connect only on request.
   private Object newClient(RaftPeerId peer, String address) throws IOException {
     @SuppressWarnings("unchecked") // This is the field's declared type.
     var factory =
@@ -132,13 +128,11 @@ public final class DeadConnectionPatch {
     }
   }
 
-  /**
-   * Makes a peer's channels resolve its name again, if they have no connection. Does not block.
-   *
-   * <p>gRPC resolves a name when a connection ends, at which time a restarting peer still has its
-   * old IP address. A follower does not use its channels, so they would keep that address until the
-   * follower becomes the leader, and then wait for it to time out.
-   */
+  /// Makes a peer's channels resolve its name again, if they have no connection. Does not block.
+  ///
+  /// gRPC resolves a name when a connection ends, at which time a restarting peer still has its old
+  /// IP address. A follower does not use its channels, so they would keep that address until the
+  /// follower becomes the leader, and then wait for it to time out.
   public void refreshIfIdle(RaftPeerId peer) throws IOException {
     PeerProxyMap<?> clients = rpc.getProxies();
     Object client = clients.getProxy(peer);

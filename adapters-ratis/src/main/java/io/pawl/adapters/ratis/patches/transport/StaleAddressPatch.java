@@ -10,11 +10,9 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.PeerProxyMap;
 
-/**
- * Makes a server use each peer's latest address, where Ratis keeps the first one that it has seen.
- * The only member of a cluster may change its address. A member that joins later replays both
- * configurations, and could then never reach that member.
- */
+/// Makes a server use each peer's latest address, where Ratis keeps the first one that it has seen.
+/// The only member of a cluster may change its address. A member that joins later replays both
+/// configurations, and could then never reach that member.
 public final class StaleAddressPatch {
   private final GrpcServicesImpl rpc;
   private final Map<RaftPeerId, String> addresses = new HashMap<>();
@@ -23,7 +21,7 @@ public final class StaleAddressPatch {
     this.rpc = rpc;
   }
 
-  /** Records the peers of a configuration. Ratis connects to one when it first sends a request. */
+  /// Records the peers of a configuration. Ratis connects to one when it first sends a request.
   public synchronized void update(Collection<RaftPeer> peers) {
     PeerProxyMap<?> channels = rpc.getProxies();
     for (RaftPeer peer : peers) {

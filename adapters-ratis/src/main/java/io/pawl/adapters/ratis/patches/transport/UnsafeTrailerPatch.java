@@ -20,14 +20,12 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.AbstractStub;
 import org.apache.ratis.util.function.CheckedFunction;
 
-/**
- * Removes a peer's exception from the trailers of a failed call, before Ratis sees them.
- *
- * <p>Ratis would deserialize one trailer without a filter, and load the class that another one
- * names, only to log the result. The call's status still has the exception's message.
- */
+/// Removes a peer's exception from the trailers of a failed call, before Ratis sees them.
+///
+/// Ratis would deserialize one trailer without a filter, and load the class that another one names,
+/// only to log the result. The call's status still has the exception's message.
 public final class UnsafeTrailerPatch implements ClientInterceptor {
-  /** These identify the request that has failed. All other trailers are dropped. */
+  /// These identify the request that has failed. All other trailers are dropped.
   private static final Set<Metadata.Key<?>> ALLOWED = Set.of(GrpcUtil.CALL_ID, GrpcUtil.HEARTBEAT);
 
   private static final List<RatisField> STUBS =
@@ -35,7 +33,7 @@ public final class UnsafeTrailerPatch implements ClientInterceptor {
 
   private UnsafeTrailerPatch() {}
 
-  /** Filters all outgoing calls of a server that has not yet created a client. */
+  /// Filters all outgoing calls of a server that has not yet created a client.
   public static void install(RaftServerRpc rpc) {
     // Ratis creates its map of clients lazily, once the server has an id.
     RatisField.CLIENTS.decorate(rpc, UnsafeTrailerPatch::filterClients);

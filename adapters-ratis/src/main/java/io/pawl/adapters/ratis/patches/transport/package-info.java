@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Patches to Ratis' connections to other members. */
+/// Patches to Ratis' connections to other members.
 @Internal
 @NullMarked
 package io.pawl.adapters.ratis.patches.transport;

@@ -8,18 +8,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/**
- * A shutdown waits until Ratis' updater thread has applied all committed entries. If applying one
- * fails during that wait, the thread neither applies the rest nor exits, and spins forever.
- *
- * <p>The state machine cannot see every such failure, because Ratis writes configurations itself.
- * However, the spinning thread keeps reading the log's commit index, so this patch gives it a view
- * of the log that lets it exit once it has failed.
- */
+/// A shutdown waits until Ratis' updater thread has applied all committed entries. If applying one
+/// fails during that wait, the thread neither applies the rest nor exits, and spins forever.
+///
+/// The state machine cannot see every such failure, because Ratis writes configurations itself.
+/// However, the spinning thread keeps reading the log's commit index, so this patch gives it a view
+/// of the log that lets it exit once it has failed.
 public final class HangingShutdownPatch {
   private HangingShutdownPatch() {}
 
-  /** Patches a division that has not started yet. */
+  /// Patches a division that has not started yet.
   public static void install(RaftServer.Division division) {
     Updater.onCreation(
         division,
@@ -41,7 +39,7 @@ public final class HangingShutdownPatch {
     return ((Enum<?>) RatisField.UPDATER_STATE.get(updater)).name().equals("EXCEPTION");
   }
 
-  /** The updater exits once it has applied the stop index, and the invalid index precedes all. */
+  /// The updater exits once it has applied the stop index, and the invalid index precedes all.
   private static void allowExit(Object updater) {
     @SuppressWarnings("unchecked") // This is the field's declared type.
     var stopIndex = (AtomicReference<Long>) RatisField.UPDATER_STOP_INDEX.get(updater);

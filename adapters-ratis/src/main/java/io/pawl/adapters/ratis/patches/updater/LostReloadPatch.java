@@ -4,15 +4,13 @@ package io.pawl.adapters.ratis.patches.updater;
 import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import org.apache.ratis.server.RaftServer;
 
-/**
- * Ratis tracks the reload of an installed snapshot in one flag, which it clears when the reload
- * ends. If the next snapshot is installed just before that, it is never loaded, although the log
- * has been purged up to it. The member would never apply another entry.
- */
+/// Ratis tracks the reload of an installed snapshot in one flag, which it clears when the reload
+/// ends. If the next snapshot is installed just before that, it is never loaded, although the log
+/// has been purged up to it. The member would never apply another entry.
 public final class LostReloadPatch {
   private LostReloadPatch() {}
 
-  /** Whether Ratis has yet to finish loading the last snapshot that it installed. */
+  /// Whether Ratis has yet to finish loading the last snapshot that it installed.
   public static boolean isPending(RaftServer.Division division) {
     Object updater = Updater.of(division);
     return ((Enum<?>) RatisField.UPDATER_STATE.get(updater)).name().equals("RELOAD");

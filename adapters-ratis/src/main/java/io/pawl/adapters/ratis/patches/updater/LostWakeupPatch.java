@@ -7,10 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AwaitForSignal;
 
-/**
- * Wakes one thread. Ratis' implementation loses a signal sent just before the wait. An appender
- * then sleeps until its next periodic heartbeat, and the thread that applies entries for 100 ms.
- */
+/// Wakes one thread. Ratis' implementation loses a signal sent just before the wait. An appender
+/// then sleeps until its next periodic heartbeat, and the thread that applies entries for 100 ms.
 public final class LostWakeupPatch extends AwaitForSignal {
   private final Semaphore signals = new Semaphore(0);
 
@@ -18,7 +16,7 @@ public final class LostWakeupPatch extends AwaitForSignal {
     super(name);
   }
 
-  /** Replaces the signal that announces commits, in a division that has not started yet. */
+  /// Replaces the signal that announces commits, in a division that has not started yet.
   public static void installInUpdater(RaftServer.Division division) {
     Updater.onCreation(
         division,
@@ -30,7 +28,7 @@ public final class LostWakeupPatch extends AwaitForSignal {
     signals.release();
   }
 
-  /** Returns whether a signal has arrived since the previous call. */
+  /// Returns whether a signal has arrived since the previous call.
   @Override
   public boolean await(long time, TimeUnit unit) throws InterruptedException {
     boolean signaled = signals.tryAcquire(time, unit);

@@ -5,18 +5,14 @@ import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLogIndex;
 
-/**
- * After a restart, Ratis delivers entries from the last snapshot on. It would read a long log that
- * the store already contains, while new entries and the reads behind them wait.
- */
+/// After a restart, Ratis delivers entries from the last snapshot on. It would read a long log that
+/// the store already contains, while new entries and the reads behind them wait.
 public final class RedeliveryPatch {
   private RedeliveryPatch() {}
 
-  /**
-   * Makes a division that has not started yet resume after the last applied entry. Ratis saves a
-   * configuration only when it delivers the entry, so {@code RaftDirectory.prepare} must already
-   * have saved the last configuration among the skipped entries.
-   */
+  /// Makes a division that has not started yet resume after the last applied entry. Ratis saves a
+  /// configuration only when it delivers the entry, so `RaftDirectory.prepare` must already have
+  /// saved the last configuration among the skipped entries.
   public static void install(RaftServer.Division division) {
     Updater.onCreation(
         division,
@@ -26,7 +22,7 @@ public final class RedeliveryPatch {
         });
   }
 
-  /** Returns the last index that a started division has delivered or skipped. Never blocks. */
+  /// Returns the last index that a started division has delivered or skipped. Never blocks.
   public static long deliveredIndex(RaftServer.Division division) {
     return indexIn(Updater.of(division)).get();
   }

@@ -6,16 +6,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 
-/** Finds a division's {@code StateMachineUpdater}, which Ratis creates when the division starts. */
+/// Finds a division's `StateMachineUpdater`, which Ratis creates when the division starts.
 final class Updater {
   private Updater() {}
 
-  /** Returns the updater of a division that has started. Never blocks. */
+  /// Returns the updater of a division that has started. Never blocks.
   static Object of(RaftServer.Division division) {
     return ((Supplier<?>) RatisField.UPDATER.get(RatisField.SERVER_STATE.get(division))).get();
   }
 
-  /** Changes the updater of a division that has not started yet, before its thread runs. */
+  /// Changes the updater of a division that has not started yet, before its thread runs.
   static void onCreation(RaftServer.Division division, Consumer<Object> change) {
     RatisField.UPDATER.decorate(
         RatisField.SERVER_STATE.get(division),

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class EvictionDeadlockTest {
-  /** Entries of one MiB, which fill more segments than the cache holds. */
+  /// Entries of one MiB, which fill more segments than the cache holds.
   private static final int ENTRIES = 32;
 
   @Test

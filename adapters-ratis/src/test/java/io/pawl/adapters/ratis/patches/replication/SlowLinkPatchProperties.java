@@ -57,7 +57,7 @@ final class SlowLinkPatchProperties {
     assertThat(window.isFull()).isFalse();
   }
 
-  /** Sends a request, and returns whether its reply arrived before the stream was ended. */
+  /// Sends a request, and returns whether its reply arrived before the stream was ended.
   private boolean deliver(SlowLinkPatch window, int bytes, int seconds) {
     window.onSent(++callId, bytes, now);
     for (int i = 0; i < seconds; i++) {

@@ -28,10 +28,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/**
- * Encrypts a message with {@link Sealer}, and with Tink's primitives. Tink's XAES-256-GCM is the
- * same cipher, with a random salt and nonce. Its AES-256-GCM derives no key for each message.
- */
+/// Encrypts a message with [Sealer], and with Tink's primitives. Tink's XAES-256-GCM is the same
+/// cipher, with a random salt and nonce. Its AES-256-GCM derives no key for each message.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(MICROSECONDS)

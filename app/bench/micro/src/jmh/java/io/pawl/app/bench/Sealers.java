@@ -15,11 +15,11 @@ import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.system.Entropy;
 
-/** Creates sealers without a cluster. */
+/// Creates sealers without a cluster.
 final class Sealers {
   private Sealers() {}
 
-  /** Nothing else has the sealer's key, so its nonces are unique without a registry. */
+  /// Nothing else has the sealer's key, so its nonces are unique without a registry.
   static Sealer withRandomKey(DekId id) {
     Entropy entropy = new SystemEntropy();
     ClusterId cluster = new ClusterId(1, 2);

@@ -32,18 +32,16 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/**
- * Issues X.509 certificates. Bouncy Castle encodes them, and the JDK signs them.
- *
- * @param expiry no certificate outlives it
- */
+/// Issues X.509 certificates. Bouncy Castle encodes them, and the JDK signs them.
+///
+/// @param expiry no certificate outlives it
 record CertificateAuthority(X500Principal name, KeyPair keys, Instant expiry) {
-  /** Certificates are backdated, to allow for clock skew. */
+  /// Certificates are backdated, to allow for clock skew.
   private static final Duration BACKDATING = Duration.ofHours(1);
 
   private static final int SERIAL_BITS = 128;
 
-  /** Returns the CA's own certificate, which allows no intermediate CAs. */
+  /// Returns the CA's own certificate, which allows no intermediate CAs.
   X509Certificate selfSigned() throws IOException, GeneralSecurityException {
     return sign(
         builder(name, keys.getPublic(), expiry)
@@ -51,11 +49,9 @@ record CertificateAuthority(X500Principal name, KeyPair keys, Instant expiry) {
             .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)));
   }
 
-  /**
-   * Returns the certificate of a member or an operator.
-   *
-   * @param hosts empty for an operator, whose certificate then cannot authenticate a server
-   */
+  /// Returns the certificate of a member or an operator.
+  ///
+  /// @param hosts empty for an operator, whose certificate then cannot authenticate a server
   X509Certificate issue(
       X500Principal subject, PublicKey key, Collection<String> hosts, Duration validity)
       throws IOException, GeneralSecurityException {
@@ -95,7 +91,7 @@ record CertificateAuthority(X500Principal name, KeyPair keys, Instant expiry) {
             ids.createAuthorityKeyIdentifier(keys.getPublic()));
   }
 
-  /** Also verifies the signature, which fails if the CA's private key is the wrong one. */
+  /// Also verifies the signature, which fails if the CA's private key is the wrong one.
   private X509Certificate sign(X509v3CertificateBuilder content) throws GeneralSecurityException {
     try {
       var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate());

@@ -32,22 +32,20 @@ import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
-/**
- * A directory with the members' CA and the certificates that it has issued, as {@code NAME.pem} and
- * {@code NAME.key}. The CA's key is in {@code members-ca.p12}. Other files are left alone.
- *
- * @param validity of the certificates that are issued to members and operators
- */
+/// A directory with the members' CA and the certificates that it has issued, as `NAME.pem` and
+/// `NAME.key`. The CA's key is in `members-ca.p12`. Other files are left alone.
+///
+/// @param validity of the certificates that are issued to members and operators
 record CertificateDirectory(Path directory, Duration validity) {
-  /** The name of the CA that issues the certificates of members and of operators. */
+  /// The name of the CA that issues the certificates of members and of operators.
   static final String MEMBERS_CA = "members-ca";
 
   private static final Duration CA_VALIDITY = Duration.ofDays(3650);
 
-  /** A placeholder that PKCS#12 requires. The key is protected by file permissions instead. */
+  /// A placeholder that PKCS#12 requires. The key is protected by file permissions instead.
   private static final String PASSWORD = "changeit";
 
-  /** Whom a certificate identifies. */
+  /// Whom a certificate identifies.
   enum Kind {
     MEMBER("a member (--members)"),
     OPERATOR("an operator (--application-operator)");
@@ -63,17 +61,15 @@ record CertificateDirectory(Path directory, Duration validity) {
     }
   }
 
-  /**
-   * A certificate in the directory.
-   *
-   * @param new_ whether this run issued it
-   */
+  /// A certificate in the directory.
+  ///
+  /// @param new_ whether this run issued it
   record Certificate(String name, String certificate, String key, boolean new_, long expiresAtMs) {}
 
-  /** A certificate and the content of its key file, which have not been written yet. */
+  /// A certificate and the content of its key file, which have not been written yet.
   private record Issued(String name, X509Certificate certificate, Bytes key) {}
 
-  /** Returns the CA, generating it if it does not exist. */
+  /// Returns the CA, generating it if it does not exist.
   Certificate ca() throws IOException, GeneralSecurityException {
     Files.createDirectories(directory);
     return isMissing(MEMBERS_CA)
@@ -81,11 +77,9 @@ record CertificateDirectory(Path directory, Duration validity) {
         : describe(MEMBERS_CA, /* isNew= */ false);
   }
 
-  /**
-   * Returns the certificate with this name, issuing it if it does not exist.
-   *
-   * @param hosts empty except for a member
-   */
+  /// Returns the certificate with this name, issuing it if it does not exist.
+  ///
+  /// @param hosts empty except for a member
   Certificate issue(Kind kind, String name, List<String> hosts)
       throws IOException, GeneralSecurityException {
     if (isMissing(name)) {
@@ -117,11 +111,9 @@ record CertificateDirectory(Path directory, Duration validity) {
     }
   }
 
-  /**
-   * Replaces certificates with ones that have the same names and kinds. The CA comes first, because
-   * it limits the others' validity, and keeps its key. No other key is replaced until all are
-   * issued.
-   */
+  /// Replaces certificates with ones that have the same names and kinds. The CA comes first,
+  /// because it limits the others' validity, and keeps its key. No other key is replaced until all
+  /// are issued.
   List<Certificate> renew(List<String> names) throws IOException, GeneralSecurityException {
     List<Certificate> renewed = new ArrayList<>();
     if (names.contains(MEMBERS_CA)) {
@@ -177,7 +169,7 @@ record CertificateDirectory(Path directory, Duration validity) {
     return Files.exists(certificateFile(name));
   }
 
-  /** Refuses a key without a certificate, which issuing one would overwrite. */
+  /// Refuses a key without a certificate, which issuing one would overwrite.
   private boolean isMissing(String name) {
     if (!contains(name) && Files.exists(keyFile(name))) {
       throw CERTIFICATE_UNUSABLE.fault(
@@ -208,7 +200,7 @@ record CertificateDirectory(Path directory, Duration validity) {
         certificate.getNotAfter().toInstant());
   }
 
-  /** Refuses a certificate from another CA, whose holder must not gain access through a renewal. */
+  /// Refuses a certificate from another CA, whose holder must not gain access through a renewal.
   private X509Certificate readIssued(String name) throws IOException, GeneralSecurityException {
     X509Certificate certificate = read(name);
     try {

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     footer = "pawl certs generate ./certs --members n1,n2,n3",
     subcommands = {CertsCommand.Generate.class, CertsCommand.Renew.class})
 public final class CertsCommand extends PawlCommand {
-  /** Names that are safe to use unquoted in a certificate subject and a file name. */
+  /// Names that are safe to use unquoted in a certificate subject and a file name.
   private static final Pattern VALID_NAME =
       Pattern.compile("(?!members-ca$)[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
@@ -58,7 +58,7 @@ public final class CertsCommand extends PawlCommand {
         cause, "A file in %s is damaged or belongs to another CA: %s.", directory, cause);
   }
 
-  /** A command that issues certificates. */
+  /// A command that issues certificates.
   abstract static class Issuing extends PawlCommand {
     @Option(
         names = "--days",
@@ -140,7 +140,7 @@ public final class CertsCommand extends PawlCommand {
       return Stream.of(new Certificates(all));
     }
 
-    /** Parses {@code NAME[=HOST]}. A port after the host is ignored. */
+    /// Parses `NAME[=HOST]`. A port after the host is ignored.
     private Member parseMember(String member) {
       List<String> parts = Splitter.on('=').limit(2).splitToList(member);
       List<String> all = new ArrayList<>(List.of("localhost", "127.0.0.1"));
@@ -156,7 +156,7 @@ public final class CertsCommand extends PawlCommand {
       return new Member(parts.get(0), all);
     }
 
-    /** Validates all names up front, so that an invalid one leaves no files behind. */
+    /// Validates all names up front, so that an invalid one leaves no files behind.
     private void validateNames(List<String> names) {
       for (String name : names) {
         if (!VALID_NAME.matcher(name).matches() || names.indexOf(name) != names.lastIndexOf(name)) {

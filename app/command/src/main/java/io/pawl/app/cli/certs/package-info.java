@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * Issues and renews certificates. Only {@code pawl certs} runs with Bouncy Castle, because its
- * signed jars are slow to open.
- */
+/// Issues and renews certificates. Only `pawl certs` runs with Bouncy Castle, because its signed
+/// jars are slow to open.
 @NullMarked
 package io.pawl.app.cli.certs;
 

@@ -4,7 +4,7 @@ package io.pawl.app.cli.command;
 import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 
-/** The errors of the command line itself, which no node reports. */
+/// The errors of the command line itself, which no node reports.
 public enum CliError implements Sentinel {
   OUTPUT_FAILED(
       Kind.ENVIRONMENT,

@@ -10,22 +10,18 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/**
- * The standard output and error streams. Text is always written as UTF-8, because the platform
- * charset could mangle it.
- *
- * @param isErrTerminal whether standard error is a terminal, on which a line can be rewritten
- */
+/// The standard output and error streams. Text is always written as UTF-8, because the platform
+/// charset could mangle it.
+///
+/// @param isErrTerminal whether standard error is a terminal, on which a line can be rewritten
 public record Console(OutputStream out, OutputStream err, boolean isErrTerminal) {
-  /** Creates a console that is not a terminal. */
+  /// Creates a console that is not a terminal.
   public Console(OutputStream out, OutputStream err) {
     this(out, err, /* isErrTerminal= */ false);
   }
 
-  /**
-   * Returns the streams of this process. It asks the launcher about the terminal, because {@link
-   * System#console()} does not tell the streams apart.
-   */
+  /// Returns the streams of this process. It asks the launcher about the terminal, because
+  /// [System#console()] does not tell the streams apart.
   public static Console system() {
     return new Console(
         new FileOutputStream(FileDescriptor.out),
@@ -33,12 +29,10 @@ public record Console(OutputStream out, OutputStream err, boolean isErrTerminal)
         Boolean.getBoolean("pawl.stderr.terminal"));
   }
 
-  /**
-   * Prints a line to standard output, and flushes, because a command may not print again for a long
-   * time.
-   *
-   * @throws Fault {@code OUTPUT_FAILED} if the disk is full or the reader has closed the pipe
-   */
+  /// Prints a line to standard output, and flushes, because a command may not print again for a
+  /// long time.
+  ///
+  /// @throws Fault `OUTPUT_FAILED` if the disk is full or the reader has closed the pipe
   public void print(String line) {
     try {
       out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
@@ -48,12 +42,12 @@ public record Console(OutputStream out, OutputStream err, boolean isErrTerminal)
     }
   }
 
-  /** Prints a record as a one-line JSON object whose first field is {@code schema}. */
+  /// Prints a record as a one-line JSON object whose first field is `schema`.
   public void print(String schema, Record fields) {
     print("{\"schema\":\"%s/1\",%s".formatted(schema, Json.writeLine(fields).substring(1)));
   }
 
-  /** Prints a message to standard error, collapsed to a single line. */
+  /// Prints a message to standard error, collapsed to a single line.
   public void warn(String message) {
     CharMatcher separators = CharMatcher.whitespace().or(CharMatcher.javaIsoControl());
     try {

@@ -7,11 +7,11 @@ import java.util.Iterator;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses and lists the values of the option that selects a storage engine. */
+/// Parses and lists the values of the option that selects a storage engine.
 public final class EngineOption {
   private EngineOption() {}
 
-  /** Accepts the name of an installed storage engine. */
+  /// Accepts the name of an installed storage engine.
   public static final class InstalledEngine implements ITypeConverter<String> {
     @Override
     public String convert(String name) {
@@ -23,7 +23,7 @@ public final class EngineOption {
     }
   }
 
-  /** Lists the installed storage engines in the help. */
+  /// Lists the installed storage engines in the help.
   public static final class EngineNames implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {

@@ -12,12 +12,12 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import java.util.stream.Stream;
 
-/** The exit codes of commands, each with the errors that cause it. Scripts depend on both. */
+/// The exit codes of commands, each with the errors that cause it. Scripts depend on both.
 public enum ExitCode {
   OK(0),
   USAGE(2, RequestError.FILE_UNREADABLE),
 
-  /** The code of a JVM that runs with {@code -XX:+ExitOnOutOfMemoryError}. */
+  /// The code of a JVM that runs with `-XX:+ExitOnOutOfMemoryError`.
   OUT_OF_MEMORY(3, CoreError.OUT_OF_MEMORY),
 
   NO_QUORUM(
@@ -30,7 +30,7 @@ public enum ExitCode {
       LogError.MEMBERS_MISSING,
       ClusterError.MEMBER_SUSPENDED),
 
-  /** The default for an error that no other code lists. */
+  /// The default for an error that no other code lists.
   REFUSED(11),
 
   KEK(12, KekError.values()),
@@ -43,7 +43,7 @@ public enum ExitCode {
       CoreError.KEY_UNKNOWN,
       CoreError.WRITE_COUNT_EXHAUSTED),
 
-  /** Also the default for an error of kind {@link Kind#CORRUPT}. */
+  /// Also the default for an error of kind [Kind#CORRUPT].
   INTEGRITY(
       14,
       RequestError.REQUEST_MALFORMED,
@@ -55,12 +55,12 @@ public enum ExitCode {
       15, CoreError.OUTCOME_UNKNOWN, CoreError.REQUEST_FORGOTTEN, CliError.OUTPUT_FAILED),
   HALTED(16, ClusterError.HISTORY_DIVERGED, LogError.MEMBER_REMOVED, ClusterError.MEMBER_LOST_DATA),
 
-  /** An I/O error, such as a full disk. Unlike after a halt, a later start may succeed. */
+  /// An I/O error, such as a full disk. Unlike after a halt, a later start may succeed.
   DISK(17, LogError.LOG_FAILED, StoreError.STORE_UNAVAILABLE),
 
   BUG(70, CoreError.INTERNAL_ERROR, StoreError.STORE_CLOSED),
 
-  /** The code that a shell reports for a process killed by SIGPIPE: 128 plus the signal number. */
+  /// The code that a shell reports for a process killed by SIGPIPE: 128 plus the signal number.
   CLOSED_PIPE(141);
 
   private final int code;

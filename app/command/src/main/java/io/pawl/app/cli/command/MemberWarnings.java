@@ -6,11 +6,11 @@ import com.google.common.collect.MultimapBuilder;
 import io.pawl.core.internal.protocol.MemberApi;
 import java.util.List;
 
-/** Presents what the members warn of. */
+/// Presents what the members warn of.
 public final class MemberWarnings {
   private MemberWarnings() {}
 
-  /** Returns a line for each distinct warning, which starts with the members that report it. */
+  /// Returns a line for each distinct warning, which starts with the members that report it.
   public static List<String> lines(List<MemberApi.MemberReport> members) {
     ListMultimap<String, String> namesByMessage =
         MultimapBuilder.linkedHashKeys().arrayListValues().build();

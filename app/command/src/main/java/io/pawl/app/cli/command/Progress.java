@@ -7,16 +7,14 @@ import com.google.common.base.Strings;
 import java.io.OutputStream;
 import java.io.PrintStream;
 
-/**
- * Shows the progress of a command on standard error, with one line per step that it keeps
- * rewriting. Close it before printing anything else. Not thread-safe.
- */
+/// Shows the progress of a command on standard error, with one line per step that it keeps
+/// rewriting. Close it before printing anything else. Not thread-safe.
 public final class Progress implements AutoCloseable {
   private final PrintStream display;
   private String currentStep = "";
   private String currentLine = "";
 
-  /** Shows progress only if standard error is a terminal. */
+  /// Shows progress only if standard error is a terminal.
   public Progress(Console console) {
     this(console, console.isErrTerminal());
   }
@@ -26,18 +24,18 @@ public final class Progress implements AutoCloseable {
         new PrintStream(isVisible ? console.err() : OutputStream.nullOutputStream(), true, UTF_8);
   }
 
-  /** Shows a step whose progress cannot be measured. */
+  /// Shows a step whose progress cannot be measured.
   public void show(String step) {
     draw(step, step + "...");
   }
 
-  /** Shows how many bytes a step has processed, out of a total that is 0 if it is unknown. */
+  /// Shows how many bytes a step has processed, out of a total that is 0 if it is unknown.
   public void show(String step, long bytes, long totalBytes) {
     String share = totalBytes == 0 ? "" : " (" + 100 * bytes / totalBytes + "%)";
     draw(step, step + ": " + (bytes >> 20) + " MiB" + share);
   }
 
-  /** Shows how many items a step has left. */
+  /// Shows how many items a step has left.
   public void showRemaining(String step, long items) {
     draw(step, step + ": " + items + " left");
   }
@@ -54,7 +52,7 @@ public final class Progress implements AutoCloseable {
     currentLine = line;
   }
 
-  /** Ends the current line, if there is one. A later step starts a new line. */
+  /// Ends the current line, if there is one. A later step starts a new line.
   @Override
   public void close() {
     if (!currentLine.isEmpty()) {

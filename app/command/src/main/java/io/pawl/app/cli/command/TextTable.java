@@ -11,18 +11,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Formats rows as a plain-text table with aligned columns. */
+/// Formats rows as a plain-text table with aligned columns.
 public final class TextTable {
   private static final String COLUMN_SEPARATOR = "  ";
 
   private TextTable() {}
 
-  /**
-   * Returns a header line followed by one line per row.
-   *
-   * @param header the comma-separated column names
-   * @param cells extracts a row's cells. Null and empty cells are shown as a hyphen
-   */
+  /// Returns a header line followed by one line per row.
+  ///
+  /// @param header the comma-separated column names
+  /// @param cells extracts a row's cells. Null and empty cells are shown as a hyphen
   public static <T> String format(
       String header, List<T> rows, Function<T, List<? extends @Nullable Object>> cells) {
     List<List<String>> lines = new ArrayList<>();

@@ -7,11 +7,11 @@ import io.pawl.domain.wire.Bytes;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Reads the application's rows in a backup, one at a time. */
+/// Reads the application's rows in a backup, one at a time.
 public final class BackupExport {
   private BackupExport() {}
 
-  /** Visits the rows of the selected tables, table by table and in the order of their keys. */
+  /// Visits the rows of the selected tables, table by table and in the order of their keys.
   public static void forEachRow(
       Backup backup, Predicate<String> isSelected, Consumer<ExportedRow> visitor) {
     backup.forEachRow((key, row) -> {

@@ -11,26 +11,22 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Adds up the tables of a backup, as it visits the rows. */
+/// Adds up the tables of a backup, as it visits the rows.
 public final class BackupTables {
   private final SortedMap<String, Size> tables = new TreeMap<>();
 
-  /**
-   * The size of a table.
-   *
-   * @param bytes of its encoded keys and values, before encryption
-   */
+  /// The size of a table.
+  ///
+  /// @param bytes of its encoded keys and values, before encryption
   public record Size(String table, long rows, long bytes) {
     private Size plus(Size other) {
       return new Size(table, rows + other.rows, bytes + other.bytes);
     }
   }
 
-  /**
-   * Returns the tables of a backup that have rows.
-   *
-   * @throws Fault {@code TABLE_UNKNOWN}, because skipping a row could hide data
-   */
+  /// Returns the tables of a backup that have rows.
+  ///
+  /// @throws Fault `TABLE_UNKNOWN`, because skipping a row could hide data
   public static List<Size> of(Backup backup) {
     BackupTables visitor = new BackupTables();
     backup.forEachRow(visitor::add);

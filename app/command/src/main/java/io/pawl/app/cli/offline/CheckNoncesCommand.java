@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Scans logs for distinct commits that share a nonce. */
+/// Scans logs for distinct commits that share a nonce.
 @Command(
     description = {
       "Scan the encrypted commits in logs for nonce reuse. Exits with code 14 if any is found.",

@@ -10,10 +10,10 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.Sentinels;
 import java.util.List;
 
-/** A defect found in the scanned files, or an error that prevented reading them completely. */
+/// A defect found in the scanned files, or an error that prevented reading them completely.
 public record Defect(String sentinel, String detail) {
 
-  /** Returns the highest exit code among the problems, or 0 if there are none. */
+  /// Returns the highest exit code among the problems, or 0 if there are none.
   static int exitCode(List<Defect> problems) {
     return problems.stream()
         .mapToInt(problem -> ExitCode.of(problem.error()).code())
@@ -21,7 +21,7 @@ public record Defect(String sentinel, String detail) {
         .orElse(0);
   }
 
-  /** Returns the full error message, including the sentinel's meaning and remedy. */
+  /// Returns the full error message, including the sentinel's meaning and remedy.
   @Override
   public String toString() {
     return requireNonNull(new Fault(error(), detail).getMessage());

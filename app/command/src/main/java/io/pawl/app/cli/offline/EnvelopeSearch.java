@@ -20,13 +20,12 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/**
- * Finds the envelopes of the sealed commands in log segments. No other file has registered nonces.
- *
- * @param roots the paths that the user has named. Another kind of file is a problem only if it is
- *     one of them
- * @param onEnvelope receives every occurrence of every envelope, with a description of its location
- */
+/// Finds the envelopes of the sealed commands in log segments. No other file has registered nonces.
+///
+/// @param roots the paths that the user has named. Another kind of file is a problem only if it is
+///   one of them
+/// @param onEnvelope receives every occurrence of every envelope, with a description of its
+///   location
 record EnvelopeSearch(
     List<Path> roots,
     OfflineKeys keys,
@@ -34,10 +33,10 @@ record EnvelopeSearch(
     Set<Path> visited,
     List<Defect> problems) {
 
-  /** The lock file in each log directory. Ratis holds it while the server is running. */
+  /// The lock file in each log directory. Ratis holds it while the server is running.
   private static final String LOCK_FILE = "in_use.lock";
 
-  /** Searches the paths recursively and returns the problems encountered. */
+  /// Searches the paths recursively and returns the problems encountered.
   static List<Defect> in(
       List<Path> paths, KekLocation kek, BiConsumer<Envelope, String> onEnvelope) {
     try (OfflineKeys keys = new OfflineKeys(kek)) {
@@ -48,7 +47,7 @@ record EnvelopeSearch(
     }
   }
 
-  /** Records failures and continues, so that one corrupt file does not end the search. */
+  /// Records failures and continues, so that one corrupt file does not end the search.
   private void search(Path path) {
     try {
       // Symbolic links can form cycles.
@@ -80,7 +79,7 @@ record EnvelopeSearch(
         && StoredFile.readSegment(file, keys, part -> search(part, file));
   }
 
-  /** Rejects the log of a running server, which could purge entries before they are scanned. */
+  /// Rejects the log of a running server, which could purge entries before they are scanned.
   private static void requireStopped(Path lock) throws IOException {
     if (Files.exists(lock)) {
       try (FileChannel file = FileChannel.open(lock)) {

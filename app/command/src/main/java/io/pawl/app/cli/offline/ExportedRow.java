@@ -7,13 +7,11 @@ import io.pawl.domain.wire.Bytes;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/**
- * One line of an export. It has either the readable or the hexadecimal form of the key, and
- * likewise of the value. Each form determines the stored bytes exactly.
- *
- * @param key present if the key is valid UTF-8
- * @param value present if the value is valid UTF-8: an object for a record, and otherwise a string
- */
+/// One line of an export. It has either the readable or the hexadecimal form of the key, and
+/// likewise of the value. Each form determines the stored bytes exactly.
+///
+/// @param key present if the key is valid UTF-8
+/// @param value present if the value is valid UTF-8: an object for a record, and otherwise a string
 public record ExportedRow(
     String table,
     Optional<String> key,
@@ -36,7 +34,7 @@ public record ExportedRow(
     return HexFormat.of().formatHex(bytes.toArray());
   }
 
-  /** Returns an object only if it prints as exactly this text, as those of the record codec do. */
+  /// Returns an object only if it prints as exactly this text, as those of the record codec do.
   private static Object objectOrText(String text) {
     try {
       Object json = text.startsWith("{") ? Json.read(text) : null;
@@ -46,7 +44,7 @@ public record ExportedRow(
     }
   }
 
-  /** The line of JSON, which contains plaintext. */
+  /// The line of JSON, which contains plaintext.
   @Override
   public String toString() {
     return Json.writeLine(this);

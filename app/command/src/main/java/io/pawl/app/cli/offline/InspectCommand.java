@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Prints the decoded contents of a snapshot or log segment. */
+/// Prints the decoded contents of a snapshot or log segment.
 @Command(
     description = {
       "Decode a snapshot, backup or log segment, without revealing secrets.",
@@ -35,7 +35,7 @@ public final class InspectCommand extends PawlCommand {
       return new Inspected(part.location(), part.content().toString());
     }
 
-    /** Replaces control characters, so that untrusted content cannot forge a line of output. */
+    /// Replaces control characters, so that untrusted content cannot forge a line of output.
     @Override
     public String toString() {
       return location + ": " + CharMatcher.javaIsoControl().replaceFrom(content, ' ');

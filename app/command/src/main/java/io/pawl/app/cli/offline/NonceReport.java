@@ -28,16 +28,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.IExitCodeGenerator;
 
-/**
- * The result of scanning files for distinct ciphertexts that share a key and a nonce, whatever
- * their salts. Identical copies of an envelope count once.
- *
- * @param repeated the number of reused nonces
- * @param repeatedKeystreams the number of those that were reused with the same salt
- * @param repetitions details of a few reused nonces, starting with any that have the same salt
- * @param problems everything that went wrong, including unreadable files whose envelopes were
- *     missed
- */
+/// The result of scanning files for distinct ciphertexts that share a key and a nonce, whatever
+/// their salts. Identical copies of an envelope count once.
+///
+/// @param repeated the number of reused nonces
+/// @param repeatedKeystreams the number of those that were reused with the same salt
+/// @param repetitions details of a few reused nonces, starting with any that have the same salt
+/// @param problems everything that went wrong, including unreadable files whose envelopes were
+///   missed
 public record NonceReport(
     long envelopes,
     List<Key> keys,
@@ -48,15 +46,13 @@ public record NonceReport(
     implements IExitCodeGenerator {
   private static final int MAX_REPETITIONS = 5;
 
-  /** The number of envelopes encrypted under one key. */
+  /// The number of envelopes encrypted under one key.
   public record Key(long id, long envelopes) {}
 
-  /**
-   * A nonce shared by several distinct ciphertexts.
-   *
-   * @param sameSalt whether two of them also share a salt, and therefore a keystream
-   * @param places the location of each ciphertext
-   */
+  /// A nonce shared by several distinct ciphertexts.
+  ///
+  /// @param sameSalt whether two of them also share a salt, and therefore a keystream
+  /// @param places the location of each ciphertext
   public record Repetition(
       long keyId, String slot, int epoch, long writeCount, boolean sameSalt, List<String> places) {
     private static Repetition of(Use use, Map<Message, String> places) {
@@ -77,10 +73,8 @@ public record NonceReport(
     }
   }
 
-  /**
-   * What the registry keeps unique. It excludes the salt, which differs between messages even if
-   * their nonce repeats.
-   */
+  /// What the registry keeps unique. It excludes the salt, which differs between messages even if
+  /// their nonce repeats.
   private record Use(DekId key, Nonce nonce) implements Comparable<Use> {
     private static final Comparator<Use> ORDER =
         Comparator.comparing(Use::key)
@@ -98,7 +92,7 @@ public record NonceReport(
     }
   }
 
-  /** Tells apart the envelopes that have one nonce. */
+  /// Tells apart the envelopes that have one nonce.
   private record Message(Salt salt, long digest) {
     static Message of(Envelope envelope) {
       return new Message(
@@ -106,11 +100,11 @@ public record NonceReport(
     }
   }
 
-  /** Collects the distinct messages under each nonce. */
+  /// Collects the distinct messages under each nonce.
   private static final class Tally {
     final Multiset<DekId> keys = TreeMultiset.create();
 
-    /** Nearly every nonce has one message, so only the reused ones get a set. */
+    /// Nearly every nonce has one message, so only the reused ones get a set.
     final SetMultimap<Use, Message> reused = MultimapBuilder.treeKeys().hashSetValues().build();
 
     private final Map<Use, Message> firstMessages = new HashMap<>();
@@ -128,7 +122,7 @@ public record NonceReport(
     }
   }
 
-  /** Scans files and directories. Uses about 200 bytes of memory per envelope. */
+  /// Scans files and directories. Uses about 200 bytes of memory per envelope.
   public static NonceReport of(List<Path> paths, KekLocation kek) {
     Tally tally = new Tally();
     List<Defect> problems =
@@ -178,10 +172,8 @@ public record NonceReport(
     return messages.stream().map(Message::salt).distinct().count() < messages.size();
   }
 
-  /**
-   * Locates the reused nonces in a second pass, because recording every location during the first
-   * would take much more memory.
-   */
+  /// Locates the reused nonces in a second pass, because recording every location during the first
+  /// would take much more memory.
   private static List<Repetition> locate(List<Use> reused, List<Path> paths, KekLocation kek) {
     Map<Use, Map<Message, String>> locations = Maps.toMap(reused, use -> new LinkedHashMap<>());
     EnvelopeSearch.in(

@@ -34,7 +34,7 @@ final class ExportedRowTest {
         fields.get(name) instanceof String text ? text : Json.write(fields.get(name)));
   }
 
-  /** Includes JSON that a parser would not reproduce, or that would control a terminal. */
+  /// Includes JSON that a parser would not reproduce, or that would control a terminal.
   @Provide
   Arbitrary<Bytes> bytes() {
     return Arbitraries.oneOf(

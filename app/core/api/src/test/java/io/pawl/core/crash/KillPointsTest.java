@@ -44,13 +44,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Kills a process at the {@linkplain KillSwitch kill points} of creating, restoring, recovering,
- * rekeying and growing a database. After each kill, repeating the step must lead to a working
- * database.
- *
- * <p>By default, a run tries a sample of the points. {@code -Dpawl.kill.stride=1} tries them all.
- */
+/// Kills a process at the [kill points][KillSwitch] of creating, restoring, recovering, rekeying
+/// and growing a database. After each kill, repeating the step must lead to a working database.
+///
+/// By default, a run tries a sample of the points. `-Dpawl.kill.stride=1` tries them all.
 @Tag("long")
 @Tag("exclusive")
 @EnabledOnOs(OS.LINUX)
@@ -113,7 +110,7 @@ final class KillPointsTest {
         });
   }
 
-  /** One engine suffices, because a recovery builds its stores in the same way as a restore. */
+  /// One engine suffices, because a recovery builds its stores in the same way as a restore.
   @Test
   void a_killed_recovery_of_a_moved_directory_can_be_repeated_and_keeps_the_id()
       throws IOException {
@@ -188,7 +185,7 @@ final class KillPointsTest {
     }
   }
 
-  /** Repeats a creation or a restore, which may have completed, and returns the database's ID. */
+  /// Repeats a creation or a restore, which may have completed, and returns the database's ID.
   private static String repeat(Site site, Supplier<String> step) {
     Optional<String> completed = Node.databaseIdOf(site.data(FIRST));
     if (completed.isPresent()) {
@@ -209,14 +206,14 @@ final class KillPointsTest {
     }
   }
 
-  /** Asserts that a node has the given rows, and commits a write. */
+  /// Asserts that a node has the given rows, and commits a write.
   private static void assertServes(Node node, Map<String, String> rows) {
     rows.forEach(
         (key, value) -> assertThat(join(Ledger.get(node.database(), key))).contains(value));
     join(Ledger.put(node.database(), "after", "the kill"));
   }
 
-  /** A running node deletes its leftovers in the background. */
+  /// A running node deletes its leftovers in the background.
   private static void awaitOneMemberDirectory(Path data) {
     Deadline.await(
         () -> "only one remains of " + memberDirectories(data),
@@ -244,7 +241,7 @@ final class KillPointsTest {
     return Site.withFreePorts(Files.createDirectory(home.resolve(name)), kek, engine);
   }
 
-  /** Runs a scenario with ever later kill points, until its step completes before the kill. */
+  /// Runs a scenario with ever later kill points, until its step completes before the kill.
   private void atEachKillPoint(Step step, String engine, ThrowingConsumer<Trial> scenario)
       throws IOException {
     for (int point = FIRST_POINT, kills = 0; ; point += STRIDE, kills++) {
@@ -263,7 +260,7 @@ final class KillPointsTest {
     }
   }
 
-  /** One run of a scenario, with its own directories and one kill point. */
+  /// One run of a scenario, with its own directories and one kill point.
   private final class Trial {
     final Step step;
     final Site site;
@@ -276,12 +273,12 @@ final class KillPointsTest {
       this.point = point;
     }
 
-    /** Runs the step in a child process, until it is killed or completes. */
+    /// Runs the step in a child process, until it is killed or completes.
     void runStep(String input) throws IOException {
       outcome = killSwitch.run(step, site, input, point);
     }
 
-    /** Runs a scenario that calls {@link #runStep}, and adds the kill point to any failure. */
+    /// Runs a scenario that calls [#runStep], and adds the kill point to any failure.
     Outcome check(ThrowingConsumer<Trial> scenario) {
       try {
         scenario.accept(this);

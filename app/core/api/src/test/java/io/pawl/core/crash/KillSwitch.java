@@ -12,11 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Runs a step in a child process, which gets SIGKILL at a <em>kill point</em>: just before a call
- * that syncs, renames or deletes a file in its data directory. Calls of native code count too.
- * Needs Linux and gcc.
- */
+/// Runs a step in a child process, which gets SIGKILL at a *kill point*: just before a call that
+/// syncs, renames or deletes a file in its data directory. Calls of native code count too. Needs
+/// Linux and gcc.
 final class KillSwitch {
   private static final String CALL_PREFIX = "kill-switch: ";
   private static final int KILLED = 128 + 9;
@@ -24,22 +22,18 @@ final class KillSwitch {
 
   private final Path library;
 
-  /**
-   * How a child process ended.
-   *
-   * @param calls the kill points that it reached, such as {@code sync ./pawl.internal}
-   */
+  /// How a child process ended.
+  ///
+  /// @param calls the kill points that it reached, such as `sync ./pawl.internal`
   record Outcome(boolean wasKilled, List<String> calls) {}
 
   KillSwitch(Path directory) throws IOException {
     this.library = Programs.compileLibrary("kill-switch.c", directory);
   }
 
-  /**
-   * Runs a step until it reaches a kill point, or completes. Any other end fails the test.
-   *
-   * @param point counts from 1
-   */
+  /// Runs a step until it reaches a kill point, or completes. Any other end fails the test.
+  ///
+  /// @param point counts from 1
   Outcome run(Step step, Site site, String input, int point) throws IOException {
     List<String> options =
         List.of(

@@ -10,14 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The configuration of two nodes, which is the same in the test's JVM and in a child process.
- *
- * @param home contains the data directories
- * @param addresses the Raft addresses of both nodes, and then their HTTP addresses
- */
+/// The configuration of two nodes, which is the same in the test's JVM and in a child process.
+///
+/// @param home contains the data directories
+/// @param addresses the Raft addresses of both nodes, and then their HTTP addresses
 record Site(Path home, Path kek, String engine, List<String> addresses) {
-  /** The node that has the database first, as a standalone node. */
+  /// The node that has the database first, as a standalone node.
   static final int FIRST = 0;
 
   static final int JOINER = 1;
@@ -34,7 +32,7 @@ record Site(Path home, Path kek, String engine, List<String> addresses) {
         Path.of(words.get(0)), Path.of(words.get(1)), words.get(2), words.subList(3, words.size()));
   }
 
-  /** The inverse of {@link #parse}. */
+  /// The inverse of [#parse].
   List<String> toArguments() {
     return ImmutableList.<String>builder()
         .add(home.toString(), kek.toString(), engine)

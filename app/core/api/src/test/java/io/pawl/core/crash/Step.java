@@ -8,16 +8,16 @@ import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What a child process does until it is killed. Each step changes one node's data directory. */
+/// What a child process does until it is killed. Each step changes one node's data directory.
 enum Step {
   CREATE(Site.FIRST),
   RESTORE(Site.FIRST),
   RECOVER(Site.FIRST),
-  /** Starts the standalone node, and replaces all of its keys. */
+  /// Starts the standalone node, and replaces all of its keys.
   REKEY(Site.FIRST),
-  /** Starts the standalone node with peers, and runs it until the other node has joined. */
+  /// Starts the standalone node with peers, and runs it until the other node has joined.
   ADMIT(Site.FIRST),
-  /** Starts the empty node, and runs it until it has joined. */
+  /// Starts the empty node, and runs it until it has joined.
   JOIN(Site.JOINER);
 
   final int node;
@@ -26,12 +26,12 @@ enum Step {
     this.node = node;
   }
 
-  /** The arguments are the step, its input, and the {@link Site}. */
+  /// The arguments are the step, its input, and the [Site].
   public static void main(String[] args) {
     valueOf(args[0]).run(Site.parse(List.of(args).subList(2, args.length)), args[1]);
   }
 
-  /** The input is a backup's path for a restore, and otherwise the database's ID, if it has one. */
+  /// The input is a backup's path for a restore, and otherwise the database's ID, if it has one.
   private void run(Site site, String input) {
     switch (this) {
       case CREATE -> System.out.println(site.standalone().create());
@@ -54,7 +54,7 @@ enum Step {
     }
   }
 
-  /** Waits until a node is ready, in a cluster of exactly the two nodes. */
+  /// Waits until a node is ready, in a cluster of exactly the two nodes.
   static void awaitBothMembers(Node node) {
     node.awaitReady(Deadline.TIMEOUT);
     Deadline.await(

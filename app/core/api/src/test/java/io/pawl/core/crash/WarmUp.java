@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Loads the classes that the steps need, so that the startup cache can archive them. */
+/// Loads the classes that the steps need, so that the startup cache can archive them.
 final class WarmUp {
   private WarmUp() {}
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Kills an application on Pawl while it sets up its database. */
+/// Kills an application on Pawl while it sets up its database.
 @NullMarked
 package io.pawl.core.crash;
 

@@ -8,11 +8,9 @@ import io.pawl.core.internal.protocol.json.Json;
 import java.net.http.HttpHeaders;
 import java.util.Map;
 
-/**
- * The outcome of a request to a node that may be unreachable.
- *
- * @param status 0 if there was no response, in which case the body says why
- */
+/// The outcome of a request to a node that may be unreachable.
+///
+/// @param status 0 if there was no response, in which case the body says why
 public record Attempt(int status, String body, HttpHeaders headers) {
   static Attempt none(Throwable cause) {
     return new Attempt(0, cause.toString(), HttpHeaders.of(Map.of(), (name, value) -> true));
@@ -22,7 +20,7 @@ public record Attempt(int status, String body, HttpHeaders headers) {
     return status / 100 == 2;
   }
 
-  /** Whether the member could not serve the request, so that the response proves nothing. */
+  /// Whether the member could not serve the request, so that the response proves nothing.
   public boolean isUnavailable() {
     return status == 0 || status == 429 || status == 503 || status == 507;
   }

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Runs tasks that block, each on its own thread. */
+/// Runs tasks that block, each on its own thread.
 public final class Background {
   private Background() {}
 
-  /** Runs a task on a thread of its own, which does not keep the JVM alive. */
+  /// Runs a task on a thread of its own, which does not keep the JVM alive.
   public static CompletableFuture<Void> run(String name, Runnable task) {
     return CompletableFuture.runAsync(
         task,
@@ -20,7 +20,7 @@ public final class Background {
         });
   }
 
-  /** Runs an action for all items at the same time, and waits until all have finished. */
+  /// Runs an action for all items at the same time, and waits until all have finished.
   public static <T> void forEach(List<T> items, Consumer<T> action) {
     CompletableFuture.allOf(
             items.stream()

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Command lines for child JVMs that run the classes under test. */
+/// Command lines for child JVMs that run the classes under test.
 public final class Jvm {
-  /** Trades peak performance for a fast start. Later options override these. */
+  /// Trades peak performance for a fast start. Later options override these.
   private static final List<String> OPTIONS =
       List.of(
           "-Xmx256m",
@@ -34,7 +34,7 @@ public final class Jvm {
 
   private Jvm() {}
 
-  /** Returns the command that runs a main class with this JVM's class path. */
+  /// Returns the command that runs a main class with this JVM's class path.
   public static List<String> command(Class<?> main, List<String> options) {
     return command(main, options, CLASS_PATH);
   }
@@ -48,7 +48,7 @@ public final class Jvm {
         .build();
   }
 
-  /** Returns the command that runs a main class, with classes that replace those under test. */
+  /// Returns the command that runs a main class, with classes that replace those under test.
   public static List<String> withOverlay(Class<?> main, List<String> options, List<Path> overlay) {
     return command(
         main,

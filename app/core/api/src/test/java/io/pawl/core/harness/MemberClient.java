@@ -19,16 +19,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** An HTTP client for a single node. It never fails over, and retries only on request. */
+/// An HTTP client for a single node. It never fails over, and retries only on request.
 public class MemberClient {
   protected final HttpClient client;
   private final int port;
   private final @Nullable SSLContext tls;
   private final Duration timeout;
 
-  /**
-   * @param tls null to connect without TLS
-   */
+  /// @param tls null to connect without TLS
   public MemberClient(int port, @Nullable SSLContext tls) {
     HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
     this.port = port;
@@ -44,7 +42,7 @@ public class MemberClient {
     this.timeout = timeout;
   }
 
-  /** Returns a client that shares this one's connections, but gives up before the deadline. */
+  /// Returns a client that shares this one's connections, but gives up before the deadline.
   public MemberClient withTimeout(Duration newTimeout) {
     return new MemberClient(this, newTimeout);
   }
@@ -57,7 +55,7 @@ public class MemberClient {
     return "%s://127.0.0.1:%s".formatted(tls == null ? "http" : "https", port);
   }
 
-  /** Returns the context for connections to the node, if it uses TLS. */
+  /// Returns the context for connections to the node, if it uses TLS.
   public Optional<SSLContext> tls() {
     return Optional.ofNullable(tls);
   }
@@ -74,7 +72,7 @@ public class MemberClient {
     return headers.length == 0 ? request.build() : request.headers(headers).build();
   }
 
-  /** Sends a request once. Getting no response is an outcome. Fails if the node reports a bug. */
+  /// Sends a request once. Getting no response is an outcome. Fails if the node reports a bug.
   public Attempt attempt(String method, String target, String body, String... headers) {
     Attempt attempt = attemptAsync(method, target, body, headers).join();
     assertThat(attempt.status())
@@ -83,7 +81,7 @@ public class MemberClient {
     return attempt;
   }
 
-  /** Sends a request once, without waiting. The result never completes exceptionally. */
+  /// Sends a request once, without waiting. The result never completes exceptionally.
   public CompletableFuture<Attempt> attemptAsync(
       String method, String target, String body, String... headers) {
     return client
@@ -94,7 +92,7 @@ public class MemberClient {
         .exceptionally(Attempt::none);
   }
 
-  /** Retries an idempotent request until the node is available to serve it. */
+  /// Retries an idempotent request until the node is available to serve it.
   public Attempt sendUntilServed(String method, String target, String body, String... headers) {
     AtomicReference<Attempt> last = new AtomicReference<>();
     Deadline.await(
@@ -104,7 +102,7 @@ public class MemberClient {
     return requireNonNull(last.get());
   }
 
-  /** Returns the node's own status, unless it is unreachable or has no running member. */
+  /// Returns the node's own status, unless it is unreachable or has no running member.
   public Optional<MemberApi.MemberReport> statusIfAvailable() {
     return Optional.of(attempt("GET", "/v1/status", ""))
         .filter(Attempt::isSuccess)

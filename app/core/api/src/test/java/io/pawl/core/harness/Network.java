@@ -22,14 +22,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 
-/**
- * TCP proxies between the members. A test can partition the members, in one direction or both, and
- * still reach each of them directly.
- *
- * <p>All members use the same host names, but each process has its own hosts file that maps every
- * peer to a dedicated proxy. The proxies listen on loopback addresses such as 127.0.1.2, which need
- * no setup on Linux.
- */
+/// TCP proxies between the members. A test can partition the members, in one direction or both, and
+/// still reach each of them directly.
+///
+/// All members use the same host names, but each process has its own hosts file that maps every
+/// peer to a dedicated proxy. The proxies listen on loopback addresses such as 127.0.1.2, which
+/// need no setup on Linux.
 public final class Network implements AutoCloseable {
 
   private final Path directory;
@@ -39,23 +37,21 @@ public final class Network implements AutoCloseable {
   private final List<Predicate<Flow>> resets = new ArrayList<>();
   private final List<ObjIntConsumer<Flow>> observers = new CopyOnWriteArrayList<>();
 
-  /**
-   * One direction of a connection between two members.
-   *
-   * @param initiator the member that opened the connection
-   */
+  /// One direction of a connection between two members.
+  ///
+  /// @param initiator the member that opened the connection
   public record Flow(int initiator, int sender, int receiver) {
     public boolean involves(int member) {
       return sender == member || receiver == member;
     }
   }
 
-  /** Something that applies to the traffic until it is removed. */
+  /// Something that applies to the traffic until it is removed.
   public interface Rule {
     void remove();
   }
 
-  /** A member's host name, and the ports on which it listens for its peers. */
+  /// A member's host name, and the ports on which it listens for its peers.
   public record Host(String name, List<Integer> ports) {}
 
   private record Connection(Flow request, Socket inbound, Socket outbound) {
@@ -75,11 +71,9 @@ public final class Network implements AutoCloseable {
     }
   }
 
-  /**
-   * Puts proxies between child processes that have not started yet. Flows use the list's indexes.
-   * Each member must bind its ports on 127.0.0.1, advertise its name, and run with its {@link
-   * #jvmOption}.
-   */
+  /// Puts proxies between child processes that have not started yet. Flows use the list's indexes.
+  /// Each member must bind its ports on 127.0.0.1, advertise its name, and run with its
+  /// [#jvmOption].
   public Network(Path directory, List<Host> members) throws IOException {
     this.directory = directory;
     for (int from = 0; from < members.size(); from++) {
@@ -98,7 +92,7 @@ public final class Network implements AutoCloseable {
     }
   }
 
-  /** Returns the option that makes a member's JVM reach its peers through the proxies. */
+  /// Returns the option that makes a member's JVM reach its peers through the proxies.
   public String jvmOption(int member) {
     return "-Djdk.net.hosts.file=" + hostsFile(member);
   }
@@ -107,25 +101,25 @@ public final class Network implements AutoCloseable {
     return directory.resolve("hosts" + member);
   }
 
-  /** Stalls the matching flows. No bytes are dropped, so they arrive late. */
+  /// Stalls the matching flows. No bytes are dropped, so they arrive late.
   @CanIgnoreReturnValue
   public synchronized Rule stall(Predicate<Flow> flows) {
     return add(stalls, flows);
   }
 
-  /** Resets open and new connections whose initiator's flow matches. Bytes in transit are lost. */
+  /// Resets open and new connections whose initiator's flow matches. Bytes in transit are lost.
   @CanIgnoreReturnValue
   public synchronized Rule reset(Predicate<Flow> flows) {
     connections.stream().filter(it -> flows.test(it.request())).forEach(Connection::reset);
     return add(resets, flows);
   }
 
-  /** Reports the length of each chunk before it is delivered. An observer can block to delay it. */
+  /// Reports the length of each chunk before it is delivered. An observer can block to delay it.
   public Rule observe(ObjIntConsumer<Flow> observer) {
     return add(observers, observer);
   }
 
-  /** Limits the bandwidth of the matching flows. Those from one member to another share it. */
+  /// Limits the bandwidth of the matching flows. Those from one member to another share it.
   public Rule throttle(Predicate<Flow> flows, double bytesPerSecond) {
     Map<List<Integer>, RateLimiter> links = new ConcurrentHashMap<>();
     return observe((flow, length) -> {
@@ -148,7 +142,7 @@ public final class Network implements AutoCloseable {
     };
   }
 
-  /** Removes all rules. */
+  /// Removes all rules.
   public synchronized void release() {
     stalls.clear();
     resets.clear();

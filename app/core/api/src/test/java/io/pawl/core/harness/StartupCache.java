@@ -21,22 +21,20 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.rocksdb.util.Environment;
 
-/**
- * A class data sharing archive and RocksDB's unpacked native library, which halve the CPU time that
- * a child process needs to start. Building them costs as much as ten starts, so test JVMs share
- * them until the code changes. A module can have only one cache.
- */
+/// A class data sharing archive and RocksDB's unpacked native library, which halve the CPU time
+/// that a child process needs to start. Building them costs as much as ten starts, so test JVMs
+/// share them until the code changes. A module can have only one cache.
 public final class StartupCache {
-  /** Set by the profiles that start enough processes for the cache to pay off. */
+  /// Set by the profiles that start enough processes for the cache to pay off.
   private static final boolean IS_ENABLED = Boolean.getBoolean("pawl.startup.cache");
 
   private static final Path DIRECTORY = Path.of("target/startup-cache").toAbsolutePath();
   private static final Path ARCHIVE = DIRECTORY.resolve("classes.jsa");
 
-  /** Written last, so that an interrupted build is repeated. */
+  /// Written last, so that an interrupted build is repeated.
   private static final Path FINGERPRINT = DIRECTORY.resolve("fingerprint");
 
-  /** Not archived, so that a change to a test does not invalidate the cache. */
+  /// Not archived, so that a change to a test does not invalidate the cache.
   private final List<String> testClasses =
       Jvm.CLASS_PATH.stream().filter(it -> it.endsWith("test-classes")).toList();
 
@@ -50,22 +48,20 @@ public final class StartupCache {
   private final Class<?> warmUp;
   private boolean isBuilt;
 
-  /**
-   * @param warmUp a main class that loads the classes to archive. Its argument is the path of a
-   *     directory that it may create
-   */
+  /// @param warmUp a main class that loads the classes to archive. Its argument is the path of a
+  ///   directory that it may create
   public StartupCache(Class<?> warmUp) {
     this.warmUp = warmUp;
   }
 
-  /** Like {@link Jvm#command}, but starts faster in the profiles that enable the cache. */
+  /// Like [Jvm#command], but starts faster in the profiles that enable the cache.
   public List<String> withTestClasses(Class<?> main, List<String> options) {
     return IS_ENABLED
         ? command(main, usingCache(options), testClasses)
         : Jvm.command(main, options);
   }
 
-  /** Like {@link #withTestClasses}, for a main class that needs none of them. */
+  /// Like [#withTestClasses], for a main class that needs none of them.
   public List<String> withoutTestClasses(Class<?> main, List<String> options) {
     return IS_ENABLED ? command(main, usingCache(options), List.of()) : Jvm.command(main, options);
   }
@@ -94,14 +90,14 @@ public final class StartupCache {
     }
   }
 
-  /** The JVM uses the archive only if the class path starts with the archived entries. */
+  /// The JVM uses the archive only if the class path starts with the archived entries.
   private List<String> command(Class<?> main, List<String> options, List<String> moreEntries) {
     Stream<String> classPath =
         Stream.concat(entries.stream().map(this::jarOf), moreEntries.stream());
     return Jvm.command(main, options, classPath.toList());
   }
 
-  /** The JVM archives only classes that come from jars. */
+  /// The JVM archives only classes that come from jars.
   private String jarOf(Path entry) {
     return (Files.isDirectory(entry) ? DIRECTORY.resolve(entries.indexOf(entry) + ".jar") : entry)
         .toString();
@@ -145,7 +141,7 @@ public final class StartupCache {
         .isZero();
   }
 
-  /** Lists the classes that the warm-up loads. If it fails, the archive is merely less complete. */
+  /// Lists the classes that the warm-up loads. If it fails, the archive is merely less complete.
   private Path listClasses() throws IOException {
     Path list = DIRECTORY.resolve("classes.txt");
     List<String> run =

@@ -16,7 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Adds the calls and the watches of one process to the timeline, and checks how they end. */
+/// Adds the calls and the watches of one process to the timeline, and checks how they end.
 final class ApplicationObserver implements CallObserver {
 
   private final World world;
@@ -54,11 +54,9 @@ final class ApplicationObserver implements CallObserver {
     }
   }
 
-  /**
-   * Records why a call's function runs again, and may force it to. A real node can discard a run
-   * without another writer, for example if it is short of memory, but far too rarely for a test to
-   * notice. A forced rerun takes no time, so it changes nothing else about a run.
-   */
+  /// Records why a call's function runs again, and may force it to. A real node can discard a run
+  /// without another writer, for example if it is short of memory, but far too rarely for a test to
+  /// notice. A forced rerun takes no time, so it changes nothing else about a run.
   private static final class Reruns implements Runs {
     private final Activity call;
     private final boolean isForced;
@@ -135,7 +133,7 @@ final class ApplicationObserver implements CallObserver {
     };
   }
 
-  /** A listener's calls must fail once its process has exited, so that is no sign of a bug. */
+  /// A listener's calls must fail once its process has exited, so that is no sign of a bug.
   @Override
   public void onWatchFailure(Throwable failure) {
     if (failure instanceof Fault ? node.isRunning() : !isExpected.test(failure)) {

@@ -6,18 +6,14 @@ import io.pawl.core.Database;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Runs an application's blocking code, and presents its end as a future.
- *
- * <p>The compiler accepts asynchronous code here too. Its action would seem to succeed at once, and
- * its real outcome would be lost. Such code therefore fails the run.
- */
+/// Runs an application's blocking code, and presents its end as a future.
+///
+/// The compiler accepts asynchronous code here too. Its action would seem to succeed at once, and
+/// its real outcome would be lost. Such code therefore fails the run.
 final class BlockingCode {
   private BlockingCode() {}
 
-  /**
-   * @param alternative the method that takes asynchronous code
-   */
+  /// @param alternative the method that takes asynchronous code
   static <V> CompletableFuture<V> outcomeOf(String alternative, Callable<V> code) {
     World world = World.ofThisThread().orElseThrow();
     V value;
@@ -34,7 +30,7 @@ final class BlockingCode {
     return CompletableFuture.completedFuture(value);
   }
 
-  /** Like {@link #outcomeOf(String, Callable)}, for code without a result. */
+  /// Like [#outcomeOf(String, Callable)], for code without a result.
   @SuppressWarnings("NullAway") // Null is the only value of Void.
   static CompletableFuture<Void> outcomeOf(
       String alternative, CheckedConsumer<Database, ?> code, Database database) {

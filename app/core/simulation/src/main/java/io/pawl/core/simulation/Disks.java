@@ -7,13 +7,11 @@ import io.pawl.ports.store.WriterRegistryStore.Engine;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Creates the empty disks of one run.
- *
- * @param engines the real engines to use. If there are none, the disks are in memory
- */
+/// Creates the empty disks of one run.
+///
+/// @param engines the real engines to use. If there are none, the disks are in memory
 record Disks(World world, List<Engine> engines) {
-  /** Returns a disk for the engine at this index, which wraps around. */
+  /// Returns a disk for the engine at this index, which wraps around.
   SimulatedDisk create(int index) {
     if (engines.isEmpty()) {
       return new SimulatedDisk("memory", new MemoryLocation());

@@ -12,20 +12,18 @@ import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 import java.util.Set;
 
-/** Tells the failures that a simulated incident can cause from bugs. */
+/// Tells the failures that a simulated incident can cause from bugs.
 final class ExpectedFailures {
   private ExpectedFailures() {}
 
-  /**
-   * Whether an exception, or one that it wraps, says that a node or the cluster was unavailable.
-   */
+  /// Whether an exception, or one that it wraps, says that a node or the cluster was unavailable.
   static boolean isOutage(Throwable thrown) {
     return Throwables.getCausalChain(thrown).stream()
         .filter(Fault.class::isInstance)
         .anyMatch(fault -> expected(fault).kind().retry() != Kind.Retry.NEVER);
   }
 
-  /** Returns the sentinel of a failure that an incident can cause, and rethrows any other. */
+  /// Returns the sentinel of a failure that an incident can cause, and rethrows any other.
   static Sentinel expected(Throwable thrown) {
     Throwable cause = Threads.causeOf(thrown);
     if (cause instanceof Fault fault && !Set.of(CORRUPT, BUG).contains(fault.sentinel().kind())) {

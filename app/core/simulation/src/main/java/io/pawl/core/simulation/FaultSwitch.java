@@ -5,7 +5,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A fault that can have overlapping causes, and lasts until the last of them has ended. */
+/// A fault that can have overlapping causes, and lasts until the last of them has ended.
 final class FaultSwitch {
   private final Consumer<Boolean> setter;
   private int causes;

@@ -10,71 +10,61 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/**
- * A fault or an operator's intervention. It begins within a few milliseconds, so that it can
- * interrupt a call, and ends by itself. It is skipped if its member is down by then, or has another
- * incident of the same kind.
- *
- * @param member counts from 1, and wraps around in a smaller cluster
- * @param duration until the fault ends, or from a rotation to the retirement. A snapshot, a leader
- *     change, a rekey and a lost acknowledgment ignore it
- */
+/// A fault or an operator's intervention. It begins within a few milliseconds, so that it can
+/// interrupt a call, and ends by itself. It is skipped if its member is down by then, or has
+/// another incident of the same kind.
+///
+/// @param member counts from 1, and wraps around in a smaller cluster
+/// @param duration until the fault ends, or from a rotation to the retirement. A snapshot, a leader
+///   change, a rekey and a lost acknowledgment ignore it
 public record Incident(Kind kind, int member, Duration duration) {
-  /** What happens to the member. Shrinking prefers the earlier kinds. */
+  /// What happens to the member. Shrinking prefers the earlier kinds.
   public enum Kind {
-    /** The cluster elects a leader, which may be the same one. The member plays no part. */
+    /// The cluster elects a leader, which may be the same one. The member plays no part.
     LEADER_CHANGE,
-    /** It takes a snapshot, and purges some or all of its log. */
+    /// It takes a snapshot, and purges some or all of its log.
     SNAPSHOT,
-    /** It rotates the storage key, and then tries to retire the old one. */
+    /// It rotates the storage key, and then tries to retire the old one.
     STORAGE_KEY_ROTATION,
-    /** It rotates the raft key, and then tries to retire the old one. */
+    /// It rotates the raft key, and then tries to retire the old one.
     RAFT_KEY_ROTATION,
-    /** It applies no entries. */
+    /// It applies no entries.
     LAG,
-    /** Its requests reach the leader late and out of order. */
+    /// Its requests reach the leader late and out of order.
     CONGESTION,
-    /** The leader handles its requests, but the responses are lost. */
+    /// The leader handles its requests, but the responses are lost.
     RESPONSE_LOSS,
-    /** It reaches no other member. */
+    /// It reaches no other member.
     PARTITION,
-    /** Its wall clock is off by up to {@link #MAX_CLOCK_SKEW}. */
+    /// Its wall clock is off by up to [#MAX_CLOCK_SKEW].
     CLOCK_SKEW,
-    /** Its wall clock is off by 60 days. */
+    /// Its wall clock is off by 60 days.
     CLOCK_JUMP,
-    /** It is down, and loses any number of the latest commits that its store has not synced. */
+    /// It is down, and loses any number of the latest commits that its store has not synced.
     CRASH,
-    /** It is down, and then rebuilds its store from its snapshot and its log. */
+    /// It is down, and then rebuilds its store from its snapshot and its log.
     STORE_LOSS,
-    /** It restarts as two processes with copies of its store, which race for the same epochs. */
+    /// It restarts as two processes with copies of its store, which race for the same epochs.
     CLONE,
-    /**
-     * It is down, and is then replaced by a new member with its name and an empty disk. Skipped if
-     * the cluster could not survive it: with fewer than three members, or during another
-     * replacement.
-     */
+    /// It is down, and is then replaced by a new member with its name and an empty disk. Skipped if
+    /// the cluster could not survive it: with fewer than three members, or during another
+    /// replacement.
     REPLACEMENT,
-    /** It replaces every key, after which every member rewrites its store. */
+    /// It replaces every key, after which every member rewrites its store.
     REKEY,
-    /**
-     * It is down, and then rebuilds its store on the next of the {@linkplain Simulation#onEngines
-     * engines}. Skipped unless there are at least two.
-     */
+    /// It is down, and then rebuilds its store on the next of the [engines][Simulation#onEngines].
+    /// Skipped unless there are at least two.
     ENGINE_SWITCH,
-    /**
-     * The next transaction that writes reaches the leader. Its member, whichever that is, then gets
-     * no responses until a call has failed with {@code OUTCOME_UNKNOWN}. Skipped if nothing is
-     * written within two seconds.
-     */
+    /// The next transaction that writes reaches the leader. Its member, whichever that is, then
+    /// gets no responses until a call has failed with `OUTCOME_UNKNOWN`. Skipped if nothing is
+    /// written within two seconds.
     LOST_ACKNOWLEDGMENT
   }
 
   public static final Duration MAX_CLOCK_SKEW = Duration.ofMillis(100);
 
-  /**
-   * The durations to generate. There are few, so that shrinking is quick. The last one exceeds the
-   * time for which a call is retried.
-   */
+  /// The durations to generate. There are few, so that shrinking is quick. The last one exceeds the
+  /// time for which a call is retried.
   private static final List<Duration> DURATIONS =
       LongStream.of(0, 20, 100, 300, 1000, 3000, 10_000, 40_000)
           .mapToObj(Duration::ofMillis)
@@ -89,7 +79,7 @@ public record Incident(Kind kind, int member, Duration duration) {
     return of(Kind.values());
   }
 
-  /** Generates incidents of some kinds, for up to five members. */
+  /// Generates incidents of some kinds, for up to five members.
   public static Arbitrary<Incident> of(Kind... kinds) {
     return Combinators.combine(
             Arbitraries.of(kinds), Arbitraries.of(1, 2, 3, 4, 5), Arbitraries.of(DURATIONS))

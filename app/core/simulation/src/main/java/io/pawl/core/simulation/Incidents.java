@@ -23,21 +23,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Brings about {@link Incident}s. Each method's future completes once its incident has ended. */
+/// Brings about [Incident]s. Each method's future completes once its incident has ended.
 final class Incidents {
-  /** About as long as a write takes. */
+  /// About as long as a write takes.
   private static final Duration MAX_ONSET = Duration.ofMillis(30);
 
   private static final Duration MAX_WAIT_FOR_COMMIT = Duration.ofSeconds(2);
 
-  /** Ends the loss of an acknowledgment even if its call has a far longer timeout than usual. */
+  /// Ends the loss of an acknowledgment even if its call has a far longer timeout than usual.
   private static final Duration MAX_ACKNOWLEDGMENT_LOSS = Calls.TIMEOUT.multipliedBy(4);
 
   private static final Duration CLOCK_JUMP = Duration.ofDays(60);
   private static final Duration JOIN_INTERVAL = Duration.ofMillis(100);
   private static final int MIN_MEMBERS_FOR_REPLACEMENT = 3;
 
-  /** The incidents during which a member is down or partitioned. */
+  /// The incidents during which a member is down or partitioned.
   private static final Set<Kind> OUTAGES =
       Set.of(Kind.PARTITION, Kind.CRASH, Kind.STORE_LOSS, Kind.REPLACEMENT, Kind.ENGINE_SWITCH);
 
@@ -67,7 +67,7 @@ final class Incidents {
         .thenCompose(elapsed -> strike(nodes.all().get(index), incident));
   }
 
-  /** Completes as soon as a process has sent a commit, before the response can arrive. */
+  /// Completes as soon as a process has sent a commit, before the response can arrive.
   private CompletableFuture<Optional<SimulatedNode>> nextWriter() {
     CompletableFuture<Optional<SimulatedNode>> writer =
         world.time().after(MAX_WAIT_FOR_COMMIT).thenApply(elapsed -> Optional.empty());
@@ -105,7 +105,7 @@ final class Incidents {
         });
   }
 
-  /** The second processes of the members that have been cloned. */
+  /// The second processes of the members that have been cloned.
   List<SimulatedNode> clones() {
     return List.copyOf(clones);
   }
@@ -165,7 +165,7 @@ final class Incidents {
                     .thenCompose(elapsed -> keys.retire(old))));
   }
 
-  /** An operation may fail during other incidents, but it must not do harm. */
+  /// An operation may fail during other incidents, but it must not do harm.
   private CompletableFuture<?> report(SimulatedNode node, String name, CompletableFuture<?> call) {
     return call.handle((value, thrown) -> {
       world.record(
@@ -222,7 +222,7 @@ final class Incidents {
         .thenRun(() -> isReplacing = false);
   }
 
-  /** Asks any member to add a node, until that node has caught up. */
+  /// Asks any member to add a node, until that node has caught up.
   private CompletableFuture<Void> join(Applicant successor) {
     SimulatedNode contact = nodes.all().get(world.random().nextInt(nodes.all().size()));
     return contact

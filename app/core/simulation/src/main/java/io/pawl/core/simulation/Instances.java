@@ -14,50 +14,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The instances of an application, one in each process of a {@linkplain Simulation#hosting
- * simulated cluster}. An instance starts with its node, and loses its memory and its watches when
- * that node crashes. Use this object for one run at a time.
- *
- * <pre>
- * Instances&lt;Gate&gt; gates = Instances.of(Gate::new);
- * Simulation.of(3)
- *     .hosting(gates)
- *     .run(keys, (db, key) -&gt; gates.on(db).admits(key), (cluster, attempts) -&gt; ...);
- * </pre>
- *
- * @param <S> the application. If it is {@link AutoCloseable}, it is closed once its node has
- *     stopped or the run has ended. It can no longer use the database then
- */
+/// The instances of an application, one in each process of a [simulated
+/// cluster][Simulation#hosting]. An instance starts with its node, and loses its memory and its
+/// watches when that node crashes. Use this object for one run at a time.
+///
+/// ```java
+/// Instances<Gate> gates = Instances.of(Gate::new);
+/// Simulation.of(3)
+///     .hosting(gates)
+///     .run(keys, (db, key) -> gates.on(db).admits(key), (cluster, attempts) -> ...);
+/// ```
+///
+/// @param <S> the application. If it is [AutoCloseable], it is closed once its node has stopped or
+///   the run has ended. It can no longer use the database then
 public final class Instances<S> {
   private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
 
   private final CheckedFunction<Database, S, ?> factory;
 
-  /** Includes the processes that have exited, until the run ends. */
+  /// Includes the processes that have exited, until the run ends.
   private final Map<Database, Instance> instances = new LinkedHashMap<>();
 
   private Instances(CheckedFunction<Database, S, ?> factory) {
     this.factory = factory;
   }
 
-  /**
-   * Returns the instances that a factory starts.
-   *
-   * @param factory may open watches and make calls. It cannot wait for a watch's first result, so
-   *     fill a cache with a read before you watch. If an incident makes it throw a {@link Fault},
-   *     even a wrapped one, it runs again a second later, as a supervisor would restart it. Any
-   *     other exception fails the run
-   */
+  /// Returns the instances that a factory starts.
+  ///
+  /// @param factory may open watches and make calls. It cannot wait for a watch's first result, so
+  ///   fill a cache with a read before you watch. If an incident makes it throw a [Fault], even a
+  ///   wrapped one, it runs again a second later, as a supervisor would restart it. Any other
+  ///   exception fails the run
   public static <S> Instances<S> of(CheckedFunction<Database, S, ?> factory) {
     return new Instances<>(requireNonNull(factory));
   }
 
-  /**
-   * Returns the instance that uses this database, and waits for it if it is still starting.
-   *
-   * @throws Fault {@code STORE_CLOSED} if its node has stopped
-   */
+  /// Returns the instance that uses this database, and waits for it if it is still starting.
+  ///
+  /// @throws Fault `STORE_CLOSED` if its node has stopped
   public S on(Database database) {
     Instance instance = instances.get(database);
     checkArgument(
@@ -67,7 +61,7 @@ public final class Instances<S> {
     return instance.await().orElseThrow(instance.node::exitFault);
   }
 
-  /** Returns the instances of all running nodes, and waits for those that are still starting. */
+  /// Returns the instances of all running nodes, and waits for those that are still starting.
   public List<S> all() {
     checkState(
         !instances.isEmpty(),
@@ -120,7 +114,7 @@ public final class Instances<S> {
       }
     }
 
-    /** Returns empty if the node has stopped. */
+    /// Returns empty if the node has stopped.
     Optional<S> await() {
       launch();
       node.world().time().runUntil(() -> application.isPresent() || !node.isRunning());

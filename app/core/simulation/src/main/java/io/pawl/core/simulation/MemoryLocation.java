@@ -7,7 +7,7 @@ import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.Optional;
 
-/** Keeps the generations of a store in memory. */
+/// Keeps the generations of a store in memory.
 final class MemoryLocation implements StoreLocation {
   private Optional<InMemoryStore> current = Optional.empty();
   private Optional<InMemoryStore> next = Optional.empty();

@@ -15,17 +15,15 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Checks that no nonce repeats. A bug in the registry rarely leads to a repeated nonce in a given
- * run, so this class also checks that each epoch is granted to one process, and that no other
- * process encrypts with it.
- */
+/// Checks that no nonce repeats. A bug in the registry rarely leads to a repeated nonce in a given
+/// run, so this class also checks that each epoch is granted to one process, and that no other
+/// process encrypts with it.
 final class Nonces {
   private final World world;
   private final Map<Use, Envelope> envelopes = new HashMap<>();
   private final SetMultimap<Epoch, SimulatedNode> grants = HashMultimap.create();
 
-  /** Leaves out the salt, which would hide a failure of the writer registry. */
+  /// Leaves out the salt, which would hide a failure of the writer registry.
   private record Use(DekId key, Nonce nonce) {}
 
   private record Epoch(DekId key, NodeSlot slot, LocalEpoch epoch) {}
@@ -44,7 +42,7 @@ final class Nonces {
     }
   }
 
-  /** Takes note of an envelope, which may have been seen before. */
+  /// Takes note of an envelope, which may have been seen before.
   void used(SimulatedNode node, Bytes encoded) {
     Envelope envelope = Envelope.decode(encoded).orElseThrow();
     Nonce nonce = envelope.nonce();

@@ -24,20 +24,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Draws a failed run's {@link Timeline} as one self-contained SVG file.
- *
- * <pre>
- *       name               0.270 s      0.290 s
- *  n1   #1 Withdraw 5      [=====R======] returns 5
- *       CRASH                    [========]
- *  n2   #2 Withdraw 5      [========] returns 5
- * </pre>
- *
- * <p>Each node has a <em>lane</em>, and each activity has a <em>row</em> in its lane, so no label
- * can cover another. Each distinct time has a <em>column</em>. Time is thus in order but not to
- * scale, because a race of a millisecond matters as much as an outage of a minute.
- */
+/// Draws a failed run's [Timeline] as one self-contained SVG file.
+///
+/// ```
+///       name               0.270 s      0.290 s
+///  n1   #1 Withdraw 5      [=====R======] returns 5
+///       CRASH                    [========]
+///  n2   #2 Withdraw 5      [========] returns 5
+/// ```
+///
+/// Each node has a *lane*, and each activity has a *row* in its lane, so no label can cover
+/// another. Each distinct time has a *column*. Time is thus in order but not to scale, because a
+/// race of a millisecond matters as much as an outage of a minute.
 final class Picture {
   private static final int MAX_ROWS = 200;
   private static final int MAX_PROBLEM_LINES = 10;
@@ -45,7 +43,7 @@ final class Picture {
   private static final int MAX_CAPTION_LENGTH = 90;
   private static final int MAX_LANE_NAME_LENGTH = 6;
 
-  /** A watch's caption quotes this many of its latest events. */
+  /// A watch's caption quotes this many of its latest events.
   private static final int QUOTED_EVENTS = 3;
 
   // Sizes, in pixels. The font is monospaced, so a text's width follows from its length.
@@ -91,11 +89,9 @@ final class Picture {
   private final int columnWidth;
   private final int chartLeft;
 
-  /**
-   * An activity with its events.
-   *
-   * @param subject precedes the caption, if the row also stands for the activity's only call
-   */
+  /// An activity with its events.
+  ///
+  /// @param subject precedes the caption, if the row also stands for the activity's only call
   private record Row(Activity activity, List<Event> events, String subject) {
 
     Optional<Event> end() {
@@ -110,15 +106,13 @@ final class Picture {
       return events.get(0).mark() == Mark.START;
     }
 
-    /** Reruns are explained on a second line. */
+    /// Reruns are explained on a second line.
     int height() {
       return reruns().isEmpty() ? LINE : 2 * LINE;
     }
   }
 
-  /**
-   * @param nodes each gets a lane, even if nothing has happened there
-   */
+  /// @param nodes each gets a lane, even if nothing has happened there
   Picture(String problem, long seed, List<String> nodes, List<Event> events) {
     this.problem = problem;
     this.seed = seed;
@@ -146,7 +140,7 @@ final class Picture {
 
   // From events to rows.
 
-  /** Returns the rows in the order of their start, except that an action's calls follow it. */
+  /// Returns the rows in the order of their start, except that an action's calls follow it.
   private static List<Row> rowsOf(List<Event> events) {
     Map<Activity, List<Event>> eventsOf =
         events.stream().collect(groupingBy(Event::activity, LinkedHashMap::new, toList()));
@@ -160,12 +154,12 @@ final class Picture {
     return families.values().stream().flatMap(family -> merged(family).stream()).toList();
   }
 
-  /** Returns the action that has made a call, if both are in the same lane. */
+  /// Returns the action that has made a call, if both are in the same lane.
   private static Optional<Activity> actionOf(Activity call) {
     return call.caller.filter(it -> it.kind == Kind.ACTION && it.actor.equals(call.actor));
   }
 
-  /** An action that only returns the result of its one call shares a row with that call. */
+  /// An action that only returns the result of its one call shares a row with that call.
   private static List<Row> merged(List<Row> family) {
     if (family.size() != 2) {
       return family;
@@ -242,7 +236,7 @@ final class Picture {
     return Math.max(LINE, lane.stream().mapToInt(Row::height).sum());
   }
 
-  /** Returns the position below it. */
+  /// Returns the position below it.
   private int drawHeading(Canvas canvas, int width) {
     int length = (int) ((width - 2 * MARGIN) / CHARACTER);
     List<String> lines =
@@ -264,7 +258,7 @@ final class Picture {
     return y + LINE;
   }
 
-  /** Draws the empty lanes, shaded during their outages, and returns the position below them. */
+  /// Draws the empty lanes, shaded during their outages, and returns the position below them.
   private int drawLanes(Canvas canvas, int width, int top) {
     int y = top;
     for (Map.Entry<String, List<Row>> lane : lanes.entrySet()) {
@@ -281,7 +275,7 @@ final class Picture {
     return y;
   }
 
-  /** Labels as many columns as there is room for. */
+  /// Labels as many columns as there is room for.
   private void drawTimes(Canvas canvas, int top, int bottom) {
     int free = 0;
     for (int column = 0; column < columns.size(); column++) {
@@ -355,7 +349,7 @@ final class Picture {
     return x(row.events().get(0));
   }
 
-  /** A bar that has not ended extends beyond the last column. */
+  /// A bar that has not ended extends beyond the last column.
   private int right(Row row) {
     if (!row.isBar()) {
       return x(row.events().get(row.events().size() - 1));
@@ -379,7 +373,7 @@ final class Picture {
     return (int) Math.ceil(text.length() * CHARACTER);
   }
 
-  /** The SVG elements. Only {@link #text} takes an application's strings, and it escapes them. */
+  /// The SVG elements. Only [#text] takes an application's strings, and it escapes them.
   private static final class Canvas {
     private final StringBuilder elements = new StringBuilder();
 
@@ -399,7 +393,7 @@ final class Picture {
       add("<line class='%s' x1='%s' y1='%s' x2='%s' y2='%s'/>", style, x, top, x, bottom);
     }
 
-    /** Centers a line of text on {@code y}. If it has to be cut, a tooltip shows all of it. */
+    /// Centers a line of text on `y`. If it has to be cut, a tooltip shows all of it.
     void text(String style, int x, int y, String text, int maxLength) {
       if (!text.isEmpty()) {
         String shown = Ascii.truncate(text, maxLength, "...");

@@ -9,10 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * Stores a failure's {@link Picture} in a file that is named after the running test. Shrinking
- * fails many times, and each failure replaces the picture of the one before.
- */
+/// Stores a failure's [Picture] in a file that is named after the running test. Shrinking fails
+/// many times, and each failure replaces the picture of the one before.
 final class PictureFile {
   private static final Path DIRECTORY = Path.of("target", "pawl-simulation");
   private static final List<String> FRAMEWORKS = List.of("org.junit.", "org.testng.", "net.jqwik.");
@@ -20,10 +18,8 @@ final class PictureFile {
 
   private PictureFile() {}
 
-  /**
-   * Returns a sentence that says where the picture is. It never throws, which would hide the
-   * failure.
-   */
+  /// Returns a sentence that says where the picture is. It never throws, which would hide the
+  /// failure.
   static String write(Supplier<Picture> picture) {
     Path file = DIRECTORY.resolve(nameOfTest() + ".svg").toAbsolutePath();
     try {
@@ -36,7 +32,7 @@ final class PictureFile {
     }
   }
 
-  /** The test is the method that a framework has called, or else the thread's outermost one. */
+  /// The test is the method that a framework has called, or else the thread's outermost one.
   private static String nameOfTest() {
     StackWalker.StackFrame test =
         StackWalker.getInstance()

@@ -11,57 +11,51 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Decides when each action starts, and on which node. Most bugs of an application show only within
- * a few milliseconds of another call, which uniformly random pauses would almost never hit.
- *
- * <p>Each run favors one {@link Pace}, because many bugs need it several times in a row. That pace
- * depends only on the seed, so it stays the same while a scenario shrinks.
- */
+/// Decides when each action starts, and on which node. Most bugs of an application show only within
+/// a few milliseconds of another call, which uniformly random pauses would almost never hit.
+///
+/// Each run favors one [Pace], because many bugs need it several times in a row. That pace depends
+/// only on the seed, so it stays the same while a scenario shrinks.
 final class Schedule {
-  /**
-   * Consecutive seeds favor each of these in turn. A stale read is the hardest to provoke, because
-   * it needs particular actions in a particular order.
-   */
+  /// Consecutive seeds favor each of these in turn. A stale read is the hardest to provoke, because
+  /// it needs particular actions in a particular order.
   private static final List<Pace> FAVORITES =
       List.of(Pace.AT_ONCE, Pace.ON_ACKNOWLEDGMENT, Pace.LATER, Pace.ON_ACKNOWLEDGMENT);
 
-  /** Long enough for the last delayed proposal to arrive. */
+  /// Long enough for the last delayed proposal to arrive.
   static final Duration SETTLING_TIME = Duration.ofSeconds(5);
 
   private static final Duration WRITE_TIME = Duration.ofMillis(30);
   private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
-  /** Long enough for an action to read what its member has. */
+  /// Long enough for an action to read what its member has.
   private static final Duration READ_TIME = Duration.ofMillis(5);
 
   private final World world;
   private final Nodes nodes;
   private final Pace favorite;
 
-  /** The calls that have started since the last pause. */
+  /// The calls that have started since the last pause.
   private final List<Started> latest = new ArrayList<>();
 
-  /** Completes once every call and incident that has started so far has ended. */
+  /// Completes once every call and incident that has started so far has ended.
   private CompletableFuture<?> allEnded = CompletableFuture.completedFuture(null);
 
-  /** The member that lacks the latest acknowledged writes, until the next pause. */
+  /// The member that lacks the latest acknowledged writes, until the next pause.
   private Optional<SimulatedNode> laggard = Optional.empty();
 
   private Optional<SimulatedNode> target = Optional.empty();
 
-  /** When an action starts, relative to the previous one. */
+  /// When an action starts, relative to the previous one.
   private enum Pace {
-    /** Both read before either writes. */
+    /// Both read before either writes.
     AT_ONCE,
-    /** It starts between the previous action's calls, or during its commit. */
+    /// It starts between the previous action's calls, or during its commit.
     MIDWAY,
-    /** It must see the previous action's effect, which the other followers have not applied yet. */
+    /// It must see the previous action's effect, which the other followers have not applied yet.
     ON_ACKNOWLEDGMENT,
-    /**
-     * Incidents, watches and background work have had time to make progress. If a node restarts
-     * meanwhile, the action starts there before that node has caught up.
-     */
+    /// Incidents, watches and background work have had time to make progress. If a node restarts
+    /// meanwhile, the action starts there before that node has caught up.
     LATER
   }
 
@@ -73,12 +67,12 @@ final class Schedule {
     this.favorite = FAVORITES.get(Math.floorMod(seed.value(), FAVORITES.size()));
   }
 
-  /** Returns other seeds with the same traits, which together favor every pace. */
+  /// Returns other seeds with the same traits, which together favor every pace.
   static Stream<Seed> alternativesTo(Seed seed) {
     return IntStream.rangeClosed(1, FAVORITES.size()).mapToObj(seed::plus);
   }
 
-  /** Returns the node for the next call, if the schedule has chosen one. */
+  /// Returns the node for the next call, if the schedule has chosen one.
   Optional<SimulatedNode> takeTarget() {
     Optional<SimulatedNode> taken = target.filter(SimulatedNode::isRunning);
     target = Optional.empty();
@@ -94,7 +88,7 @@ final class Schedule {
     allEnded = CompletableFuture.allOf(allEnded, end);
   }
 
-  /** Lets time pass until the next action is due. */
+  /// Lets time pass until the next action is due.
   void awaitNextAction() {
     Pace[] all = Pace.values();
     boolean isTypical = world.random().nextInt(4) > 0;
@@ -107,10 +101,8 @@ final class Schedule {
     world.nextIdleTime().ifPresent(this::idle);
   }
 
-  /**
-   * Skips time only while the cluster is at rest, because no real call or lag would last for days.
-   * The first seconds really pass, so that watches and late commits arrive.
-   */
+  /// Skips time only while the cluster is at rest, because no real call or lag would last for days.
+  /// The first seconds really pass, so that watches and late commits arrive.
   private void idle(Duration duration) {
     pauseUntil(CompletableFuture.anyOf(allEnded, world.time().after(MAX_PAUSE)));
     if (allEnded.isDone()) {
@@ -131,7 +123,7 @@ final class Schedule {
     }
   }
 
-  /** Several actions may share a laggard, because any of them could be the one that reads. */
+  /// Several actions may share a laggard, because any of them could be the one that reads.
   private void targetALaggard() {
     if (laggard.isEmpty() || world.random().nextBoolean()) {
       awaitAcknowledgments();

@@ -9,26 +9,22 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/**
- * What a scenario's seed decides.
- *
- * <p>Its lower bits determine every delay, choice and key. The whole seed determines two
- * <em>traits</em>: whether functions are forced to run again, and for how long the cluster idles
- * between actions. Among the seeds with the same lower bits, each combination of traits occurs
- * exactly once. Shrinking can therefore take a trait away, and keep the same random choices.
- */
+/// What a scenario's seed decides.
+///
+/// Its lower bits determine every delay, choice and key. The whole seed determines two *traits*:
+/// whether functions are forced to run again, and for how long the cluster idles between actions.
+/// Among the seeds with the same lower bits, each combination of traits occurs exactly once.
+/// Shrinking can therefore take a trait away, and keep the same random choices.
 record Seed(long value) {
   private static final int TRAIT_BITS = 5;
   private static final int OTHER_BITS = Long.SIZE - TRAIT_BITS;
   private static final int RERUN_BIT = 1;
 
-  /** The multiplier of Fibonacci hashing, which gives consecutive seeds different traits. */
+  /// The multiplier of Fibonacci hashing, which gives consecutive seeds different traits.
   private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
 
-  /**
-   * The usual lifetimes of tokens, sessions, leases and cached values. An idle time of the same
-   * length ends just after such a thing has expired, where a random one would rarely do so.
-   */
+  /// The usual lifetimes of tokens, sessions, leases and cached values. An idle time of the same
+  /// length ends just after such a thing has expired, where a random one would rarely do so.
   private static final List<Duration> IDLE_TIMES =
       Stream.of(
               "PT0S", "PT0S", "PT1S", "PT10S", "PT30S", "PT1M", "PT5M", "PT10M", "PT15M", "PT30M",
@@ -36,12 +32,12 @@ record Seed(long value) {
           .map(Duration::parse)
           .toList();
 
-  /** The source of every delay, choice and key. */
+  /// The source of every delay, choice and key.
   RandomGenerator newRandom() {
     return new SplittableRandom(lowerBits());
   }
 
-  /** Decides which calls are forced to run again, without disturbing any other choice. */
+  /// Decides which calls are forced to run again, without disturbing any other choice.
   RandomGenerator newRandomForReruns() {
     return new SplittableRandom(lowerBits()).split();
   }
@@ -54,24 +50,24 @@ record Seed(long value) {
     return (traits() & RERUN_BIT) != 0;
   }
 
-  /** Zero if the cluster never idles. */
+  /// Zero if the cluster never idles.
   Duration idleTime() {
     return IDLE_TIMES.get(traits() >> 1);
   }
 
-  /** Zero for a seed without traits. */
+  /// Zero for a seed without traits.
   int traits() {
     return (int) ((value * MULTIPLIER) >>> OTHER_BITS);
   }
 
-  /** Returns the seeds that differ from this one only by lacking one of its traits. */
+  /// Returns the seeds that differ from this one only by lacking one of its traits.
   Stream<Seed> withFewerTraits() {
     return IntStream.of(traits() & ~RERUN_BIT, traits() & RERUN_BIT)
         .filter(fewer -> fewer != traits())
         .mapToObj(this::withTraits);
   }
 
-  /** Returns a seed with the same traits, whose lower bits are greater by this much. */
+  /// Returns a seed with the same traits, whose lower bits are greater by this much.
   Seed plus(int offset) {
     return new Seed(value + offset).withTraits(traits());
   }

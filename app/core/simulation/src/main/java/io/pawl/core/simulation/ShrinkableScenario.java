@@ -12,17 +12,15 @@ import net.jqwik.api.RandomGenerator;
 import net.jqwik.api.Shrinkable;
 import net.jqwik.api.ShrinkingDistance;
 
-/**
- * A generated scenario, and the smaller ones that jqwik tries after a failure.
- *
- * <p>Shrinking it as plain lists would stop early. Removing even an irrelevant step changes every
- * later delay, which often hides the bug. Each removal is therefore tried with several seeds.
- */
+/// A generated scenario, and the smaller ones that jqwik tries after a failure.
+///
+/// Shrinking it as plain lists would stop early. Removing even an irrelevant step changes every
+/// later delay, which often hides the bug. Each removal is therefore tried with several seeds.
 record ShrinkableScenario<A>(Seed seed, List<Step<A>> steps) implements Shrinkable<Scenario<A>> {
   private static final int MAX_STEPS = 20;
   private static final int MAX_INCIDENTS_PER_STEP = 2;
 
-  /** In a calm scenario, only one step in this many may have incidents. */
+  /// In a calm scenario, only one step in this many may have incidents.
   private static final int CALM_INTERVAL = 8;
 
   record Step<A>(List<Shrinkable<Incident>> incidents, Shrinkable<A> action) {
@@ -45,7 +43,7 @@ record ShrinkableScenario<A>(Seed seed, List<Step<A>> steps) implements Shrinkab
     }
   }
 
-  /** Half of the scenarios are calm, because many bugs need several calls that succeed. */
+  /// Half of the scenarios are calm, because many bugs need several calls that succeed.
   static <A> RandomGenerator<Scenario<A>> generator(
       RandomGenerator<A> actions, RandomGenerator<Incident> incidents) {
     return random -> {
@@ -68,7 +66,7 @@ record ShrinkableScenario<A>(Seed seed, List<Step<A>> steps) implements Shrinkab
     return new Scenario<>(seed.value(), Lists.transform(steps, Step::value));
   }
 
-  /** Tries the largest gains first, because jqwik shrinks for only ten seconds by default. */
+  /// Tries the largest gains first, because jqwik shrinks for only ten seconds by default.
   @Override
   public Stream<Shrinkable<Scenario<A>>> shrink() {
     return Streams.concat(
@@ -99,7 +97,7 @@ record ShrinkableScenario<A>(Seed seed, List<Step<A>> steps) implements Shrinkab
     return steps.stream().flatMap(step -> step.incidents().stream()).toList();
   }
 
-  /** Returns the list without each of its halves, then without each quarter, and so on. */
+  /// Returns the list without each of its halves, then without each quarter, and so on.
   private static <T> Stream<List<T>> removals(List<T> list) {
     Stream.Builder<List<T>> results = Stream.builder();
     for (int length = Math.max(1, list.size() / 2); length > 0; length /= 2) {
@@ -112,7 +110,7 @@ record ShrinkableScenario<A>(Seed seed, List<Step<A>> steps) implements Shrinkab
     return results.build();
   }
 
-  /** Returns the lists in which one element is replaced with one of its alternatives. */
+  /// Returns the lists in which one element is replaced with one of its alternatives.
   private static <T> Stream<List<T>> replacements(
       List<T> list, Function<T, Stream<T>> alternatives) {
     return IntStream.range(0, list.size())

@@ -9,12 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/**
- * Holds a member's store, which outlives its processes. A crash undoes commits through the storage
- * port, so it loses exactly the same ones on every engine.
- */
+/// Holds a member's store, which outlives its processes. A crash undoes commits through the storage
+/// port, so it loses exactly the same ones on every engine.
 final class SimulatedDisk implements StoreLocation {
-  /** The prefix of the rows that list a store's replaced pages. */
+  /// The prefix of the rows that list a store's replaced pages.
   private static final Bytes GARBAGE_LISTS = Bytes.utf8("replaced:");
 
   private final String engine;
@@ -31,15 +29,13 @@ final class SimulatedDisk implements StoreLocation {
     return engine;
   }
 
-  /** Loses any number of the latest commits that the open store has not synced. */
+  /// Loses any number of the latest commits that the open store has not synced.
   void loseUnsyncedCommits(RandomGenerator random) {
     current.ifPresent(store -> store.lose(random.nextInt(store.unsyncedCommits() + 1)));
   }
 
-  /**
-   * Checks a store that has just been opened, and so has deleted all of its garbage. An engine that
-   * drops deletions would not affect any read, but would fill the disk.
-   */
+  /// Checks a store that has just been opened, and so has deleted all of its garbage. An engine
+  /// that drops deletions would not affect any read, but would fill the disk.
   void checkNoGarbage() {
     current.ifPresent(store ->
         store.scan(
@@ -52,7 +48,7 @@ final class SimulatedDisk implements StoreLocation {
             }));
   }
 
-  /** Copies the current generation to an empty disk. Both stores must be closed. */
+  /// Copies the current generation to an empty disk. Both stores must be closed.
   void copyTo(SimulatedDisk other) {
     files.openCurrent().ifPresent(source -> copy(source, other.files));
   }

@@ -8,9 +8,9 @@ import io.pawl.ports.log.LogMaintenance;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Rewrites a process's store, and lets the cluster commit or crash between the batches of rows. */
+/// Rewrites a process's store, and lets the cluster commit or crash between the batches of rows.
 final class SimulatedEraser implements StoreEraser, LocalStore.Pacer {
-  /** Long enough for a few writes. */
+  /// Long enough for a few writes.
   private static final Duration MAX_PAUSE = Duration.ofMillis(50);
 
   private final World world;
@@ -44,7 +44,7 @@ final class SimulatedEraser implements StoreEraser, LocalStore.Pacer {
     }
   }
 
-  /** Often adds a commit, because the application's own rarely coincide with a rewrite. */
+  /// Often adds a commit, because the application's own rarely coincide with a rewrite.
   @Override
   public void beforeBatch() {
     if (world.random().nextBoolean()) {
@@ -66,13 +66,13 @@ final class SimulatedEraser implements StoreEraser, LocalStore.Pacer {
     }
   }
 
-  /** Ends any rewrite, without letting time pass. */
+  /// Ends any rewrite, without letting time pass.
   void stop() {
     isStopped = true;
     awaitNoRewrite();
   }
 
-  /** A paused rewrite holds the store's locks, and waiting for those would stop the simulation. */
+  /// A paused rewrite holds the store's locks, and waiting for those would stop the simulation.
   private void awaitNoRewrite() {
     world.time().runUntil(() -> !isRewriting);
   }

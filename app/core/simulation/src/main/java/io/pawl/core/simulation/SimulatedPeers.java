@@ -16,12 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/**
- * One process's requests to the members, which respond as a {@code Node} does.
- *
- * @param isConnected whether the sender is running, and not partitioned
- * @param reachable the replica of a member, if that is connected too
- */
+/// One process's requests to the members, which respond as a `Node` does.
+///
+/// @param isConnected whether the sender is running, and not partitioned
+/// @param reachable the replica of a member, if that is connected too
 record SimulatedPeers(
     World world, BooleanSupplier isConnected, Function<Member, Optional<Replica>> reachable)
     implements Peers {
@@ -83,7 +81,7 @@ record SimulatedPeers(
         .thenCompose(value -> send(member).thenApply(any -> value));
   }
 
-  /** Delivers one message in either direction, or fails if one of the two is not connected. */
+  /// Delivers one message in either direction, or fails if one of the two is not connected.
   private CompletableFuture<Replica> send(Member member) {
     return world
         .time()

@@ -22,21 +22,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The threads of one run. Only the thread that has the <em>turn</em> runs, so a seed still
- * determines the whole run.
- *
- * <p>A thread that waits in virtual time passes its turn to another, which continues with the next
- * task. It gets the turn back as soon as its condition holds. Any number of blocking calls can
- * therefore overlap, and can end in any order.
- *
- * <p>Runs share no threads. A run would otherwise inherit a thread-local cipher, which refuses to
- * encrypt twice in a row with the same key and nonce.
- */
+/// The threads of one run. Only the thread that has the *turn* runs, so a seed still determines the
+/// whole run.
+///
+/// A thread that waits in virtual time passes its turn to another, which continues with the next
+/// task. It gets the turn back as soon as its condition holds. Any number of blocking calls can
+/// therefore overlap, and can end in any order.
+///
+/// Runs share no threads. A run would otherwise inherit a thread-local cipher, which refuses to
+/// encrypt twice in a row with the same key and nonce.
 final class SimulatedThreads {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  /** How long one task may wait in real time, during which nothing else can happen. */
+  /// How long one task may wait in real time, during which nothing else can happen.
   private static final Duration MAX_REAL_WAIT = Duration.ofSeconds(5);
 
   private final VirtualTime time = new VirtualTime(this::suspendUntil);
@@ -44,7 +42,7 @@ final class SimulatedThreads {
   private final ThreadOwner owner = new ThreadOwner();
   private final Map<Worker, Thread> threads = new ConcurrentHashMap<>();
 
-  /** Completes once the run has ended, with its failure if it has one. */
+  /// Completes once the run has ended, with its failure if it has one.
   private final CompletableFuture<Optional<Throwable>> end = new CompletableFuture<>();
 
   private final AtomicLong tasksStarted = new AtomicLong();
@@ -56,7 +54,7 @@ final class SimulatedThreads {
 
   private record Suspended(Worker worker, BooleanSupplier mayResume) {}
 
-  /** Unwinds a thread's stack. It is an error, so that an application does not retry after it. */
+  /// Unwinds a thread's stack. It is an error, so that an application does not retry after it.
   private static final class RunEnded extends Error {
     private static final long serialVersionUID = 1L;
 
@@ -65,9 +63,7 @@ final class SimulatedThreads {
     }
   }
 
-  /**
-   * @param prepareThread runs first on each new thread
-   */
+  /// @param prepareThread runs first on each new thread
   SimulatedThreads(Runnable prepareThread) {
     this.prepareThread = prepareThread;
   }
@@ -76,7 +72,7 @@ final class SimulatedThreads {
     return time;
   }
 
-  /** Performs a run, ends its threads, and returns what it has thrown. Call this only once. */
+  /// Performs a run, ends its threads, and returns what it has thrown. Call this only once.
   Optional<Throwable> failureOf(Runnable run) {
     try (owner) {
       idleWorker()
@@ -90,7 +86,7 @@ final class SimulatedThreads {
     }
   }
 
-  /** Runs a task on another thread, and returns once that task has ended or is waiting. */
+  /// Runs a task on another thread, and returns once that task has ended or is waiting.
   void fork(Runnable task) {
     Worker self = requireTurn();
     suspended.addFirst(new Suspended(self, () -> true));
@@ -102,7 +98,7 @@ final class SimulatedThreads {
     return end.isDone();
   }
 
-  /** Fails the run unless the caller is on the simulation's running thread. */
+  /// Fails the run unless the caller is on the simulation's running thread.
   void requireOwnThread() {
     if (!hasEnded() && !Thread.currentThread().equals(threads.get(requireNonNull(current)))) {
       throw abort(
@@ -110,7 +106,7 @@ final class SimulatedThreads {
     }
   }
 
-  /** Fails the run at once, and returns an error with which the caller can unwind its thread. */
+  /// Fails the run at once, and returns an error with which the caller can unwind its thread.
   Error abort(String reason) {
     fail(new AssertionError(reason));
     return new RunEnded();
@@ -206,12 +202,12 @@ final class SimulatedThreads {
     }
   }
 
-  /** Has no effect if the run has already ended. */
+  /// Has no effect if the run has already ended.
   private void fail(Throwable thrown) {
     end.complete(Optional.of(Threads.causeOf(thrown)));
   }
 
-  /** Adds up polls instead of reading a clock, so that a pause of the whole JVM does not count. */
+  /// Adds up polls instead of reading a clock, so that a pause of the whole JVM does not count.
   private Optional<Throwable> awaitEnd() {
     CountDownLatch ended = new CountDownLatch(1);
     end.thenRun(ended::countDown);
@@ -243,7 +239,7 @@ final class SimulatedThreads {
     stuck.interrupt();
   }
 
-  /** Waits for each thread in turn, because it may run the application's {@code finally} blocks. */
+  /// Waits for each thread in turn, because it may run the application's `finally` blocks.
   private void unwind(Worker worker, Thread thread) {
     worker.turn.release();
     Uninterruptibles.joinUninterruptibly(thread, MAX_REAL_WAIT);

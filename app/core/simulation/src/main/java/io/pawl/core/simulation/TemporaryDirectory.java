@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A directory that only its owner can access, and that is deleted with its contents on close. */
+/// A directory that only its owner can access, and that is deleted with its contents on close.
 record TemporaryDirectory(Path path) implements AutoCloseable {
   static TemporaryDirectory create() {
     try {

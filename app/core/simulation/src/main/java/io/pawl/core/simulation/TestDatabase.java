@@ -13,21 +13,19 @@ import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.ports.support.ResourceStack;
 import java.nio.file.Path;
 
-/**
- * An empty database for a unit test, which is deleted when it is closed. Thread-safe.
- *
- * <p>With JUnit, this gives each test a database of its own:
- *
- * <pre>
- * &#64;AutoClose final TestDatabase pawl = TestDatabase.start();
- * </pre>
- *
- * <p>It is a real standalone node, with a temporary directory and KEK, on a storage engine from the
- * class path. It runs in real time and without faults. To test concurrency and failures, use a
- * {@link Simulation}.
- */
+/// An empty database for a unit test, which is deleted when it is closed. Thread-safe.
+///
+/// With JUnit, this gives each test a database of its own:
+///
+/// ```java
+/// @AutoClose final TestDatabase pawl = TestDatabase.start();
+/// ```
+///
+/// It is a real standalone node, with a temporary directory and KEK, on a storage engine from the
+/// class path. It runs in real time and without faults. To test concurrency and failures, use a
+/// [Simulation].
 public final class TestDatabase implements AutoCloseable {
-  /** Small, because the databases of parallel tests share a heap. */
+  /// Small, because the databases of parallel tests share a heap.
   private static final long CACHE_BYTES = 4 << 20;
 
   private final NodeBuilder builder;
@@ -45,11 +43,9 @@ public final class TestDatabase implements AutoCloseable {
     this.node = node;
   }
 
-  /**
-   * Creates a database, and returns once it is ready.
-   *
-   * @throws IllegalStateException if the class path has no storage engine
-   */
+  /// Creates a database, and returns once it is ready.
+  ///
+  /// @throws IllegalStateException if the class path has no storage engine
   public static TestDatabase start() {
     return startIn(TemporaryDirectory.create());
   }
@@ -73,28 +69,25 @@ public final class TestDatabase implements AutoCloseable {
     return Engines.names().stream().findFirst().map(builder::store).orElse(builder);
   }
 
-  /**
-   * Stops the node, and starts a new one on the same files, as a restart of the application would.
-   * The calls and the watches of the old {@link #database} end, so give the code under test the new
-   * one.
-   */
+  /// Stops the node, and starts a new one on the same files, as a restart of the application would.
+  /// The calls and the watches of the old [#database] end, so give the code under test the new one.
   public synchronized void restart() {
     checkState(!isClosed, "The test database has been closed.");
     node.close();
     node = builder.start();
   }
 
-  /** The database to pass to the code under test. */
+  /// The database to pass to the code under test.
   public synchronized Database database() {
     return node.database();
   }
 
-  /** The node, for code that checks its health or its metrics. */
+  /// The node, for code that checks its health or its metrics.
   public synchronized Node node() {
     return node;
   }
 
-  /** Stops the node, and deletes its files and its KEK. */
+  /// Stops the node, and deletes its files and its KEK.
   @Override
   public synchronized void close() {
     if (!isClosed) {

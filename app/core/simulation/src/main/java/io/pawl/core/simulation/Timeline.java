@@ -19,13 +19,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The story of one run, which a failure tells as text and draws as a {@link Picture}.
- *
- * <p>It consists of events, each of which belongs to an <em>activity</em>, such as an action, a
- * call or an incident. The text has a line for each event, and the picture has a row for each
- * activity.
- */
+/// The story of one run, which a failure tells as text and draws as a [Picture].
+///
+/// It consists of events, each of which belongs to an *activity*, such as an action, a call or an
+/// incident. The text has a line for each event, and the picture has a row for each activity.
 final class Timeline {
   private static final int REPORTED_EVENTS = 300;
   private static final int MAX_VALUE_LENGTH = 200;
@@ -37,21 +34,21 @@ final class Timeline {
   private final List<Event> events = new ArrayList<>();
   private int transactions;
 
-  /** What an activity is. */
+  /// What an activity is.
   enum Kind {
     ACTION,
     CALL,
     WATCH,
-    /** An incident during which its node is down or partitioned. */
+    /// An incident during which its node is down or partitioned.
     OUTAGE,
     INCIDENT,
     ROTATION,
-    /** A moment that concerns all nodes. */
+    /// A moment that concerns all nodes.
     MILESTONE,
     NOTE
   }
 
-  /** What an event means for its activity. */
+  /// What an event means for its activity.
   enum Mark {
     START,
     RERUN,
@@ -65,18 +62,16 @@ final class Timeline {
     }
   }
 
-  /**
-   * @param predicate continues a sentence that begins with the activity's name
-   */
+  /// @param predicate continues a sentence that begins with the activity's name
   record Event(Duration time, Activity activity, Mark mark, String predicate) {}
 
-  /** Something that happens on a node, or in the test. Compared by identity. */
+  /// Something that happens on a node, or in the test. Compared by identity.
   final class Activity {
     final String actor;
     final Kind kind;
     final String name;
 
-    /** The activity whose code has started this one. */
+    /// The activity whose code has started this one.
     final Optional<Activity> caller;
 
     private Activity(String actor, Kind kind, String name, Optional<Activity> caller) {
@@ -86,7 +81,7 @@ final class Timeline {
       this.caller = caller;
     }
 
-    /** Adds an event, unless it is only a consequence of the run's end. */
+    /// Adds an event, unless it is only a consequence of the run's end.
     void record(Mark mark, String predicate) {
       if (!hasRunEnded.getAsBoolean()) {
         events.add(new Event(now.get(), this, mark, predicate));
@@ -97,7 +92,7 @@ final class Timeline {
       record(thrown == null ? Mark.SUCCESS : markOf(thrown), describeEnd(value, thrown));
     }
 
-    /** Its name, after that of its caller. */
+    /// Its name, after that of its caller.
     String title() {
       return caller
           .map(it -> Ascii.truncate(it.name, MAX_CALLER_LENGTH, "...") + ": " + name)
@@ -111,12 +106,12 @@ final class Timeline {
     this.showsInternals = showsInternals;
   }
 
-  /** Returns an activity that has no events yet. */
+  /// Returns an activity that has no events yet.
   Activity newActivity(Object actor, Kind kind, String name) {
     return new Activity(String.valueOf(actor), kind, name, Optional.empty());
   }
 
-  /** Records the start of a call of the database. */
+  /// Records the start of a call of the database.
   Activity startCall(Object node, CallMode mode, Optional<Activity> caller) {
     String name =
         switch (mode) {
@@ -137,7 +132,7 @@ final class Timeline {
     record("clock", Kind.MILESTONE, "advances by " + amount);
   }
 
-  /** Records an activity that takes no time. */
+  /// Records an activity that takes no time.
   @CanIgnoreReturnValue
   Activity record(Object actor, Kind kind, Object description) {
     Activity activity = newActivity(actor, kind, String.valueOf(description));
@@ -145,18 +140,16 @@ final class Timeline {
     return activity;
   }
 
-  /** Adds something that Pawl has done by itself, if the test has asked for such events. */
+  /// Adds something that Pawl has done by itself, if the test has asked for such events.
   void recordInternal(Object actor, Supplier<String> event) {
     if (showsInternals) {
       record(actor, Kind.NOTE, event.get());
     }
   }
 
-  /**
-   * Runs one of the simulation's own checks, and then forgets its events. They stay if the check
-   * fails, or if the application has started a transaction meanwhile, which may explain a later
-   * failure.
-   */
+  /// Runs one of the simulation's own checks, and then forgets its events. They stay if the check
+  /// fails, or if the application has started a transaction meanwhile, which may explain a later
+  /// failure.
   void hideIfUneventful(Runnable check) {
     int eventsBefore = events.size();
     int transactionsBefore = transactions;
@@ -173,7 +166,7 @@ final class Timeline {
         : Mark.FAILURE;
   }
 
-  /** Describes how a call has ended, as the predicate of a sentence. */
+  /// Describes how a call has ended, as the predicate of a sentence.
   static String describeEnd(@Nullable Object value, @Nullable Throwable thrown) {
     if (thrown == null) {
       return value == null ? "succeeds" : "returns " + describe(value);
@@ -189,7 +182,7 @@ final class Timeline {
     return Ascii.truncate(full, MAX_VALUE_LENGTH, "...");
   }
 
-  /** Formats a time as in {@code 0.270 s} or {@code 30 d 1 h 12.000 s}. */
+  /// Formats a time as in `0.270 s` or `30 d 1 h 12.000 s`.
   static String format(Duration time) {
     String days = time.toDays() == 0 ? "" : time.toDays() + " d ";
     String hours = time.toHoursPart() == 0 ? "" : time.toHoursPart() + " h ";
@@ -202,7 +195,7 @@ final class Timeline {
     return List.copyOf(events);
   }
 
-  /** Leaves out the start of a call, which follows from the line before. */
+  /// Leaves out the start of a call, which follows from the line before.
   List<String> lines() {
     int width = events.stream().mapToInt(it -> format(it.time()).length()).reduce(10, Math::max);
     return events.stream()

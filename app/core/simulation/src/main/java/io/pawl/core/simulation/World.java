@@ -16,12 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
-/** The threads, the clock, the randomness and the timeline that all parts of one run share. */
+/// The threads, the clock, the randomness and the timeline that all parts of one run share.
 final class World {
-  /** What a correct wall clock shows when a run starts. */
+  /// What a correct wall clock shows when a run starts.
   private static final Instant START = Instant.ofEpochSecond(1_700_000_000);
 
-  /** The run that a thread belongs to. Runs share no threads. */
+  /// The run that a thread belongs to. Runs share no threads.
   private static final ThreadLocal<World> OF_THREAD = new ThreadLocal<>();
 
   private final SimulatedThreads threads = new SimulatedThreads(() -> OF_THREAD.set(this));
@@ -35,17 +35,15 @@ final class World {
   private final Seed seed;
   private final Timeline timeline;
 
-  /**
-   * The activity whose code a thread is running, which the timeline shows as the caller of its
-   * calls.
-   */
+  /// The activity whose code a thread is running, which the timeline shows as the caller of its
+  /// calls.
   @SuppressWarnings("ThreadLocalUsage") // It ends with the run's threads.
   private final ThreadLocal<Optional<Activity>> caller = ThreadLocal.withInitial(Optional::empty);
 
-  /** The caller of each transaction or read that is in progress. */
+  /// The caller of each transaction or read that is in progress.
   private final Multiset<Optional<Activity>> callersOfOpenCalls = HashMultiset.create();
 
-  /** The time that has passed without any task being run. */
+  /// The time that has passed without any task being run.
   private Duration skipped = Duration.ZERO;
 
   private boolean isClockInUse;
@@ -62,7 +60,7 @@ final class World {
     return Optional.ofNullable(OF_THREAD.get());
   }
 
-  /** Performs a run, closes its resources, and returns the first failure of either. */
+  /// Performs a run, closes its resources, and returns the first failure of either.
   Optional<Throwable> failureOf(Runnable run) {
     Optional<Throwable> failure = threads.failureOf(run);
     // An application or an engine may hang while it closes, so these get a watchdog too.
@@ -71,7 +69,7 @@ final class World {
     return failure.or(() -> ofStops).or(() -> ofResources);
   }
 
-  /** Stops an application after the run, however that ends, and before any resource is closed. */
+  /// Stops an application after the run, however that ends, and before any resource is closed.
   void stopAtEnd(AutoCloseable stop) {
     applications.add(stop);
   }
@@ -80,7 +78,7 @@ final class World {
     return endOfSetUp;
   }
 
-  /** Closes a resource after the run, however that ends, and before those added earlier. */
+  /// Closes a resource after the run, however that ends, and before those added earlier.
   void closeAtEnd(AutoCloseable resource) {
     resources.add(resource);
   }
@@ -93,15 +91,12 @@ final class World {
     return time;
   }
 
-  /**
-   * The time since the start of the run: that of the {@linkplain #time tasks}, and what was
-   * skipped.
-   */
+  /// The time since the start of the run: that of the [tasks][#time], and what was skipped.
   Duration now() {
     return Duration.ofNanos(time.nanos()).plus(skipped);
   }
 
-  /** {@link #now}, as a correct wall clock shows it. */
+  /// [#now], as a correct wall clock shows it.
   Instant instant() {
     return START.plus(now());
   }
@@ -112,19 +107,19 @@ final class World {
     return source.withZone(ZoneOffset.UTC);
   }
 
-  /** Moves all wall clocks forward. Timers do not notice, as if the machines had been suspended. */
+  /// Moves all wall clocks forward. Timers do not notice, as if the machines had been suspended.
   void skip(Duration duration) {
     skipped = skipped.plus(duration);
   }
 
-  /** Decides whether the cluster idles before the next action. Only a clock could show that. */
+  /// Decides whether the cluster idles before the next action. Only a clock could show that.
   Optional<Duration> nextIdleTime() {
     return isClockInUse && !seed.idleTime().isZero() && randomForIdling.nextInt(3) == 0
         ? Optional.of(seed.idleTime())
         : Optional.empty();
   }
 
-  /** Decides whether a new call has to run its function twice. */
+  /// Decides whether a new call has to run its function twice.
   boolean nextCallReruns() {
     return seed.forcesReruns() && randomForReruns.nextBoolean();
   }
@@ -133,7 +128,7 @@ final class World {
     return caller.get();
   }
 
-  /** Counts a call of the current {@link #caller} as in progress, until it has an outcome. */
+  /// Counts a call of the current [#caller] as in progress, until it has an outcome.
   void track(CompletableFuture<?> outcome) {
     Optional<Activity> activity = caller();
     callersOfOpenCalls.add(activity);
@@ -144,12 +139,12 @@ final class World {
     return callersOfOpenCalls.contains(caller());
   }
 
-  /** Code of an application, which may throw one type of checked exception. */
+  /// Code of an application, which may throw one type of checked exception.
   interface Code<X extends Exception> {
     void run() throws X;
   }
 
-  /** Runs an application's code as part of an activity. */
+  /// Runs an application's code as part of an activity.
   <X extends Exception> void runAs(Optional<Activity> activity, Code<X> code) throws X {
     Optional<Activity> outer = caller.get();
     caller.set(activity);
@@ -160,12 +155,12 @@ final class World {
     }
   }
 
-  /** Like {@link #runAs(Optional, Code)}, for an activity that has only a name. */
+  /// Like [#runAs(Optional, Code)], for an activity that has only a name.
   <X extends Exception> void runAs(String name, Code<X> code) throws X {
     runAs(Optional.of(timeline.newActivity("test", Timeline.Kind.NOTE, name)), code);
   }
 
-  /** Returns an executor whose tasks continue the activity that this thread is running now. */
+  /// Returns an executor whose tasks continue the activity that this thread is running now.
   Executor continuingOn(Executor executor) {
     Optional<Activity> activity = caller();
     return task -> executor.execute(() -> runAs(activity, task::run));
@@ -175,12 +170,12 @@ final class World {
     return random;
   }
 
-  /** A random positive duration. */
+  /// A random positive duration.
   Duration upTo(Duration max) {
     return Duration.ofNanos(1 + random.nextLong(max.toNanos()));
   }
 
-  /** Ends the run, even from a callback whose future would swallow an exception. */
+  /// Ends the run, even from a callback whose future would swallow an exception.
   void fail(AssertionError failure) {
     time.schedule(
         Duration.ZERO,
@@ -189,7 +184,7 @@ final class World {
         });
   }
 
-  /** Adds a note to the timeline. */
+  /// Adds a note to the timeline.
   void record(Object actor, Object event) {
     timeline.record(actor, Timeline.Kind.NOTE, event);
   }

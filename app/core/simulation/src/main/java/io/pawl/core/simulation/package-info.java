@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * A deterministic simulation of a cluster, for property tests of any application on Pawl. Start at
- * {@link io.pawl.core.simulation.Simulation}.
- */
+/// A deterministic simulation of a cluster, for property tests of any application on Pawl. Start at
+/// [io.pawl.core.simulation.Simulation].
 @Api(Audience.TESTS)
 @NullMarked
 package io.pawl.core.simulation;

@@ -18,19 +18,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** An ordinary service that issues API keys and meters them, with a choice of ordinary bugs. */
+/// An ordinary service that issues API keys and meters them, with a choice of ordinary bugs.
 final class ApiKeys {
-  /** Whether each key that has been issued is still valid. */
+  /// Whether each key that has been issued is still valid.
   private static final Table<String, Boolean> KEYS =
       Table.of("key", Codec.UTF_8, Codec.UTF_8.map(String::valueOf, Boolean::valueOf));
 
-  /** The ID of each metered request, by its position. */
+  /// The ID of each metered request, by its position.
   private static final Table<Long, Integer> USAGE = Table.of("usage", Codec.LONG, Codec.INTEGER);
 
   private final Database database;
   private final Bug bug;
 
-  /** This instance's copy of the metered requests. */
+  /// This instance's copy of the metered requests.
   private final Set<Integer> cachedUsage = new LinkedHashSet<>();
 
   enum Bug {
@@ -64,7 +64,7 @@ final class ApiKeys {
     return view.scan(USAGE, KeyRange.all()).stream().map(Row::value).toList();
   }
 
-  /** Completes with false if the key has been issued before. */
+  /// Completes with false if the key has been issued before.
   CompletableFuture<Boolean> issue(String key) {
     return switch (bug) {
       case SEPARATE_CHECK_WITH_FUTURES ->
@@ -91,7 +91,7 @@ final class ApiKeys {
     return isNew;
   }
 
-  /** Returns false if the key has never been issued. */
+  /// Returns false if the key has never been issued.
   boolean revoke(String key) {
     return database.transact(tx -> {
       if (isNew(tx, key)) {
@@ -108,7 +108,7 @@ final class ApiKeys {
         : database.read(view -> view.get(KEYS, key).orElse(false));
   }
 
-  /** Retries once if the outcome is unknown. Returns whether the last attempt has counted it. */
+  /// Retries once if the outcome is unknown. Returns whether the last attempt has counted it.
   boolean meter(int request) {
     try {
       return database.transact(tx -> count(tx, request));

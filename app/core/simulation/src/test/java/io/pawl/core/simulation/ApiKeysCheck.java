@@ -13,7 +13,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** The one property that the author of {@link ApiKeys} would write, without knowing its bugs. */
+/// The one property that the author of [ApiKeys] would write, without knowing its bugs.
 final class ApiKeysCheck {
   private final Instances<ApiKeys> services;
   private int requests;

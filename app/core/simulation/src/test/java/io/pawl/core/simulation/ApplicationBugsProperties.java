@@ -19,7 +19,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Shrinkable;
 import net.jqwik.api.Tag;
 
-/** One property of an ordinary service finds each of its bugs, and passes without them. */
+/// One property of an ordinary service finds each of its bugs, and passes without them.
 final class ApplicationBugsProperties {
   private static final int TRIES = 100;
   private static final Duration HOUR = Duration.ofHours(1);
@@ -40,11 +40,9 @@ final class ApplicationBugsProperties {
               TokenVault.Bug.CACHE_IGNORES_THE_EXPIRY, Duration.ofDays(30), "[Accepted tokens]"),
           Case.of(TokenVault.Bug.EXPIRY_ROUNDED_UP_TO_A_MINUTE, HOUR, "[Accepted tokens]"));
 
-  /**
-   * A service with one bug, and its property.
-   *
-   * @param symptom how the property's failure begins
-   */
+  /// A service with one bug, and its property.
+  ///
+  /// @param symptom how the property's failure begins
   private record Case<A>(
       String name,
       Arbitrary<Scenario<A>> scenarios,
@@ -70,7 +68,7 @@ final class ApplicationBugsProperties {
           .findFirst();
     }
 
-    /** Takes the first smaller scenario that fails until there is none, as jqwik does. */
+    /// Takes the first smaller scenario that fails until there is none, as jqwik does.
     Scenario<A> searchAndShrink(long seed) {
       Shrinkable<Scenario<A>> smallest = search(seed).orElseThrow();
       for (var next = smaller(smallest); next.isPresent(); next = smaller(smallest)) {

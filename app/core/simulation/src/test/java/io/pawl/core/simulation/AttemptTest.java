@@ -20,7 +20,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What {@link Simulation#run} tells a test about each call. */
+/// What [Simulation#run] tells a test about each call.
 final class AttemptTest {
   private final Simulation simulation =
       Simulation.of(1).setUpAsync(db -> Ledger.put(db, "key", "draft"));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Code that blocks overlaps with other code, and cannot hang a run. */
+/// Code that blocks overlaps with other code, and cannot hang a run.
 @Execution(ExecutionMode.CONCURRENT)
 final class BlockingCallsTest {
   private final Simulation simulation = Simulation.of(3);

@@ -16,7 +16,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
-/** Pawl's guarantees, for any application. */
+/// Pawl's guarantees, for any application.
 final class CoreProperties {
   @Property(tries = 30, seed = "1")
   void transactions_are_strictly_serializable_under_all_incidents(
@@ -48,10 +48,8 @@ final class CoreProperties {
     removeARowDuringAPartition(seed);
   }
 
-  /**
-   * The other members take snapshots, which often purge the removal from their logs. The simulation
-   * then checks that all members have the same rows.
-   */
+  /// The other members take snapshots, which often purge the removal from their logs. The
+  /// simulation then checks that all members have the same rows.
   static void removeARowDuringAPartition(long seed) {
     Simulation.of(3)
         .setUpAsync(db -> Ledger.put(db, "key", "value"))

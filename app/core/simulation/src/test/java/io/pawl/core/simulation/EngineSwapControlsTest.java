@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plants bugs in an engine and in the store's rewrite, which {@link EngineSwapTest} must find. */
+/// Plants bugs in an engine and in the store's rewrite, which [EngineSwapTest] must find.
 @Tag("faults")
 final class EngineSwapControlsTest {
   static Stream<Arguments> bugs() {
@@ -57,7 +57,7 @@ final class EngineSwapControlsTest {
   }
 
   private static final class Tries implements Supplier<Stream<Runnable>> {
-    /** As many as the property has. */
+    /// As many as the property has.
     private static final int TRIES = 20;
 
     @Override

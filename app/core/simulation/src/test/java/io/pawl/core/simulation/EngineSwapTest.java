@@ -19,15 +19,13 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/**
- * Storage engines are interchangeable. The property checks that no acknowledged write is lost, and
- * the simulation checks that all members end with the same rows, and that no nonce repeats. Every
- * restart, clone and new key makes a member register another epoch.
- */
+/// Storage engines are interchangeable. The property checks that no acknowledged write is lost, and
+/// the simulation checks that all members end with the same rows, and that no nonce repeats. Every
+/// restart, clone and new key makes a member register another epoch.
 final class EngineSwapTest {
   private static final Table<String, String> STORY = Table.of("story", Codec.UTF_8, Codec.UTF_8);
 
-  /** A large value has a page of its own, so it reaches the engine as one large row. */
+  /// A large value has a page of its own, so it reaches the engine as one large row.
   private static final String PADDING = " ".repeat(10_000);
 
   @Property(tries = 20)
@@ -52,10 +50,8 @@ final class EngineSwapTest {
         Incident.of(ENGINE_SWITCH, CRASH, CLONE, RAFT_KEY_ROTATION, REKEY));
   }
 
-  /**
-   * Moves the story to a row named after its last word, so that it scans, removes and puts. Only
-   * the words from A to F pad the row, because large values make a run slower.
-   */
+  /// Moves the story to a row named after its last word, so that it scans, removes and puts. Only
+  /// the words from A to F pad the row, because large values make a run slower.
   private static String append(Transaction tx, String word) {
     StringBuilder story = new StringBuilder();
     for (Row<String, String> row : tx.scan(STORY, KeyRange.all())) {

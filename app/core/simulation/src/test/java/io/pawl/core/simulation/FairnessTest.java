@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Callers that compete for the same rows, on members that are chosen at random. */
+/// Callers that compete for the same rows, on members that are chosen at random.
 final class FairnessTest {
   private static final Table<String, Long> COUNTS = Table.of("count", Codec.UTF_8, Codec.LONG);
   private static final int CALLERS = 12;
@@ -42,7 +42,7 @@ final class FairnessTest {
     });
   }
 
-  /** The crowded node has several callers for each of its claims, unlike the other nodes. */
+  /// The crowded node has several callers for each of its claims, unlike the other nodes.
   @Test
   @Tag("faults")
   void callers_that_crowd_on_one_node_get_half_of_an_equal_share() {
@@ -62,7 +62,7 @@ final class FairnessTest {
     });
   }
 
-  /** Each run uses another row than the one that its claim names. */
+  /// Each run uses another row than the one that its claim names.
   @Test
   void every_consumer_of_a_queue_gets_its_share() {
     Table<Integer, String> queue = Table.of("queue", Codec.INTEGER, Codec.UTF_8);
@@ -88,7 +88,7 @@ final class FairnessTest {
         .isPositive();
   }
 
-  /** Returns the number of commits of each caller. */
+  /// Returns the number of commits of each caller.
   static List<Long> compete(
       SimulatedCluster cluster, Duration load, CheckedConsumer<Transaction, ?> action) {
     CompletableFuture<Void> end = cluster.after(load);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** An application starts and stops with each simulated node. */
+/// An application starts and stops with each simulated node.
 final class InstancesTest {
   private final List<Cache> started = new ArrayList<>();
   private final Instances<Cache> caches = Instances.of(this::startCache);

@@ -13,27 +13,25 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
 
-/**
- * One instance's part in running a job on one instance at a time.
- * docs/guides/run-a-job-on-one-instance.md quotes this class.
- */
+/// One instance's part in running a job on one instance at a time.
+/// docs/guides/run-a-job-on-one-instance.md quotes this class.
 final class JobLease {
   static final Duration TTL = Duration.ofSeconds(10);
 
-  /** When each job's lease ends, in Unix milliseconds. Every renewal writes this row. */
+  /// When each job's lease ends, in Unix milliseconds. Every renewal writes this row.
   static final Table<String, Long> EXPIRIES = Table.of("job-expiry", Codec.UTF_8, Codec.LONG);
 
-  /** The fencing token of each job's holder. This row changes only with the holder. */
+  /// The fencing token of each job's holder. This row changes only with the holder.
   static final Table<String, Long> TOKENS = Table.of("job-token", Codec.UTF_8, Codec.LONG);
 
   private final Database database;
   private final String job;
   private final InstantSource clock;
 
-  /** The highest token that this instance has been given. Another may have replaced it since. */
+  /// The highest token that this instance has been given. Another may have replaced it since.
   private final LongAccumulator token = new LongAccumulator(Math::max, /* identity= */ -1);
 
-  /** A step of the job, with the fencing token to send to other systems. */
+  /// A step of the job, with the fencing token to send to other systems.
   interface Step {
     void run(Transaction tx, long token) throws Exception;
   }
@@ -44,7 +42,7 @@ final class JobLease {
     this.clock = clock;
   }
 
-  /** Renews the lease, or acquires it if it has expired. Completes with the token, if any. */
+  /// Renews the lease, or acquires it if it has expired. Completes with the token, if any.
   CompletableFuture<OptionalLong> acquireOrRenew() {
     return database
         .async()
@@ -67,7 +65,7 @@ final class JobLease {
         });
   }
 
-  /** Runs a step of the job, or completes with false if the lease has another holder. */
+  /// Runs a step of the job, or completes with false if the lease has another holder.
   CompletableFuture<Boolean> runAsHolder(long held, Step step) {
     return database
         .async()
@@ -80,7 +78,7 @@ final class JobLease {
         });
   }
 
-  /** Every instance calls this three times in each TTL, even if the last call has failed. */
+  /// Every instance calls this three times in each TTL, even if the last call has failed.
   CompletableFuture<Boolean> tick(Step step) {
     return acquireOrRenew()
         .thenCompose(

@@ -25,17 +25,17 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** The recipe does what its page says. */
+/// The recipe does what its page says.
 final class JobLeaseProperties {
   private static final String JOB = "billing";
 
-  /** The token of each step that has committed, in order. */
+  /// The token of each step that has committed, in order.
   private static final Table<Long, Long> STEPS = Table.of("step", Codec.LONG, Codec.LONG);
 
   private static final Scenario<String> ONE_STEP =
       new Scenario<>(0, List.of(new Scenario.Step<>(List.of(), "the test")));
 
-  /** Each action is an instance, whose clock is off by that many seconds. */
+  /// Each action is an instance, whose clock is off by that many seconds.
   @Property(tries = 15, seed = "1")
   void no_step_follows_one_of_a_later_holder_whatever_the_clocks_say(
       @ForAll("instances") Scenario<Integer> instances) {
@@ -66,7 +66,7 @@ final class JobLeaseProperties {
             token.isEmpty() ? completedFuture(null) : work(cluster, lease, token.getAsLong(), 5));
   }
 
-  /** Keeps working without a renewal, like an instance that has not noticed a takeover. */
+  /// Keeps working without a renewal, like an instance that has not noticed a takeover.
   private static CompletableFuture<Void> work(
       SimulatedCluster cluster, JobLease lease, long token, int steps) {
     return steps == 0
@@ -101,7 +101,7 @@ final class JobLeaseProperties {
             });
   }
 
-  /** Ticks overlap after an outage, during which they have piled up. */
+  /// Ticks overlap after an outage, during which they have piled up.
   @Example
   void overlapping_ticks_keep_the_lease_and_give_their_steps_its_token() {
     Simulation.of(3)
@@ -120,7 +120,7 @@ final class JobLeaseProperties {
             });
   }
 
-  /** Putting the old rows back stands in for the restore, which the simulation lacks. */
+  /// Putting the old rows back stands in for the restore, which the simulation lacks.
   @Example
   void a_token_from_after_a_backup_is_not_issued_again_after_its_restore() {
     Simulation.of(1)

@@ -11,11 +11,11 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Calls that arrive faster than their row can commit them, on members chosen at random. */
+/// Calls that arrive faster than their row can commit them, on members chosen at random.
 final class OverloadTest {
   private static final Duration TIMEOUT = Duration.ofMillis(500);
 
-  /** Long enough for the first calls to time out. */
+  /// Long enough for the first calls to time out.
   private static final Duration PERIOD = TIMEOUT.multipliedBy(2);
 
   private final List<CompletableFuture<Void>> calls = new ArrayList<>();
@@ -38,14 +38,14 @@ final class OverloadTest {
     });
   }
 
-  /** The commits in one period, if a few callers each wait for their previous call. */
+  /// The commits in one period, if a few callers each wait for their previous call.
   private static long capacity(SimulatedCluster cluster) {
     return FairnessTest.compete(cluster, PERIOD, FairnessTest::increment).stream()
         .mapToLong(commits -> commits - 1) // The last call ends after the period.
         .sum();
   }
 
-  /** Starts this many calls, spread evenly over one period. */
+  /// Starts this many calls, spread evenly over one period.
   private void offer(SimulatedCluster cluster, long count) {
     for (long i = 0; i < count; i++) {
       calls.add(cluster.database().withTimeout(TIMEOUT).async().run(FairnessTest::increment));

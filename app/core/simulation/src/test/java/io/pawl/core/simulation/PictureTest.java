@@ -18,7 +18,7 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
-/** A failure's picture is well-formed, complete and legible. */
+/// A failure's picture is well-formed, complete and legible.
 final class PictureTest {
   private static final String HOSTILE = "</text><script>&\0\n\ud800\uffff";
 
@@ -69,7 +69,7 @@ final class PictureTest {
     }
   }
 
-  /** The extent of a label, in a monospaced font of twelve pixels. */
+  /// The extent of a label, in a monospaced font of twelve pixels.
   private record Box(double left, double right, double baseline) {
     static Box of(Element text) {
       double left = Double.parseDouble(text.getAttribute("x"));

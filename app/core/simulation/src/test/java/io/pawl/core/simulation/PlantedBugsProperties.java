@@ -33,10 +33,8 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.PerProperty;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 
-/**
- * Shows that the simulation finds bugs in applications, jobs and tests, and that its failures
- * shrink. {@link CoreControlsTest} plants bugs in Pawl itself.
- */
+/// Shows that the simulation finds bugs in applications, jobs and tests, and that its failures
+/// shrink. [CoreControlsTest] plants bugs in Pawl itself.
 final class PlantedBugsProperties {
   private static final int MAX_SHRUNK_SIZE = 3;
   private static final Table<String, Integer> STOCK = Table.of("stock", Codec.UTF_8, Codec.INTEGER);
@@ -45,7 +43,7 @@ final class PlantedBugsProperties {
 
   private final Simulation simulation = Simulation.of(3);
 
-  /** Follows the documented pattern, which must overlap the calls without being asked to. */
+  /// Follows the documented pattern, which must overlap the calls without being asked to.
   @Property(tries = 20, seed = "2", shrinking = ShrinkingMode.FULL)
   @PerProperty(Oversells.class)
   void a_check_and_an_update_in_separate_transactions(
@@ -132,7 +130,7 @@ final class PlantedBugsProperties {
     }
   }
 
-  /** Twice, because a run that ends after one encryption must not affect the next. */
+  /// Twice, because a run that ends after one encryption must not affect the next.
   @Example
   void a_function_that_throws_an_unexpected_exception() {
     for (int run = 0; run < 2; run++) {
@@ -199,7 +197,7 @@ final class PlantedBugsProperties {
         .hasMessageContaining("KEY_IN_LOG");
   }
 
-  /** A cluster whose members give the same response, whatever their logs need. */
+  /// A cluster whose members give the same response, whatever their logs need.
   private Simulation withNeedsKey(boolean response) {
     return simulation.withPeers(peers ->
         Reflection.newProxy(

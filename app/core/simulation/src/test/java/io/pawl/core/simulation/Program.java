@@ -18,21 +18,19 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.Tuple;
 
-/**
- * The function of a random call, which can run on the database and on a sorted map.
- *
- * @param fails whether it throws after its last operation
- */
+/// The function of a random call, which can run on the database and on a sorted map.
+///
+/// @param fails whether it throws after its last operation
 record Program(Mode mode, List<Operation> operations, boolean fails) {
   private static final List<Table<Integer, Integer>> TABLES =
       Stream.of("left", "right").map(name -> Table.of(name, Codec.INTEGER, Codec.INTEGER)).toList();
 
-  /** Few keys, so that transactions often collide. */
+  /// Few keys, so that transactions often collide.
   private static final int KEYS_PER_TABLE = 3;
 
   private static final int PAGE_SIZE = 2;
 
-  /** Looks up every row, lets others commit, and then scans both tables. */
+  /// Looks up every row, lets others commit, and then scans both tables.
   static final Program READ_ALL =
       new Program(
           Mode.READ,
@@ -45,7 +43,7 @@ record Program(Mode mode, List<Operation> operations, boolean fails) {
               .toList(),
           false);
 
-  /** The method of the database that gets the function. */
+  /// The method of the database that gets the function.
   enum Mode {
     TRANSACT,
     READ,
@@ -60,15 +58,13 @@ record Program(Mode mode, List<Operation> operations, boolean fails) {
     SCAN,
     SCAN_DOWN,
     COUNT,
-    /** Lets the cluster run for a moment. */
+    /// Lets the cluster run for a moment.
     PAUSE
   }
 
-  /**
-   * The key also selects the table. A scan reads one page, and starts at the key, as does a count.
-   */
+  /// The key also selects the table. A scan reads one page, and starts at the key, as does a count.
   record Operation(Kind kind, int key) {
-    /** Returns what it has observed. */
+    /// Returns what it has observed.
     Object on(View view, int value, Runnable pause) {
       Table<Integer, Integer> table = TABLES.get(key / KEYS_PER_TABLE);
       KeyRange<Integer> all = KeyRange.all();
@@ -144,7 +140,7 @@ record Program(Mode mode, List<Operation> operations, boolean fails) {
         .as(Program::of);
   }
 
-  /** Only a transaction can write, and an exception would end a watch. */
+  /// Only a transaction can write, and an exception would end a watch.
   private static Program of(Mode preferred, List<Operation> operations, boolean fails) {
     Mode mode = operations.stream().anyMatch(Operation::writes) ? Mode.TRANSACT : preferred;
     return new Program(mode, operations, fails && mode != Mode.WATCH);

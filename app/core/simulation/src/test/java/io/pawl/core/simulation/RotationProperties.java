@@ -25,25 +25,23 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/**
- * Commits that race with rotations. The scenarios of {@link CoreProperties} have every kind of
- * incident, so they rarely rotate a key within the few milliseconds for which a commit is in
- * flight. {@link CoreControlsTest} shows that these do.
- */
+/// Commits that race with rotations. The scenarios of [CoreProperties] have every kind of incident,
+/// so they rarely rotate a key within the few milliseconds for which a commit is in flight.
+/// [CoreControlsTest] shows that these do.
 final class RotationProperties {
   private static final Table<Integer, Integer> COUNTERS =
       Table.of("counters", Codec.INTEGER, Codec.INTEGER);
   private static final int WRITERS = 12;
   private static final Duration PAUSE = Duration.ofMillis(10);
 
-  /** Like every run, this one also checks that each entry needs only the key of its MAC. */
+  /// Like every run, this one also checks that each entry needs only the key of its MAC.
   @Property(tries = 60, seed = "1")
   void a_commit_that_races_with_a_rotation_takes_effect_once(
       @ForAll("races") Scenario<List<Program>> scenario) {
     SerialModel.check(scenario, 3);
   }
 
-  /** Every step rotates the raft key, among the faults that make a member retry a commit. */
+  /// Every step rotates the raft key, among the faults that make a member retry a commit.
   @Provide
   static Arbitrary<Scenario<List<Program>>> races() {
     return Scenario.of(
@@ -65,7 +63,7 @@ final class RotationProperties {
     incrementWhileRotating(seed);
   }
 
-  /** Each transaction has a row of its own, so only a rotation could make it conflict. */
+  /// Each transaction has a row of its own, so only a rotation could make it conflict.
   static void incrementWhileRotating(long seed) {
     Multiset<Integer> runs = HashMultiset.create();
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();

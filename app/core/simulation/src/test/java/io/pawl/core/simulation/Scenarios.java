@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Scenarios for example tests. */
+/// Scenarios for example tests.
 final class Scenarios {
   private Scenarios() {}
 
-  /** Has no incidents. Its seed starts most actions at once. */
+  /// Has no incidents. Its seed starts most actions at once.
   static Scenario<String> of(String... actions) {
     return new Scenario<>(
         0, Stream.of(actions).map(action -> new Scenario.Step<>(List.of(), action)).toList());
   }
 
-  /** Has the same run as the given scenario, except that no function is forced to run again. */
+  /// Has the same run as the given scenario, except that no function is forced to run again.
   static <A> Scenario<A> withoutForcedReruns(Scenario<A> scenario) {
     Seed seed = new Seed(scenario.seed());
     return seed.withFewerTraits()
@@ -25,7 +25,7 @@ final class Scenarios {
         .orElse(scenario);
   }
 
-  /** Runs a test as the only action. */
+  /// Runs a test as the only action.
   static void drive(Simulation simulation, Consumer<SimulatedCluster> test) {
     simulation.drive(of("the test"), (cluster, action) -> test.accept(cluster));
   }

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
-/** The application that the guides in docs/guides quote. */
+/// The application that the guides in docs/guides quote.
 record Shop(Database database) {
   static final Table<UUID, Long> BALANCES = Table.of("balance", Codec.UUID, Codec.LONG);
   static final Table<UUID, Customer> CUSTOMERS =
@@ -29,16 +29,16 @@ record Shop(Database database) {
   static final Table<String, UUID> BY_EMAIL =
       Table.of("customer-by-email", Codec.UTF_8, Codec.UUID);
 
-  /** By customer and order number. */
+  /// By customer and order number.
   static final Table<Pair<UUID, Long>, String> ORDERS =
       Table.of("order", Codec.pair(Codec.UUID, Codec.LONG), Codec.UTF_8);
 
-  /** The balance after each deposit, by the id of its payment. */
+  /// The balance after each deposit, by the id of its payment.
   static final Table<UUID, Long> RECEIPTS = Table.of("receipt", Codec.UUID, Codec.LONG);
 
   record Customer(String email, Optional<String> language) {}
 
-  /** An earlier release called the {@code title} a {@code name}. */
+  /// An earlier release called the `title` a `name`.
   record Product(String title) {}
 
   record StoredProduct(Optional<String> name, Optional<String> title) {}

@@ -18,7 +18,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** The guide's snippets do what the guide says. */
+/// The guide's snippets do what the guide says.
 final class ShopTest {
   private static final UUID ALICE = new UUID(0, 1);
   private static final UUID BOB = new UUID(0, 2);

@@ -15,9 +15,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a run tells its reader, and that a scenario determines it. */
+/// What a run tells its reader, and that a scenario determines it.
 final class TimelineTest {
-  /** Like every multiple of four, it also starts most actions at once. */
+  /// Like every multiple of four, it also starts most actions at once.
   private static final long SEED_WITH_RERUNS =
       LongStream.iterate(0, seed -> seed + 4)
           .filter(seed -> new Seed(seed).forcesReruns())

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A synchronous service that issues tokens, with a choice of planted bugs. */
+/// A synchronous service that issues tokens, with a choice of planted bugs.
 final class TokenVault {
   private static final Table<String, Instant> EXPIRIES =
       Table.of("expiry", Codec.UTF_8, Codec.INSTANT);
@@ -46,7 +46,7 @@ final class TokenVault {
     this.bug = bug;
   }
 
-  /** Issues a token, and bills it. */
+  /// Issues a token, and bills it.
   Instant issue(String user, AtomicInteger billed) {
     Instant expiry = clock.instant().plus(lifetime);
     database.run(tx -> {

@@ -15,7 +15,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** The one property that the author of {@link TokenVault} would write, without knowing its bugs. */
+/// The one property that the author of [TokenVault] would write, without knowing its bugs.
 final class TokenVaultCheck {
   private final Instances<TokenVault> vaults;
   private final Duration lifetime;

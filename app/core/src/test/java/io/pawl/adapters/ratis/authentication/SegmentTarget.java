@@ -44,14 +44,12 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 
-/**
- * Segments of the Raft log, as a member authenticates them. Damage must be reported, not thrown,
- * and an entry that is accepted must have the original content.
- *
- * <p>The input is read both as a whole segment and as one entry with a valid checksum, which a
- * fuzzer could not guess. The original is a bootstrap, which has to be decoded before it can be
- * authenticated.
- */
+/// Segments of the Raft log, as a member authenticates them. Damage must be reported, not thrown,
+/// and an entry that is accepted must have the original content.
+///
+/// The input is read both as a whole segment and as one entry with a valid checksum, which a fuzzer
+/// could not guess. The original is a bootstrap, which has to be decoded before it can be
+/// authenticated.
 public final class SegmentTarget implements FuzzTarget {
   private static final UUID GROUP = new UUID(1, 2);
 
@@ -73,7 +71,7 @@ public final class SegmentTarget implements FuzzTarget {
     bootstrap = List.of(new Proposal(new RequestId(0, 0, 0), command));
   }
 
-  /** Wraps a key as {@link #kek} does, but with a fixed nonce, so that the corpus stays valid. */
+  /// Wraps a key as [#kek] does, but with a fixed nonce, so that the corpus stays valid.
   private static WrappedKey key(int id, Purpose purpose) {
     KeyBinding binding = new KeyBinding(TestStates.CLUSTER, new DekId(id), purpose);
     Bytes nonce = new ByteWriter().u32(1).u64(id).toBytes();

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The messages that members exchange with the leader. Whatever decodes must round-trip. */
+/// The messages that members exchange with the leader. Whatever decodes must round-trip.
 public final class RelayTarget implements FuzzTarget {
 
   @Override

@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Each method starts or ends threads behind their owner's back. */
+/// Each method starts or ends threads behind their owner's back.
 public final class ThreadViolations {
   public ThreadViolations(Executor executor) {
     executor.execute(this::startsAThread);

@@ -14,9 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * A part of the replica that depends outward, writes to the store, decorates it, and reveals a key.
- */
+/// A part of the replica that depends outward, writes to the store, decorates it, and reveals a
+/// key.
 public interface CoreViolations {
   OfflineLog adapter();
 
@@ -24,7 +23,7 @@ public interface CoreViolations {
 
   Writer otherApplication();
 
-  /** Stands for any code outside the library. */
+  /// Stands for any code outside the library.
   Sources outsider();
 
   default void commits(LocalStore store) {

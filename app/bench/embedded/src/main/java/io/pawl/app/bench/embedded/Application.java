@@ -9,23 +9,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Scanner;
 
-/**
- * One instance of the benchmark's application. Its argument names a {@link Store}, and its {@link
- * Settings} are system properties. With {@code create} or {@code restore}, it only sets up Pawl's
- * database and prints the ID. With {@code floor}, it only measures the {@link Floor}. Otherwise, it
- * takes these commands on standard input:
- *
- * <pre>
- * role                              prints "leader" or "follower"
- * load FIRST END                    inserts those of YCSB's records
- * start WORKLOAD RECORDS THREADS    starts to run one of YCSB's workloads
- * finish                            ends that run, and prints its {@link Ycsb.Result}
- * rekey                             replaces the data key
- * </pre>
- *
- * <p>An empty line ends each response. Any failure ends the process. On Pawl, it also takes the
- * commands of {@link Progress} and {@link Bulk}.
- */
+/// One instance of the benchmark's application. Its argument names a [Store], and its [Settings]
+/// are system properties. With `create` or `restore`, it only sets up Pawl's database and prints
+/// the ID. With `floor`, it only measures the [Floor]. Otherwise, it takes these commands on
+/// standard input:
+///
+/// ```
+/// role                              prints "leader" or "follower"
+/// load FIRST END                    inserts those of YCSB's records
+/// start WORKLOAD RECORDS THREADS    starts to run one of YCSB's workloads
+/// finish                            ends that run, and prints its Ycsb.Result
+/// rekey                             replaces the data key
+/// ```
+///
+/// An empty line ends each response. Any failure ends the process. On Pawl, it also takes the
+/// commands of [Progress] and [Bulk].
 public final class Application {
   private final Store store;
   private final Ycsb ycsb;
@@ -58,7 +56,7 @@ public final class Application {
     }
   }
 
-  /** Ends the process, even if the store hangs. The script shows the standard error. */
+  /// Ends the process, even if the store hangs. The script shows the standard error.
   static void exit(Throwable failure) {
     failure.printStackTrace();
     Runtime.getRuntime().halt(1);
@@ -84,7 +82,7 @@ public final class Application {
     store.close();
   }
 
-  /** Returns the lines of the response. */
+  /// Returns the lines of the response.
   private List<?> execute(String command, Scanner in) throws Exception {
     switch (command) {
       case "role" -> {

@@ -14,10 +14,8 @@ import site.ycsb.ByteIterator;
 import site.ycsb.DB;
 import site.ycsb.Status;
 
-/**
- * YCSB's view of a {@link Store}, for one thread. YCSB's workloads ignore the status of most
- * operations, so an operation that fails or misses its record throws instead, which ends the run.
- */
+/// YCSB's view of a [Store], for one thread. YCSB's workloads ignore the status of most operations,
+/// so an operation that fails or misses its record throws instead, which ends the run.
 final class Binding extends DB {
   private final Store store;
   private final boolean readsStale;
@@ -29,9 +27,7 @@ final class Binding extends DB {
     void run() throws Exception;
   }
 
-  /**
-   * @param batchSize how many inserts share a write. Call {@link #flush} after the last one
-   */
+  /// @param batchSize how many inserts share a write. Call [#flush] after the last one
   Binding(Store store, boolean readsStale, int batchSize) {
     this.store = store;
     this.readsStale = readsStale;

@@ -26,19 +26,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
-/**
- * The operations that pass over all rows. They use only the public API, so that they also run on an
- * earlier release. The commands are:
- *
- * <pre>
- * bulk snapshot           compacts the log
- * bulk scan ROWS          reads all rows, and checks their number
- * bulk remove NODE        removes a member
- * bulk backup FILE        writes and verifies a backup
- * bulk rekey ROWS RATE    rekeys beside RATE updates a second. Prints the milliseconds of the
- *                         rekey and of its erasure, and the updates' p99
- * </pre>
- */
+/// The operations that pass over all rows. They use only the public API, so that they also run on
+/// an earlier release. The commands are:
+///
+/// ```
+/// bulk snapshot           compacts the log
+/// bulk scan ROWS          reads all rows, and checks their number
+/// bulk remove NODE        removes a member
+/// bulk backup FILE        writes and verifies a backup
+/// bulk rekey ROWS RATE    rekeys beside RATE updates a second. Prints the milliseconds of the
+///                         rekey and of its erasure, and the updates' p99
+/// ```
 final class Bulk {
   private static final Duration SCAN_TIMEOUT = Duration.ofMinutes(10);
   private static final int PAGE_SIZE = 1000;
@@ -49,7 +47,7 @@ final class Bulk {
     this.store = store;
   }
 
-  /** Returns the key that YCSB gives a record if its property {@code insertorder} is "ordered". */
+  /// Returns the key that YCSB gives a record if its property `insertorder` is "ordered".
   static String key(int record) {
     return "user" + record;
   }
@@ -111,10 +109,8 @@ final class Bulk {
     return List.of(total, erasure, p99);
   }
 
-  /**
-   * Returns the latencies in milliseconds. Each counts from when its call was due, so that a pause
-   * of the whole process cannot hide the calls that it has delayed.
-   */
+  /// Returns the latencies in milliseconds. Each counts from when its call was due, so that a pause
+  /// of the whole process cannot hide the calls that it has delayed.
   private List<Long> updateDuring(CompletableFuture<?> work, int rows, int rate)
       throws InterruptedException {
     List<CompletableFuture<Long>> latencies = new ArrayList<>();

@@ -24,12 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A client of one member of an etcd cluster, which encrypts each record with Tink's AES-GCM. */
+/// A client of one member of an etcd cluster, which encrypts each record with Tink's AES-GCM.
 final class EtcdStore implements Store {
-  /** What etcd calls a serializable read needs no quorum. */
+  /// What etcd calls a serializable read needs no quorum.
   private static final GetOption STALE = GetOption.builder().withSerializable(true).build();
 
-  /** As the end of a range, this means that the range has none. */
+  /// As the end of a range, this means that the range has none.
   private static final ByteSequence NO_END = ByteSequence.from(new byte[] {0});
 
   private final String endpoint;
@@ -73,10 +73,8 @@ final class EtcdStore implements Store {
     kv.txn().Then(puts).commit().join();
   }
 
-  /**
-   * The first read may be stale, because the transaction checks it. A transaction that conflicts
-   * returns the current record, so a retry takes one round trip.
-   */
+  /// The first read may be stale, because the transaction checks it. A transaction that conflicts
+  /// returns the current record, so a retry takes one round trip.
   @Override
   public void update(String name, byte[] fields) {
     ByteSequence key = bytes(name);

@@ -20,10 +20,8 @@ import java.util.ServiceLoader;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/**
- * The least that a pass over all rows can cost: the same rows in the raw storage engine, with
- * readable keys, one layer of AES-GCM, and no log.
- */
+/// The least that a pass over all rows can cost: the same rows in the raw storage engine, with
+/// readable keys, one layer of AES-GCM, and no log.
 final class Floor {
   private static final int KEY_BYTES = 32;
   private static final int VALUE_BYTES = 100;
@@ -47,7 +45,7 @@ final class Floor {
     rows = Integer.parseInt(settings.text("rows"));
   }
 
-  /** Returns the milliseconds to load the rows, to scan them, and to re-encrypt them. */
+  /// Returns the milliseconds to load the rows, to scan them, and to re-encrypt them.
   List<Long> measure() {
     return List.of(
         time(this::load),
@@ -55,7 +53,7 @@ final class Floor {
         time(store -> scan(store, (key, plaintext) -> put(store, newKey, key, plaintext))));
   }
 
-  /** Opens the store for each pass, so that the engine's cache is cold. */
+  /// Opens the store for each pass, so that the engine's cache is cold.
   private long time(Consumer<WriterRegistryStore> pass) {
     try (WriterRegistryStore store = engine.open(directory)) {
       Stopwatch clock = Stopwatch.createStarted();

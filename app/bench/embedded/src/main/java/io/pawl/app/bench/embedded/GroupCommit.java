@@ -7,10 +7,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/**
- * Lets concurrent writes share one commit and one sync. Pawl, Ignite and etcd do that by
- * themselves. H2 and SQLCipher would otherwise be limited to one write for each sync of the disk.
- */
+/// Lets concurrent writes share one commit and one sync. Pawl, Ignite and etcd do that by
+/// themselves. H2 and SQLCipher would otherwise be limited to one write for each sync of the disk.
 final class GroupCommit implements AutoCloseable {
   private final BlockingQueue<Pending> queue = new LinkedBlockingQueue<>();
   private final Committer committer;
@@ -31,7 +29,7 @@ final class GroupCommit implements AutoCloseable {
     writer.start();
   }
 
-  /** Returns once the write has been committed. */
+  /// Returns once the write has been committed.
   void submit(Write write) {
     Pending pending = new Pending(write, new CompletableFuture<>());
     queue.add(pending);
@@ -59,7 +57,7 @@ final class GroupCommit implements AutoCloseable {
     }
   }
 
-  /** No write may be in progress. */
+  /// No write may be in progress.
   @Override
   public void close() {
     writer.interrupt();

@@ -15,10 +15,9 @@ import org.h2.mvstore.MVStore;
 import org.h2.mvstore.type.ByteArrayDataType;
 import org.h2.mvstore.type.StringDataType;
 
-/**
- * H2's MVStore with file encryption, and without SQL. A reader can see a write before it is on
- * disk. With the default settings, a write returns at once, and a background thread saves it later.
- */
+/// H2's MVStore with file encryption, and without SQL. A reader can see a write before it is on
+/// disk. With the default settings, a write returns at once, and a background thread saves it
+/// later.
 final class H2Store implements Store {
   private final MVStore store;
   private final MVMap<String, byte[]> records;
@@ -69,7 +68,7 @@ final class H2Store implements Store {
     });
   }
 
-  /** Keeps the store from reusing the space of the version that is being read. */
+  /// Keeps the store from reusing the space of the version that is being read.
   private <T> T read(Supplier<T> read) {
     MVStore.TxCounter version = store.registerVersionUsage();
     try {

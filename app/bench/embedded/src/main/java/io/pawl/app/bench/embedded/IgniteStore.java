@@ -33,20 +33,18 @@ import org.apache.ignite.spi.discovery.tcp.ipfinder.vm.TcpDiscoveryVmIpFinder;
 import org.apache.ignite.spi.encryption.keystore.KeystoreEncryptionSpi;
 import org.apache.ignite.ssl.SslContextFactory;
 
-/**
- * An embedded Apache Ignite server, with a replicated cache, native persistence, Transparent Data
- * Encryption and TLS.
- *
- * <p>To match Pawl, the cache is transactional, every member syncs a write before it is
- * acknowledged, and a read goes to the record's primary. With the default settings, none of that
- * holds. A cache has no order, so scans need the setting {@code sql}, which adds an index.
- */
+/// An embedded Apache Ignite server, with a replicated cache, native persistence, Transparent Data
+/// Encryption and TLS.
+///
+/// To match Pawl, the cache is transactional, every member syncs a write before it is acknowledged,
+/// and a read goes to the record's primary. With the default settings, none of that holds. A cache
+/// has no order, so scans need the setting `sql`, which adds an index.
 final class IgniteStore implements Store {
   private static final char[] PASSWORD = "benchmark".toCharArray();
   private static final long DATA_REGION_BYTES = 256L << 20;
   private static final int POLL_MILLIS = 20;
 
-  /** Enough for YCSB's keys, so that a search of the index reads no records. */
+  /// Enough for YCSB's keys, so that a search of the index reads no records.
   private static final int INLINED_KEY_BYTES = 32;
 
   private final IgniteEx ignite;
@@ -162,13 +160,13 @@ final class IgniteStore implements Store {
         .toList();
   }
 
-  /** Sorts the keys, because concurrent batches could otherwise deadlock. */
+  /// Sorts the keys, because concurrent batches could otherwise deadlock.
   @Override
   public void put(Map<String, byte[]> records) {
     cache.putAll(new TreeMap<>(records));
   }
 
-  /** An entry processor takes fewer round trips than an explicit transaction. */
+  /// An entry processor takes fewer round trips than an explicit transaction.
   @Override
   public void update(String key, byte[] fields) {
     cache.invoke(key, new Merge(), (Object) fields);
@@ -190,7 +188,7 @@ final class IgniteStore implements Store {
     ignite.compute().broadcast(new AwaitReencryption());
   }
 
-  /** Re-encryption ends only with a checkpoint, and no public API starts one. */
+  /// Re-encryption ends only with a checkpoint, and no public API starts one.
   private static final class AwaitReencryption implements IgniteCallable<Boolean> {
     private static final long serialVersionUID = 1;
 

@@ -14,12 +14,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One measurement of how many calls commit while more are offered than their row can take. */
+/// One measurement of how many calls commit while more are offered than their row can take.
 final class Overload {
-  /** Commits count only after this time, by which the backlog has built up. */
+  /// Commits count only after this time, by which the backlog has built up.
   private static final Duration RAMP_UP = Duration.ofSeconds(5);
 
-  /** Shorter than the ramp-up, so that calls time out throughout the measurement. */
+  /// Shorter than the ramp-up, so that calls time out throughout the measurement.
   private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
@@ -30,18 +30,16 @@ final class Overload {
   private final AtomicLong commits = new AtomicLong();
   private final Queue<CompletableFuture<?>> started = new ConcurrentLinkedQueue<>();
 
-  /** Completes with the number of commits, or with the first failure that overload cannot cause. */
+  /// Completes with the number of commits, or with the first failure that overload cannot cause.
   private final CompletableFuture<Long> result = new CompletableFuture<>();
 
-  /**
-   * @param call starts a call with the given timeout
-   */
+  /// @param call starts a call with the given timeout
   Overload(Function<Duration, CompletableFuture<?>> call, Duration measured) {
     this.call = call;
     this.end = RAMP_UP.plus(measured);
   }
 
-  /** Starts calls at a steady rate, without waiting for earlier ones. */
+  /// Starts calls at a steady rate, without waiting for earlier ones.
   long commitsAtRate(double callsPerSecond) {
     RateLimiter pace = RateLimiter.create(callsPerSecond);
     while (!hasPassed(end)) {
@@ -51,7 +49,7 @@ final class Overload {
     return finish();
   }
 
-  /** Each caller starts its next call when its previous one ends. */
+  /// Each caller starts its next call when its previous one ends.
   long commitsOfCallers(int callers) throws InterruptedException {
     for (int i = 0; i < callers; i++) {
       callRepeatedly();
@@ -93,7 +91,7 @@ final class Overload {
                 CoreError.TRANSACTION_TIMED_OUT, CoreError.OUTCOME_UNKNOWN, LogError.OVERLOADED);
   }
 
-  /** Cancels the backlog, so that the next measurement need not wait for it. */
+  /// Cancels the backlog, so that the next measurement need not wait for it.
   private long finish() {
     result.complete(commits.get());
     started.forEach(future -> future.cancel(false));

@@ -14,27 +14,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A Pawl node inside this process, with its default settings. */
+/// A Pawl node inside this process, with its default settings.
 final class PawlStore implements Store {
   static final Table<String, byte[]> RECORDS = Table.of(TABLE, Codec.UTF_8, Codec.BYTES);
 
   private final Node node;
   private final Database database;
 
-  /** Starts a member of a cluster, or a standalone node if the settings name no peers. */
+  /// Starts a member of a cluster, or a standalone node if the settings name no peers.
   PawlStore(Settings settings) {
     node = (settings.has("peers") ? member(settings) : storage(settings)).start();
     node.awaitReady(Duration.ofMinutes(5));
     database = node.database();
   }
 
-  /** Generates the KEK, creates the database on the first member, and returns the database's ID. */
+  /// Generates the KEK, creates the database on the first member, and returns the database's ID.
   static String create(Settings settings) {
     KekSource.generate(settings.path("kek"));
     return storage(settings).create();
   }
 
-  /** Restores a backup into an empty data directory, and returns the database's ID. */
+  /// Restores a backup into an empty data directory, and returns the database's ID.
   static String restore(Settings settings) {
     return storage(settings).restore(settings.path("backup"));
   }

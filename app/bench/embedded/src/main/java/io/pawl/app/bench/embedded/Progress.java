@@ -36,28 +36,26 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The workloads that show whether calls make progress beside others. Each command responds with
- * lines of numbers, and throws if a result is wrong.
- *
- * <pre>
- * compete CALLERS SECONDS    increments one row, and prints each caller's commits
- * increments RATE SECONDS    the same at a steady rate, and prints the commits
- * overload RATE SECONDS      the same beyond the row's capacity, with a short timeout
- * crowd CALLERS SECONDS      like compete, for many callers, and prints their total commits
- * slow-update                takes 200 ms to increment that row, and prints the milliseconds in all
- * accounts COUNT             creates that many accounts
- * transfers RATE             starts to move money between them
- * stop                       ends the transfers, and prints how many a second have committed
- * total                      reads all accounts, and prints the milliseconds and the runs
- * listen                     watches the stamp
- * stamps COUNT               writes the stamp, and prints the time of each acknowledgment
- * heard                      prints the time at which the listener got each stamp
- * idle-watches COUNT         replaces the watches on rows that nobody writes
- * </pre>
- *
- * <p>Times are in microseconds of {@link System#nanoTime}, which processes on Linux share.
- */
+/// The workloads that show whether calls make progress beside others. Each command responds with
+/// lines of numbers, and throws if a result is wrong.
+///
+/// ```
+/// compete CALLERS SECONDS    increments one row, and prints each caller's commits
+/// increments RATE SECONDS    the same at a steady rate, and prints the commits
+/// overload RATE SECONDS      the same beyond the row's capacity, with a short timeout
+/// crowd CALLERS SECONDS      like compete, for many callers, and prints their total commits
+/// slow-update                takes 200 ms to increment that row, and prints the milliseconds in all
+/// accounts COUNT             creates that many accounts
+/// transfers RATE             starts to move money between them
+/// stop                       ends the transfers, and prints how many a second have committed
+/// total                      reads all accounts, and prints the milliseconds and the runs
+/// listen                     watches the stamp
+/// stamps COUNT               writes the stamp, and prints the time of each acknowledgment
+/// heard                      prints the time at which the listener got each stamp
+/// idle-watches COUNT         replaces the watches on rows that nobody writes
+/// ```
+///
+/// Times are in microseconds of [System#nanoTime], which processes on Linux share.
 final class Progress {
   private static final Table<String, Long> COUNTS = Table.of("count", Codec.UTF_8, Codec.LONG);
   private static final Table<Integer, Long> BALANCES =
@@ -103,7 +101,7 @@ final class Progress {
     return commits.stream().map(CompletableFuture::join).toList();
   }
 
-  /** A call that ends too late does not count, because even a starved caller gets its turn then. */
+  /// A call that ends too late does not count, because even a starved caller gets its turn then.
   private CompletableFuture<Long> incrementUntil(long end, long commits) {
     return increment()
         .thenCompose(done ->
@@ -139,9 +137,7 @@ final class Progress {
     return List.of(atRate(rate, () -> System.nanoTime() - end < 0, this::increment));
   }
 
-  /**
-   * Starts calls without waiting for earlier ones, and returns how many a second have completed.
-   */
+  /// Starts calls without waiting for earlier ones, and returns how many a second have completed.
   private static long atRate(
       int rate, BooleanSupplier continues, Supplier<CompletableFuture<?>> call) {
     RateLimiter pace = RateLimiter.create(rate);
@@ -234,7 +230,7 @@ final class Progress {
     return List.of();
   }
 
-  /** Each stamp is the time at which its write began. */
+  /// Each stamp is the time at which its write began.
   private List<String> stamps(int count) throws InterruptedException {
     List<String> acknowledged = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -250,7 +246,7 @@ final class Progress {
     return NANOSECONDS.toMicros(System.nanoTime());
   }
 
-  /** Half of them watch a row, and half a range, all in the table that the benchmark writes. */
+  /// Half of them watch a row, and half a range, all in the table that the benchmark writes.
   private List<?> replaceIdleWatches(int count) throws InterruptedException {
     idleWatches.forEach(Watch::close);
     idleWatches.clear();

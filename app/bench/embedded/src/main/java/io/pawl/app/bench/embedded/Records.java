@@ -11,10 +11,8 @@ import java.util.Map;
 import site.ycsb.ByteArrayByteIterator;
 import site.ycsb.ByteIterator;
 
-/**
- * Every system stores a YCSB record as one value. Each field in it is a name and its content, both
- * preceded by their lengths.
- */
+/// Every system stores a YCSB record as one value. Each field in it is a name and its content, both
+/// preceded by their lengths.
 final class Records {
   private static final int TYPICAL_FIELD_BYTES = 112;
 
@@ -46,7 +44,7 @@ final class Records {
     return fields;
   }
 
-  /** Returns a record with some of its fields replaced. */
+  /// Returns a record with some of its fields replaced.
   static byte[] merge(byte[] record, byte[] fields) {
     Map<String, ByteIterator> merged = decode(record);
     merged.putAll(decode(fields));

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 
-/** The settings of an instance, which app/bench/application.py passes as system properties. */
+/// The settings of an instance, which app/bench/application.py passes as system properties.
 record Settings(Properties properties) {
-  /** The size of the cache of H2 and SQLCipher. Pawl takes as much from a heap of 512 MB. */
+  /// The size of the cache of H2 and SQLCipher. Pawl takes as much from a heap of 512 MB.
   static final int CACHE_MB = 153;
 
   boolean has(String name) {
@@ -29,7 +29,7 @@ record Settings(Properties properties) {
     return List.of(text(name).split(",", -1));
   }
 
-  /** Whether a peer keeps its default settings, instead of those that match Pawl's guarantees. */
+  /// Whether a peer keeps its default settings, instead of those that match Pawl's guarantees.
   boolean keepsDefaults() {
     return has("defaults");
   }

@@ -18,14 +18,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.sqlite.JDBC;
 import org.sqlite.mc.SQLiteMCSqlCipherConfig;
 
-/**
- * SQLite with the encryption of SQLCipher 4, as the library SQLite3 Multiple Ciphers implements it.
- *
- * <p>All threads share one connection, so a read waits for a commit in progress. The setting {@code
- * readers} adds that many connections for reads. Each decrypts into a cache of its own, which every
- * commit invalidates, so neither arrangement is always the faster one. With the default settings,
- * the cache has 2 MB, and each write is a transaction with a rollback journal.
- */
+/// SQLite with the encryption of SQLCipher 4, as the library SQLite3 Multiple Ciphers implements
+/// it.
+///
+/// All threads share one connection, so a read waits for a commit in progress. The setting
+/// `readers` adds that many connections for reads. Each decrypts into a cache of its own, which
+/// every commit invalidates, so neither arrangement is always the faster one. With the default
+/// settings, the cache has 2 MB, and each write is a transaction with a rollback journal.
 final class SqlCipherStore implements Store {
   private final Session writer;
   private final List<Session> readers = new ArrayList<>();
@@ -94,7 +93,7 @@ final class SqlCipherStore implements Store {
     writer.close();
   }
 
-  /** A connection, which one thread uses at a time. */
+  /// A connection, which one thread uses at a time.
   private static final class Session {
     private final Connection connection;
     private final PreparedStatement select;

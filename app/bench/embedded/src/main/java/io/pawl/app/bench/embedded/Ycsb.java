@@ -16,13 +16,11 @@ import site.ycsb.WorkloadException;
 import site.ycsb.measurements.Measurements;
 import site.ycsb.workloads.CoreWorkload;
 
-/**
- * Runs YCSB's {@link CoreWorkload} on a {@link Store}, in the store's own process.
- *
- * <p>This takes the place of YCSB's client, which exits after one run, and would so restart an
- * embedded database and its JIT compiler each time. As in that client, each thread starts its next
- * operation when its previous one has ended. An operation's latency includes YCSB's generators.
- */
+/// Runs YCSB's [CoreWorkload] on a [Store], in the store's own process.
+///
+/// This takes the place of YCSB's client, which exits after one run, and would so restart an
+/// embedded database and its JIT compiler each time. As in that client, each thread starts its next
+/// operation when its previous one has ended. An operation's latency includes YCSB's generators.
 final class Ycsb {
   private static final int LOADING_THREADS = 8;
   private static final int RECORDS_PER_BATCH = 100;
@@ -31,7 +29,7 @@ final class Ycsb {
   private final Store store;
   private final Properties overrides;
 
-  /** The operations of YCSB's core workloads, in the proportions that define them. */
+  /// The operations of YCSB's core workloads, in the proportions that define them.
   enum Workload {
     A(Map.of("readproportion", "0.5", "updateproportion", "0.5")),
     B(Map.of("readproportion", "0.95", "updateproportion", "0.05")),
@@ -39,10 +37,10 @@ final class Ycsb {
     E(Map.of("scanproportion", "0.95", "insertproportion", "0.05", "maxscanlength", "100")),
     F(Map.of("readproportion", "0.5", "readmodifywriteproportion", "0.5")),
 
-    /** Workload C with {@link Store#getStale}. */
+    /// Workload C with [Store#getStale].
     STALE(Map.of("readproportion", "1")),
 
-    /** Only the updates of workload A. */
+    /// Only the updates of workload A.
     UPDATES(Map.of("updateproportion", "1"));
 
     @SuppressWarnings("ImmutableEnumChecker") // It comes from Map.of.
@@ -53,20 +51,18 @@ final class Ycsb {
     }
   }
 
-  /** What a run has done. */
+  /// What a run has done.
   record Result(long operations, long inserts, long micros, long p99Micros, long slowestMicros) {}
 
-  /**
-   * @param overrides YCSB's own properties, such as {@code fieldcount}, take precedence over those
-   *     of the workloads
-   */
+  /// @param overrides YCSB's own properties, such as `fieldcount`, take precedence over those of
+  ///   the workloads
   Ycsb(Store store, Properties overrides) {
     this.store = store;
     this.overrides = overrides;
     Measurements.setProperties(new Properties());
   }
 
-  /** Inserts the records from {@code first} up to {@code end}, in batches. */
+  /// Inserts the records from `first` up to `end`, in batches.
   void load(long first, long end) throws WorkloadException {
     CoreWorkload workload = newWorkload(Map.of("insertstart", Long.toString(first)), end);
     AtomicLong remaining = new AtomicLong(end - first);
@@ -82,10 +78,8 @@ final class Ycsb {
     onThreads(LOADING_THREADS, loader).forEach(CompletableFuture::join);
   }
 
-  /**
-   * Starts to run a workload on the first records that were loaded. Its inserts add the records
-   * that follow, so the next run must count those too.
-   */
+  /// Starts to run a workload on the first records that were loaded. Its inserts add the records
+  /// that follow, so the next run must count those too.
   Run start(Workload workload, long records, int threads) throws WorkloadException {
     return new Run(newWorkload(workload.properties, records), workload == Workload.STALE, threads);
   }
@@ -114,7 +108,7 @@ final class Ycsb {
         .toList();
   }
 
-  /** A workload in progress. */
+  /// A workload in progress.
   final class Run {
     private final Stopwatch clock = Stopwatch.createStarted();
     private final List<CompletableFuture<Histogram>> latencies;
@@ -137,7 +131,7 @@ final class Ycsb {
       return micros;
     }
 
-    /** Waits for the operations in progress. Throws if any operation of the run has failed. */
+    /// Waits for the operations in progress. Throws if any operation of the run has failed.
     Result stop() {
       isStopped = true;
       Histogram all = new Histogram(SIGNIFICANT_DIGITS);

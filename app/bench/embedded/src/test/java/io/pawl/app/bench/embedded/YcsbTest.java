@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import site.ycsb.StringByteIterator;
 
-/** A system must not get a rate for work that it has not done. */
+/// A system must not get a rate for work that it has not done.
 final class YcsbTest {
   private static final int RECORDS = 250;
   private static final int THREADS = 4;

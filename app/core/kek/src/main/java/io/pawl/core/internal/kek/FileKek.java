@@ -17,7 +17,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** A KEK read from a file. The key stays in memory until {@link #close} zeroes it. */
+/// A KEK read from a file. The key stays in memory until [#close] zeroes it.
 record FileKek(SecretBytes kek) implements Kek {
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -54,7 +54,7 @@ record FileKek(SecretBytes kek) implements Kek {
     }
   }
 
-  /** Generates a random nonce, which is safe for 2^32 wraps. A cluster has a few thousand keys. */
+  /// Generates a random nonce, which is safe for 2^32 wraps. A cluster has a few thousand keys.
   static Bytes newNonce() {
     byte[] nonce = new byte[KeyWrap.NONCE_LENGTH];
     RANDOM.nextBytes(nonce);

@@ -16,44 +16,38 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The location of a KEK. Nothing is read until {@link #open} is called. */
+/// The location of a KEK. Nothing is read until [#open] is called.
 public sealed interface KekLocation {
-  /** The schemes that {@link #parse} recognizes. Any other locator is treated as a path. */
+  /// The schemes that [#parse] recognizes. Any other locator is treated as a path.
   ImmutableList<String> SCHEMES = ImmutableList.of("arn", "http", "https", "pkcs11");
 
-  /**
-   * Parses the path of a file, a {@code pkcs11:} URI, the URL of a transit key or the ARN of a KMS
-   * key, as described in {@code docs/guides/kek.md}.
-   *
-   * @throws IllegalArgumentException if a URI is malformed or incomplete, or the locator looks like
-   *     an encoded key and names no file
-   */
+  /// Parses the path of a file, a `pkcs11:` URI, the URL of a transit key or the ARN of a KMS key,
+  /// as described in `docs/guides/kek.md`.
+  ///
+  /// @throws IllegalArgumentException if a URI is malformed or incomplete, or the locator looks
+  ///   like an encoded key and names no file
   static KekLocation parse(String locator) {
     return Locator.parse(locator);
   }
 
-  /**
-   * Returns the location of a file, whatever its name starts with.
-   *
-   * @throws IllegalArgumentException if the path looks like an encoded key and names no file
-   */
+  /// Returns the location of a file, whatever its name starts with.
+  ///
+  /// @throws IllegalArgumentException if the path looks like an encoded key and names no file
   static KekLocation ofFile(Path file) {
     return Locator.ofFile(file, file.toString());
   }
 
-  /**
-   * Opens the KEK. The caller must close it. This succeeds even while a key service is down.
-   *
-   * @throws Fault if the KEK is missing, unavailable, malformed or insecure
-   * @throws IllegalStateException if it is in AWS KMS, and {@link KmsConnector} is not installed
-   */
+  /// Opens the KEK. The caller must close it. This succeeds even while a key service is down.
+  ///
+  /// @throws Fault if the KEK is missing, unavailable, malformed or insecure
+  /// @throws IllegalStateException if it is in AWS KMS, and [KmsConnector] is not installed
   Kek open();
 
-  /** Describes the location for use in messages. Never includes a secret. */
+  /// Describes the location for use in messages. Never includes a secret.
   @Override
   String toString();
 
-  /** No KEK was configured. */
+  /// No KEK was configured.
   record Unconfigured() implements KekLocation {
     @Override
     public Kek open() {
@@ -66,19 +60,17 @@ public sealed interface KekLocation {
     }
   }
 
-  /** A KEK stored in a file. */
+  /// A KEK stored in a file.
   record InFile(Path file) implements KekLocation {
     @Override
     public Kek open() {
       return FileKek.open(file);
     }
 
-    /**
-     * Generates a KEK and durably writes it to a new file with mode 0600.
-     *
-     * @throws Fault {@code KEK_EXISTS} if the file exists, or {@code KEK_UNAVAILABLE} if it cannot
-     *     be written, in which case no file is left behind
-     */
+    /// Generates a KEK and durably writes it to a new file with mode 0600.
+    ///
+    /// @throws Fault `KEK_EXISTS` if the file exists, or `KEK_UNAVAILABLE` if it cannot be written,
+    ///   in which case no file is left behind
     public void generate() {
       FileKek.generate(file);
     }
@@ -89,13 +81,11 @@ public sealed interface KekLocation {
     }
   }
 
-  /**
-   * A non-extractable KEK in a PKCS#11 token, such as an HSM.
-   *
-   * @param library the path of the PKCS#11 library
-   */
+  /// A non-extractable KEK in a PKCS#11 token, such as an HSM.
+  ///
+  /// @param library the path of the PKCS#11 library
   record InToken(Path library, long slot, String label, Pin pin) implements KekLocation {
-    /** Characters with a special meaning in the provider's configuration. */
+    /// Characters with a special meaning in the provider's configuration.
     private static final CharMatcher NOT_QUOTABLE =
         CharMatcher.anyOf("\"\\$").or(CharMatcher.javaIsoControl());
 
@@ -124,13 +114,11 @@ public sealed interface KekLocation {
     }
   }
 
-  /**
-   * A key in a service with Vault's transit API, such as Vault or another Pawl cluster.
-   *
-   * @param key the key's URL, such as {@code https://vault:8200/v1/transit/keys/pawl}
-   * @param tokenFile a private file, which is read for each request
-   * @param caFile the CAs to trust, in place of the JDK's
-   */
+  /// A key in a service with Vault's transit API, such as Vault or another Pawl cluster.
+  ///
+  /// @param key the key's URL, such as `https://vault:8200/v1/transit/keys/pawl`
+  /// @param tokenFile a private file, which is read for each request
+  /// @param caFile the CAs to trust, in place of the JDK's
   record InService(String key, Path tokenFile, Optional<Path> caFile) implements KekLocation {
     public InService {
       checkArgument(
@@ -148,7 +136,7 @@ public sealed interface KekLocation {
       return open(TransitKek.DEFAULT_TIMEOUT);
     }
 
-    /** Like {@link #open()}, with another timeout for each request to the service. */
+    /// Like [#open()], with another timeout for each request to the service.
     public Kek open(Duration timeout) {
       KeyServiceClient client = new KeyServiceClient(key, tokenFile, caFile, timeout);
       client.startRenewing();
@@ -161,14 +149,12 @@ public sealed interface KekLocation {
     }
   }
 
-  /**
-   * A symmetric key in AWS KMS, used with the SDK's default credential chain.
-   *
-   * @param arn the key's ARN. An alias is refused, because it can be pointed at another key
-   * @param endpoint replaces the public endpoint of the key's region
-   */
+  /// A symmetric key in AWS KMS, used with the SDK's default credential chain.
+  ///
+  /// @param arn the key's ARN. An alias is refused, because it can be pointed at another key
+  /// @param endpoint replaces the public endpoint of the key's region
   record InAwsKms(String arn, Optional<URI> endpoint) implements KekLocation {
-    /** Allows for a first call, which also loads classes and obtains credentials. */
+    /// Allows for a first call, which also loads classes and obtains credentials.
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
     public InAwsKms {
@@ -183,7 +169,7 @@ public sealed interface KekLocation {
       return open(DEFAULT_TIMEOUT);
     }
 
-    /** Like {@link #open()}, with another timeout for each call to KMS. */
+    /// Like [#open()], with another timeout for each call to KMS.
     public Kek open(Duration timeout) {
       return KmsConnector.installed().open(arn, endpoint, timeout);
     }
@@ -194,14 +180,14 @@ public sealed interface KekLocation {
     }
   }
 
-  /** The new and the old KEK during a KEK replacement. They need not be of the same kind. */
+  /// The new and the old KEK during a KEK replacement. They need not be of the same kind.
   record Replacing(KekLocation current, KekLocation old) implements KekLocation {
     @Override
     public Kek open() {
       return openBoth(current::open, old::open);
     }
 
-    /** Opens both KEKs, or neither. */
+    /// Opens both KEKs, or neither.
     public static Kek openBoth(Supplier<Kek> current, Supplier<Kek> old) {
       Kek opened = current.get();
       try {

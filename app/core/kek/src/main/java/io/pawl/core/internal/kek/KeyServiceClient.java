@@ -31,19 +31,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
-/**
- * Sends requests to a key service, and keeps its token alive. Every failure is {@code
- * KEK_UNAVAILABLE}, so that a member waits and retries. Thread-safe.
- */
+/// Sends requests to a key service, and keeps its token alive. Every failure is `KEK_UNAVAILABLE`,
+/// so that a member waits and retries. Thread-safe.
 final class KeyServiceClient implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(KeyServiceClient.class.getName());
   private static final int MAX_TOKEN_BYTES = 8192;
   private static final int MAX_RESPONSE_BYTES = 64 << 10;
 
-  /** The TTL assumed if a token's first renewal is refused, so that renewal is tried again. */
+  /// The TTL assumed if a token's first renewal is refused, so that renewal is tried again.
   private static final long UNKNOWN_TTL_SECONDS = 180;
 
-  /** The only parts of a response that an error may quote, because the rest could echo a secret. */
+  /// The only parts of a response that an error may quote, because the rest could echo a secret.
   private static final List<String> KNOWN_ERRORS =
       List.of("invalid token", "permission denied", "key not found", "too old", "Vault is sealed");
 
@@ -76,13 +74,13 @@ final class KeyServiceClient implements AutoCloseable {
             builder, threads.pool(ThreadRole.KEK_CLIENT, ThreadOwner.UNLIMITED));
   }
 
-  /** Starts to renew the token in the background, until this client is closed. */
+  /// Starts to renew the token in the background, until this client is closed.
   void startRenewing() {
     Executor renewer = threads.pool(ThreadRole.KEK_RENEWAL, 1);
     threads.repeat(renewer, Duration.ZERO, Duration.ofSeconds(1), this::renewIfDue);
   }
 
-  /** Returns the response, whatever its status. Redirects are not followed. */
+  /// Returns the response, whatever its status. Redirects are not followed.
   HttpResponse<String> post(URI uri, Map<String, ?> fields) {
     HttpRequest request =
         HttpRequest.newBuilder(uri)
@@ -109,7 +107,7 @@ final class KeyServiceClient implements AutoCloseable {
     }
   }
 
-  /** Truncates a long response, so that the service cannot exhaust this process's memory. */
+  /// Truncates a long response, so that the service cannot exhaust this process's memory.
   private static BodySubscriber<String> truncatedBody() {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     return BodySubscribers.mapping(
@@ -118,7 +116,7 @@ final class KeyServiceClient implements AutoCloseable {
         end -> body.toString(UTF_8));
   }
 
-  /** Returns the body of a successful response. */
+  /// Returns the body of a successful response.
   static <T extends Record> T read(HttpResponse<String> response, Class<T> type) {
     if (response.statusCode() != 200) {
       String reason =
@@ -137,7 +135,7 @@ final class KeyServiceClient implements AutoCloseable {
     return KekError.KEK_UNAVAILABLE.fault("%s %s.", subject, problem);
   }
 
-  /** Reads the token. Every failure is transient, because an agent may soon replace the file. */
+  /// Reads the token. Every failure is transient, because an agent may soon replace the file.
   private String readToken() {
     String token;
     try {
@@ -153,7 +151,7 @@ final class KeyServiceClient implements AutoCloseable {
     return token;
   }
 
-  /** Renews each new token at once, and again whenever a third of its TTL has passed. */
+  /// Renews each new token at once, and again whenever a third of its TTL has passed.
   private void renewIfDue() {
     try {
       String token = readToken();
@@ -171,7 +169,7 @@ final class KeyServiceClient implements AutoCloseable {
     }
   }
 
-  /** Returns the new TTL in seconds. Some tokens, such as a root token, cannot be renewed. */
+  /// Returns the new TTL in seconds. Some tokens, such as a root token, cannot be renewed.
   private long renew() {
     HttpResponse<String> response =
         post(URI.create(keyUrl).resolve("/v1/auth/token/renew-self"), Map.of());

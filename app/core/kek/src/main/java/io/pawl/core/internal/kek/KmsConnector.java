@@ -7,16 +7,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
-/** Opens KEKs in AWS KMS. Its implementation is an optional module, because the SDK is large. */
+/// Opens KEKs in AWS KMS. Its implementation is an optional module, because the SDK is large.
 public interface KmsConnector {
-  /** Opens a KEK whose calls to KMS fail after the timeout. The caller must close it. */
+  /// Opens a KEK whose calls to KMS fail after the timeout. The caller must close it.
   Kek open(String arn, Optional<URI> endpoint, Duration timeout);
 
-  /**
-   * Returns the implementation on the class path.
-   *
-   * @throws IllegalStateException if there is none
-   */
+  /// Returns the implementation on the class path.
+  ///
+  /// @throws IllegalStateException if there is none
   static KmsConnector installed() {
     return ServiceLoader.load(KmsConnector.class, KmsConnector.class.getClassLoader())
         .findFirst()

@@ -15,13 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The attributes of a KEK's URI. Errors do not quote them, in case one is a misplaced secret. */
+/// The attributes of a KEK's URI. Errors do not quote them, in case one is a misplaced secret.
 record Locator(Map<String, String> attributes) {
-  /**
-   * A 32-byte key in hex or Base64, perhaps with a prefix such as {@code base64:}. Base64 must
-   * contain a capital letter, as it practically always does, because many paths would match
-   * otherwise.
-   */
+  /// A 32-byte key in hex or Base64, perhaps with a prefix such as `base64:`. Base64 must contain a
+  /// capital letter, as it practically always does, because many paths would match otherwise.
   private static final Pattern ENCODED_KEY =
       Pattern.compile("(\\w+:|0x)?(\\p{XDigit}{64}|(?=.*[A-Z])[\\w+/-]{43,44}=?)");
 
@@ -47,11 +44,9 @@ record Locator(Map<String, String> attributes) {
     return ofFile(Path.of(locator), locator);
   }
 
-  /**
-   * Refuses a key that was passed in place of a path, because errors and logs quote paths.
-   *
-   * @param locator the path as it was written, with any doubled slashes
-   */
+  /// Refuses a key that was passed in place of a path, because errors and logs quote paths.
+  ///
+  /// @param locator the path as it was written, with any doubled slashes
   static KekLocation ofFile(Path file, String locator) {
     checkArgument(
         !ENCODED_KEY.matcher(locator.strip()).matches() || Files.exists(file),

@@ -8,20 +8,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** The PIN of a PKCS#11 token. It is read on demand and never printed. */
+/// The PIN of a PKCS#11 token. It is read on demand and never printed.
 @FunctionalInterface
 interface Pin {
   int MAX_LENGTH = 256;
 
-  /** Returns a copy of the PIN, which the caller must zero. */
+  /// Returns a copy of the PIN, which the caller must zero.
   char[] read();
 
-  /** Returns a PIN with a fixed value. */
+  /// Returns a PIN with a fixed value.
   static Pin of(String pin) {
     return pin::toCharArray;
   }
 
-  /** Returns a PIN that is read from a one-line file, which only its owner may access. */
+  /// Returns a PIN that is read from a one-line file, which only its owner may access.
   static Pin inFile(Path file) {
     return () -> new PrivateFile(file).read(MAX_LENGTH + 1, bytes -> parse(file, bytes));
   }

@@ -14,10 +14,8 @@ import java.security.ProviderException;
 import java.util.Optional;
 import javax.crypto.Cipher;
 
-/**
- * A KEK that never leaves its PKCS#11 token. It produces the same format as {@link FileKek}, so a
- * file with the same key material can unwrap its keys.
- */
+/// A KEK that never leaves its PKCS#11 token. It produces the same format as [FileKek], so a file
+/// with the same key material can unwrap its keys.
 final class Pkcs11Kek implements Kek {
   private final Pkcs11Token token;
   private final String id;
@@ -28,7 +26,7 @@ final class Pkcs11Kek implements Kek {
     this.id = computeId();
   }
 
-  /** Exercises both ciphers once, to fail fast if the token does not support one of them. */
+  /// Exercises both ciphers once, to fail fast if the token does not support one of them.
   static Pkcs11Kek open(Pkcs11Token token) {
     Pkcs11Kek kek = new Pkcs11Kek(token);
     try (SecretBytes probe = SecretBytes.filledBy(zeros -> {})) {

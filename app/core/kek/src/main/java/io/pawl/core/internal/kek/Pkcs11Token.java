@@ -18,20 +18,16 @@ import java.util.regex.Pattern;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A PKCS#11 token and the KEK in it, accessed through the JDK's SunPKCS11 provider. The login is
- * process-wide, and lasts until the process exits.
- */
+/// A PKCS#11 token and the KEK in it, accessed through the JDK's SunPKCS11 provider. The login is
+/// process-wide, and lasts until the process exits.
 record Pkcs11Token(Location location, Provider provider, SecretKey key) {
-  /**
-   * The provider exposes a key's size only through {@code toString}. For a key that already existed
-   * in the token, it prints the size in bytes but labels it bits.
-   */
+  /// The provider exposes a key's size only through `toString`. For a key that already existed in
+  /// the token, it prints the size in bytes but labels it bits.
   private static final Pattern HAS_256_BITS = Pattern.compile(" key, (32|256) bits");
 
   private static final Pattern EXPORTABLE = Pattern.compile(", (not sensitive|extractable)\\b");
 
-  /** Logs in and looks up the key, which must be a sensitive, non-extractable AES-256 key. */
+  /// Logs in and looks up the key, which must be a sensitive, non-extractable AES-256 key.
   static Pkcs11Token open(Location location, Pin pin) {
     Provider provider = provider(location);
     Key key = key(location, pin, provider);
@@ -65,7 +61,7 @@ record Pkcs11Token(Location location, Provider provider, SecretKey key) {
     }
   }
 
-  /** The leading {@code --} marks this as inline configuration rather than a file name. */
+  /// The leading `--` marks this as inline configuration rather than a file name.
   static String configuration(Location location) {
     return "--name=pawl\nlibrary=\"%s\"\nslot=%s\n".formatted(location.library(), location.slot());
   }
@@ -98,7 +94,7 @@ record Pkcs11Token(Location location, Provider provider, SecretKey key) {
     return KekError.KEK_UNAVAILABLE.fault(e, "%s: %s.", location, reason);
   }
 
-  /** Where a key is. Its string form is for use in messages. */
+  /// Where a key is. Its string form is for use in messages.
   record Location(Path library, long slot, String label) {
     @Override
     public String toString() {

@@ -19,13 +19,11 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Function;
 
-/**
- * Reads a secret from a regular file that {@linkplain #isPrivate other users cannot access}. A
- * symbolic link is judged by its target. The target's attributes are compared before and after the
- * read, to detect a file that was swapped in between.
- */
+/// Reads a secret from a regular file that [other users cannot access][#isPrivate]. A symbolic link
+/// is judged by its target. The target's attributes are compared before and after the read, to
+/// detect a file that was swapped in between.
 record PrivateFile(Path path, ChannelOpener opener) {
-  /** Includes ctime, which changes even if a file is renamed and then renamed back. */
+  /// Includes ctime, which changes even if a file is renamed and then renamed back.
   private static final String ATTRIBUTES = "unix:mode,uid,dev,ino,ctime";
 
   private static final int FILE_TYPE_MASK = 0170000;
@@ -35,7 +33,7 @@ record PrivateFile(Path path, ChannelOpener opener) {
   private static final int GROUP_READ = 040;
   private static final int ROOT = 0;
 
-  /** Opens a file for reading. Lets tests swap the file between the check and the read. */
+  /// Opens a file for reading. Lets tests swap the file between the check and the read.
   @FunctionalInterface
   interface ChannelOpener {
     FileChannel open(Path file) throws IOException;
@@ -45,13 +43,11 @@ record PrivateFile(Path path, ChannelOpener opener) {
     this(path, file -> FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
   }
 
-  /**
-   * Passes the start of the file, up to the given size, to {@code reader}. The bytes are zeroed
-   * afterwards.
-   *
-   * @throws Fault {@code KEK_UNAVAILABLE} if the file is missing or unreadable, or {@code
-   *     KEK_INSECURE} if other users could read or replace it
-   */
+  /// Passes the start of the file, up to the given size, to `reader`. The bytes are zeroed
+  /// afterwards.
+  ///
+  /// @throws Fault `KEK_UNAVAILABLE` if the file is missing or unreadable, or `KEK_INSECURE` if
+  ///   other users could read or replace it
   <T> T read(int maxBytes, Function<byte[], T> reader) {
     byte[] bytes = new byte[0];
     try {
@@ -86,11 +82,9 @@ record PrivateFile(Path path, ChannelOpener opener) {
     }
   }
 
-  /**
-   * Returns whether only the owner can access a file. A file that root owns may also be readable by
-   * its group, which is how Kubernetes and systemd pass secrets to a service. An unprivileged
-   * process therefore never uses a file that belongs to another unprivileged user.
-   */
+  /// Returns whether only the owner can access a file. A file that root owns may also be readable
+  /// by its group, which is how Kubernetes and systemd pass secrets to a service. An unprivileged
+  /// process therefore never uses a file that belongs to another unprivileged user.
   static boolean isPrivate(int mode, int owner) {
     int allowed = owner == ROOT ? GROUP_READ : 0;
     return (mode & GROUP_AND_OTHER_MASK & ~allowed) == 0;
@@ -100,7 +94,7 @@ record PrivateFile(Path path, ChannelOpener opener) {
     return KekError.KEK_INSECURE.fault("%s %s.", path, problem);
   }
 
-  /** Uses a direct buffer, because the JDK would leave a copy of a heap buffer in its own cache. */
+  /// Uses a direct buffer, because the JDK would leave a copy of a heap buffer in its own cache.
   private byte[] readPrefix(Path file, int maxBytes) throws IOException {
     ByteBuffer buffer = ByteBuffer.allocateDirect(maxBytes);
     try (FileChannel channel = opener.open(file)) {

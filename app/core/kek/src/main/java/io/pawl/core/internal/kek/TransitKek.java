@@ -20,17 +20,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * A KEK that never leaves a key service with Vault's transit API. A wrapped key is the service's
- * ciphertext, in ASCII.
- *
- * <p>Only an explicit rejection of a ciphertext means a wrong KEK, because a member discards data
- * that appears to be corrupted. Every other failure counts as an outage.
- */
+/// A KEK that never leaves a key service with Vault's transit API. A wrapped key is the service's
+/// ciphertext, in ASCII.
+///
+/// Only an explicit rejection of a ciphertext means a wrong KEK, because a member discards data
+/// that appears to be corrupted. Every other failure counts as an outage.
 final class TransitKek implements Kek {
   static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(3);
 
-  /** Matches only canonical ciphertexts. Services also accept version 0 and stray base64 bits. */
+  /// Matches only canonical ciphertexts. Services also accept version 0 and stray base64 bits.
   private static final Pattern CIPHERTEXT =
       Pattern.compile(
           "vault:v[1-9]\\d{0,8}:(%1$s{4})+(%1$s[AQgw]==|%1$s{2}[AEIMQUYcgkosw048]=)?"
@@ -90,7 +88,7 @@ final class TransitKek implements Kek {
         .map(dek -> SecretBytes.copyOf(dek.toArray(), SecretAccess.granted()));
   }
 
-  /** Returns empty only if the service has examined the ciphertext and rejected it. */
+  /// Returns empty only if the service has examined the ciphertext and rejected it.
   private Optional<Bytes> decrypt(String ciphertext, Bytes associatedData) {
     HttpResponse<String> response =
         post("decrypt", Map.of("ciphertext", ciphertext, "associated_data", associatedData));
@@ -108,7 +106,7 @@ final class TransitKek implements Kek {
     return service.post(URI.create(url), fields);
   }
 
-  /** Derived from the URL, so it needs no request, and survives a rotation of the key. */
+  /// Derived from the URL, so it needs no request, and survives a rotation of the key.
   @Override
   public String id() {
     requireOpen();

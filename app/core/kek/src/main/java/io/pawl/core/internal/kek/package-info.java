@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/**
- * Opens a key encryption key (KEK) in a file, a PKCS#11 token, a key service or AWS KMS, and
- * rejects one that other users could read. Start with {@link
- * io.pawl.core.internal.kek.KekLocation}.
- */
+/// Opens a key encryption key (KEK) in a file, a PKCS#11 token, a key service or AWS KMS, and
+/// rejects one that other users could read. Start with [io.pawl.core.internal.kek.KekLocation].
 @NullMarked
 package io.pawl.core.internal.kek;
 

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Runs the KEK contract against a key file. */
+/// Runs the KEK contract against a key file.
 final class FileKekTest implements KekContract {
   private static final Path DIRECTORY = temporaryDirectory();
   private static final Path ONE = generated("one");

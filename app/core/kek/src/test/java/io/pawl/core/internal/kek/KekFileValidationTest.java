@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Insecure and malformed KEK files are rejected, without blocking or creating any file. */
+/// Insecure and malformed KEK files are rejected, without blocking or creating any file.
 final class KekFileValidationTest {
   @TempDir Path directory;
   private TestFiles files = new TestFiles(Path.of(""));
@@ -141,10 +141,8 @@ final class KekFileValidationTest {
     assertThat(fault.sentinel()).isEqualTo(KekError.KEK_REQUIRED);
   }
 
-  /**
-   * Asserts a one-line error that names the file but reveals none of its content, and that no file
-   * was created or deleted.
-   */
+  /// Asserts a one-line error that names the file but reveals none of its content, and that no file
+  /// was created or deleted.
   private void assertRejected(Path file, Sentinel sentinel, String detail) throws IOException {
     List<String> before = files.names();
 

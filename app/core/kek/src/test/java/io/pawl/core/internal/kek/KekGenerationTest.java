@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A new KEK is random, and never overwrites an existing file. */
+/// A new KEK is random, and never overwrites an existing file.
 final class KekGenerationTest {
   @TempDir Path directory;
 

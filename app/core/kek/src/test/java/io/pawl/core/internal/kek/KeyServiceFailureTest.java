@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Gives a transit KEK responses that a healthy service does not send. */
+/// Gives a transit KEK responses that a healthy service does not send.
 final class KeyServiceFailureTest {
   private static final KeyBinding BINDING =
       new KeyBinding(new ClusterId(1, 2), new DekId(1), Purpose.STORAGE);
@@ -55,7 +55,7 @@ final class KeyServiceFailureTest {
             .open();
   }
 
-  /** Loading the JDK's HTTP classes can take longer than a KEK waits for its service. */
+  /// Loading the JDK's HTTP classes can take longer than a KEK waits for its service.
   @BeforeEach
   void warmUp() throws IOException, InterruptedException {
     URI root = URI.create("http://127.0.0.1:%s/".formatted(server.getAddress().getPort()));

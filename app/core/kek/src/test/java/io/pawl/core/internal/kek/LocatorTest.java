@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the values of {@code --kek}. */
+/// Tests the values of `--kek`.
 final class LocatorTest {
 
   @Test

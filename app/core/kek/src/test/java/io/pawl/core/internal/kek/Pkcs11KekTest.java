@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the KEK contract against a token of SoftHSM2, which is Debian's package softhsm2. */
+/// Runs the KEK contract against a token of SoftHSM2, which is Debian's package softhsm2.
 @Tag("external")
 final class Pkcs11KekTest implements KekContract {
   private static final SoftToken TOKEN = createTokenWithKeys();
@@ -137,7 +137,7 @@ final class Pkcs11KekTest implements KekContract {
     TOKEN.source("kek", Pin.inFile(file)).open().close();
   }
 
-  /** Reporting a mismatch would mislead the operator into thinking that the KEK is wrong. */
+  /// Reporting a mismatch would mislead the operator into thinking that the KEK is wrong.
   @Test
   void a_lost_session_is_reported_as_unavailable_rather_than_as_a_mismatch() throws Exception {
     try (Kek kek = open();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the validation of PKCS#11 settings, which does not need a token. */
+/// Tests the validation of PKCS#11 settings, which does not need a token.
 final class Pkcs11SettingsTest {
   private static final String PIN = "a-pin-that-is-not-printed";
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A process with write access to the directory cannot substitute its own file for the secret. */
+/// A process with write access to the directory cannot substitute its own file for the secret.
 final class PrivateFileTest {
   @TempDir Path directory;
   private TestFiles files = new TestFiles(Path.of(""));

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A SoftHSM2 token. Create it before the library is loaded, which scans for tokens only once. */
+/// A SoftHSM2 token. Create it before the library is loaded, which scans for tokens only once.
 record SoftToken(long slot) {
   static final Path LIBRARY = Path.of("/usr/lib/softhsm/libsofthsm2.so");
   static final String PIN = "9-PIN-of-tests-9";
@@ -22,7 +22,7 @@ record SoftToken(long slot) {
   private static final String OFFICER_PIN = "8-PIN-of-officers-8";
   private static final Pattern SLOT = Pattern.compile("reassigned to slot (\\d+)");
 
-  /** Requires {@code SOFTHSM2_CONF}, which the build sets to the path of the configuration file. */
+  /// Requires `SOFTHSM2_CONF`, which the build sets to the path of the configuration file.
   static SoftToken create() throws IOException {
     Path config = Path.of(System.getenv("SOFTHSM2_CONF"));
     Path directory = Files.createDirectories(config.getParent());
@@ -61,7 +61,7 @@ record SoftToken(long slot) {
     return new KekLocation.InToken(LIBRARY, slot, label, pin);
   }
 
-  /** Whether and how a key can be exported from the token. */
+  /// Whether and how a key can be exported from the token.
   enum Protection {
     NON_EXTRACTABLE("true", "false"),
     EXTRACTABLE("true", "true"),
@@ -89,7 +89,7 @@ record SoftToken(long slot) {
     keys.store(null, null);
   }
 
-  /** Logs the whole process out, as if the token had been removed. */
+  /// Logs the whole process out, as if the token had been removed.
   void logOut() throws GeneralSecurityException, IOException {
     Provider provider = provider("");
     keys(provider);

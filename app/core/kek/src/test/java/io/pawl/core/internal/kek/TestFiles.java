@@ -12,10 +12,10 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Creates test files in a directory. */
+/// Creates test files in a directory.
 record TestFiles(Path directory) {
 
-  /** Creates a file with mode 0600 that contains random bytes, but no newline. */
+  /// Creates a file with mode 0600 that contains random bytes, but no newline.
   Path file(String name, int length) throws IOException {
     byte[] bytes = new byte[length];
     new SecureRandom().nextBytes(bytes);
@@ -40,7 +40,7 @@ record TestFiles(Path directory) {
     return pipe;
   }
 
-  /** Runs an external command, asserts that it succeeds, and returns its output. */
+  /// Runs an external command, asserts that it succeeds, and returns its output.
   static String run(String... command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

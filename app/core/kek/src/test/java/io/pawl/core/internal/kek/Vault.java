@@ -19,12 +19,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A real Vault server, from the {@code vault} on the PATH. It stores its keys and tokens in files,
- * so that they survive a kill. Pawl reaches it over TLS, and Vault's CLI over plain HTTP.
- */
+/// A real Vault server, from the `vault` on the PATH. It stores its keys and tokens in files, so
+/// that they survive a kill. Pawl reaches it over TLS, and Vault's CLI over plain HTTP.
 public final class Vault implements AutoCloseable {
-  /** The file to which the guide's commands write a node's token. */
+  /// The file to which the guide's commands write a node's token.
   public static final String GUIDE_TOKEN = "kek-token";
 
   private static final String CONFIGURATION =
@@ -50,10 +48,10 @@ public final class Vault implements AutoCloseable {
   private Process server;
   private Credentials credentials = new Credentials(List.of(), "");
 
-  /** The output of {@code vault operator init}. */
+  /// The output of `vault operator init`.
   private record Credentials(List<String> unsealKeysHex, String rootToken) {}
 
-  /** Starts an empty, unsealed Vault, with its files in a new directory. */
+  /// Starts an empty, unsealed Vault, with its files in a new directory.
   public Vault(Path home) throws IOException {
     this.home = Files.createDirectory(home);
     this.ca = new TestCa(home, "ca");
@@ -73,24 +71,24 @@ public final class Vault implements AutoCloseable {
     }
   }
 
-  /** Runs the guide's commands, which create the transit key {@code pawl} and a token for it. */
+  /// Runs the guide's commands, which create the transit key `pawl` and a token for it.
   public void followGuide() {
     run(Page.read(Path.of("docs/guides/kek.md")).commandsWith("vault secrets enable transit"));
   }
 
-  /** Returns the variables that point Vault's CLI at this server, with the root token. */
+  /// Returns the variables that point Vault's CLI at this server, with the root token.
   public Map<String, String> environment() {
     return Map.of(
         "VAULT_ADDR", "http://127.0.0.1:" + httpPort, "VAULT_TOKEN", credentials.rootToken());
   }
 
-  /** Returns the locator of a transit key, given the name of a token file. */
+  /// Returns the locator of a transit key, given the name of a token file.
   public String locator(String key, String tokenFile) {
     return "https://127.0.0.1:%s/v1/transit/keys/%s?token-file=%s&ca-file=%s"
         .formatted(httpsPort, key, home.resolve(tokenFile), ca.file());
   }
 
-  /** Creates a token and returns it. Replaces the token file atomically, as Vault Agent does. */
+  /// Creates a token and returns it. Replaces the token file atomically, as Vault Agent does.
   @CanIgnoreReturnValue
   String issueToken(String tokenFile, String options) throws IOException {
     String token = run("vault token create -field=token " + options).strip();
@@ -100,7 +98,7 @@ public final class Vault implements AutoCloseable {
     return token;
   }
 
-  /** Runs a script that must succeed, in the {@link #environment}, and returns its output. */
+  /// Runs a script that must succeed, in the [#environment], and returns its output.
   @CanIgnoreReturnValue
   String run(String script) {
     Process shell = start(script, "script.log");
@@ -110,7 +108,7 @@ public final class Vault implements AutoCloseable {
     return output;
   }
 
-  /** Suspends the server, which then accepts connections but never responds. */
+  /// Suspends the server, which then accepts connections but never responds.
   public void pause() {
     run("kill -STOP " + server.pid());
   }
@@ -119,7 +117,7 @@ public final class Vault implements AutoCloseable {
     Deadline.join(server.destroyForcibly().onExit());
   }
 
-  /** Kills the server and starts it again. It is then sealed. */
+  /// Kills the server and starts it again. It is then sealed.
   public void restart() {
     kill();
     server = launch();

@@ -23,13 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs the KEK contract against a real Vault, with the key, the policy and the token from the
- * guide.
- *
- * <p>The other tests make Vault refuse requests in each of its ways. Every refusal must count as an
- * outage, because a member that takes one for a wrong KEK exits or rebuilds its store.
- */
+/// Runs the KEK contract against a real Vault, with the key, the policy and the token from the
+/// guide.
+///
+/// The other tests make Vault refuse requests in each of its ways. Every refusal must count as an
+/// outage, because a member that takes one for a wrong KEK exits or rebuilds its store.
 @Tag("external")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class VaultKekTest implements KekContract {
@@ -172,7 +170,7 @@ final class VaultKekTest implements KekContract {
     }
   }
 
-  /** These tests do not measure speed, so they allow each request the usual deadline. */
+  /// These tests do not measure speed, so they allow each request the usual deadline.
   private static Kek open(String locator) {
     return ((KekLocation.InService) KekLocation.parse(locator)).open(Deadline.TIMEOUT);
   }

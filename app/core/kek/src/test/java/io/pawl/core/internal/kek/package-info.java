@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Tests file and PKCS#11 KEKs. */
+/// Tests file and PKCS#11 KEKs.
 @NullMarked
 package io.pawl.core.internal.kek;
 

@@ -14,7 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Races the pools of a node against their own shutdown. */
+/// Races the pools of a node against their own shutdown.
 final class ThreadOwnerRaceTest {
   @Test
   void a_task_that_is_submitted_during_a_shutdown_is_either_refused_or_run() {
@@ -37,9 +37,7 @@ final class ThreadOwnerRaceTest {
     }
   }
 
-  /**
-   * Each task arrives just as a worker retires, and a closed pool also ends that worker's thread.
-   */
+  /// Each task arrives just as a worker retires, and a closed pool also ends that worker's thread.
   @Test
   void no_task_is_lost_while_workers_retire_and_exit() {
     Race.repeat(
@@ -54,7 +52,7 @@ final class ThreadOwnerRaceTest {
         });
   }
 
-  /** Spins, because a thread that is parked wakes up only after the worker has retired. */
+  /// Spins, because a thread that is parked wakes up only after the worker has retired.
   private static void runOneAfterAnother(Executor pool) {
     for (int i = 0; i < 200; i++) {
       CompletableFuture<Void> task = runAsync(() -> {}, pool);

@@ -16,31 +16,25 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 
-/**
- * An {@link HttpClient} that responds on the given threads, and closes without waiting for its
- * requests. Thread-safe.
- */
+/// An [HttpClient] that responds on the given threads, and closes without waiting for its requests.
+/// Thread-safe.
 public final class CloseableHttpClient implements AutoCloseable {
   private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
   private final Executor threads;
   private final HttpClient client;
   private volatile boolean isClosed;
 
-  /**
-   * @param threads an unbounded pool. It must accept tasks even after this client is closed,
-   *     because the JDK submits some while it shuts the client down
-   */
+  /// @param threads an unbounded pool. It must accept tasks even after this client is closed,
+  ///   because the JDK submits some while it shuts the client down
   public CloseableHttpClient(HttpClient.Builder builder, Executor threads) {
     this.threads = threads;
     client = builder.executor(threads).build();
   }
 
-  /**
-   * Sends a request, and aborts it if the caller completes or cancels the future.
-   *
-   * <p>Each request occupies a thread. {@link HttpClient#sendAsync} would complete on the common
-   * pool, which belongs to the application.
-   */
+  /// Sends a request, and aborts it if the caller completes or cancels the future.
+  ///
+  /// Each request occupies a thread. [HttpClient#sendAsync] would complete on the common pool,
+  /// which belongs to the application.
   @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
   public <T> CompletableFuture<HttpResponse<T>> send(
       HttpRequest request, HttpResponse.BodyHandler<T> body) {
@@ -59,7 +53,7 @@ public final class CloseableHttpClient implements AutoCloseable {
     return response;
   }
 
-  /** Completes the future outside the task, so that its callbacks cannot be interrupted. */
+  /// Completes the future outside the task, so that its callbacks cannot be interrupted.
   private static <T> void complete(FutureTask<T> exchange, CompletableFuture<T> response) {
     exchange.run();
     if (exchange.isCancelled()) {
@@ -78,7 +72,7 @@ public final class CloseableHttpClient implements AutoCloseable {
     return new IOException("The HTTP client is closed.");
   }
 
-  /** Fails the pending requests, and closes all connections. Does not block. */
+  /// Fails the pending requests, and closes all connections. Does not block.
   @Override
   public void close() {
     isClosed = true;

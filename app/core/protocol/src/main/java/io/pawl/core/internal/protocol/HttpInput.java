@@ -7,27 +7,25 @@ import com.google.common.primitives.Longs;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The query and the body of an HTTP request, whether it has crossed a network or not. The accessors
- * throw if that part is malformed.
- */
+/// The query and the body of an HTTP request, whether it has crossed a network or not. The
+/// accessors throw if that part is malformed.
 public interface HttpInput {
-  /** Every value of a query parameter. */
+  /// Every value of a query parameter.
   List<String> parameters(String name);
 
   <T extends Record> T json(Class<T> type);
 
-  /** The part of the path that the route's wildcard has matched, decoded. */
+  /// The part of the path that the route's wildcard has matched, decoded.
   default String wildcard() {
     return "";
   }
 
-  /** A query parameter. One that is present but empty is not the same as a missing one. */
+  /// A query parameter. One that is present but empty is not the same as a missing one.
   default Optional<String> parameter(String name) {
     return parameters(name).stream().findFirst();
   }
 
-  /** A numeric query parameter. Some clients send an empty one to mean none. */
+  /// A numeric query parameter. Some clients send an empty one to mean none.
   default Optional<Long> number(String name) {
     return parameter(name).filter(value -> !value.isEmpty()).map(present -> requiredNumber(name));
   }
@@ -38,7 +36,7 @@ public interface HttpInput {
     return number.get();
   }
 
-  /** Whether a query parameter is exactly {@code true}. */
+  /// Whether a query parameter is exactly `true`.
   default boolean isTrue(String name) {
     return parameter(name).equals(Optional.of("true"));
   }

@@ -17,14 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * The JSON bodies of the requests between members. Field names are the record components in snake
- * case.
- */
+/// The JSON bodies of the requests between members. Field names are the record components in snake
+/// case.
 public final class MemberApi {
   private MemberApi() {}
 
-  /** The members, as each one sees itself. */
+  /// The members, as each one sees itself.
   public record MemberList(List<MemberReport> members) {
     public static MemberList of(List<Report> reports) {
       return new MemberList(
@@ -34,7 +32,7 @@ public final class MemberApi {
               .toList());
     }
 
-    /** Returns the name of the leader, if a majority of the members agrees on one. */
+    /// Returns the name of the leader, if a majority of the members agrees on one.
     public Optional<String> leader() {
       return members.stream()
           .flatMap(member -> member.leader().stream())
@@ -43,7 +41,7 @@ public final class MemberApi {
           .findFirst();
     }
 
-    /** Returns whether a majority takes part in Raft, but does not agree on a leader. */
+    /// Returns whether a majority takes part in Raft, but does not agree on a leader.
     public boolean isElecting() {
       return leader().isEmpty()
           && isMajority(member -> member.role().isPresent() && !member.toStatus().isSuspended());
@@ -54,25 +52,22 @@ public final class MemberApi {
     }
   }
 
-  /**
-   * The status of a member. For a member that is down, all optional fields except {@code detail}
-   * are empty.
-   *
-   * @param id unique to the member's data directory
-   * @param address its HTTP address
-   * @param listen the address for Raft traffic from other members
-   * @param state {@code up} or {@code down}
-   * @param detail why the member is down
-   * @param role {@code leader}, {@code follower} or {@code candidate}, or {@code joining} if the
-   *     node is not a member yet. A suspended member is {@code copied}, {@code damaged}, {@code
-   *     rejoining} or {@code fenced}
-   * @param leader the name of the leader; an empty string if the member knows of none
-   * @param version the release of Pawl that it runs
-   * @param supportedVersion the highest cluster version that its release supports
-   * @param clusterVersion the cluster version that it has applied
-   * @param waiting why the member is not ready; an empty string if it is
-   * @param writesRefused present while any member is known to be short of disk space
-   */
+  /// The status of a member. For a member that is down, all optional fields except `detail` are
+  /// empty.
+  ///
+  /// @param id unique to the member's data directory
+  /// @param address its HTTP address
+  /// @param listen the address for Raft traffic from other members
+  /// @param state `up` or `down`
+  /// @param detail why the member is down
+  /// @param role `leader`, `follower` or `candidate`, or `joining` if the node is not a member yet.
+  ///   A suspended member is `copied`, `damaged`, `rejoining` or `fenced`
+  /// @param leader the name of the leader; an empty string if the member knows of none
+  /// @param version the release of Pawl that it runs
+  /// @param supportedVersion the highest cluster version that its release supports
+  /// @param clusterVersion the cluster version that it has applied
+  /// @param waiting why the member is not ready; an empty string if it is
+  /// @param writesRefused present while any member is known to be short of disk space
   public record MemberReport(
       String name,
       String id,
@@ -167,7 +162,7 @@ public final class MemberApi {
           Optional.empty());
     }
 
-    /** The inverse of {@link #of}, for a member that is up. */
+    /// The inverse of [#of], for a member that is up.
     public MemberStatus toStatus() {
       return new MemberStatus(
           new io.pawl.ports.log.Member(id, listen, address),
@@ -198,21 +193,17 @@ public final class MemberApi {
     }
   }
 
-  /**
-   * The KEKs that a member is configured with.
-   *
-   * @param ids their ids, starting with the new KEK during a replacement
-   */
+  /// The KEKs that a member is configured with.
+  ///
+  /// @param ids their ids, starting with the new KEK during a replacement
   public record KekInfo(String kind, List<String> ids) {}
 
-  /**
-   * A node's request to join a cluster, or to confirm that it is still a member.
-   *
-   * @param address its HTTP address
-   * @param listen its address for Raft traffic
-   * @param member whether the node has already been accepted as a member
-   * @param supportedVersion the highest cluster version that its release supports
-   */
+  /// A node's request to join a cluster, or to confirm that it is still a member.
+  ///
+  /// @param address its HTTP address
+  /// @param listen its address for Raft traffic
+  /// @param member whether the node has already been accepted as a member
+  /// @param supportedVersion the highest cluster version that its release supports
   public record JoinRequest(
       String cluster,
       String id,
@@ -221,37 +212,29 @@ public final class MemberApi {
       boolean member,
       int supportedVersion) {}
 
-  /**
-   * Confirms that the node is a member.
-   *
-   * @param acknowledged the index of the last log entry that the node has acknowledged to the
-   *     leader
-   */
+  /// Confirms that the node is a member.
+  ///
+  /// @param acknowledged the index of the last log entry that the node has acknowledged to the
+  ///   leader
   public record JoinResponse(long acknowledged) {}
 
-  /**
-   * Asks a member to leave its cluster for good.
-   *
-   * @param recoverer the name of the node that is recovering the cluster
-   */
+  /// Asks a member to leave its cluster for good.
+  ///
+  /// @param recoverer the name of the node that is recovering the cluster
   public record PromiseRequest(String cluster, String recoverer) {}
 
-  /**
-   * The MAC of a member's state digest at a log index; empty if the member has no digest for that
-   * index.
-   */
+  /// The MAC of a member's state digest at a log index; empty if the member has no digest for that
+  /// index.
   public record Digest(Optional<Long> digest) {}
 
-  /** The names of the members that have compacted their logs. */
+  /// The names of the members that have compacted their logs.
   public record Compacted(List<String> members) {}
 
-  /**
-   * What a node checks before it joins.
-   *
-   * @param ring the encoded key ring with its wrapped keys; empty if the cluster has no keys yet
-   */
+  /// What a node checks before it joins.
+  ///
+  /// @param ring the encoded key ring with its wrapped keys; empty if the cluster has no keys yet
   public record Ring(Optional<Bytes> ring) {}
 
-  /** Whether a member's log needs a key. */
+  /// Whether a member's log needs a key.
   public record Needed(boolean needed) {}
 }

@@ -8,7 +8,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.Sentinels;
 import java.net.http.HttpResponse;
 
-/** An error response in the format of RFC 9457. */
+/// An error response in the format of RFC 9457.
 public record Problem(String title, int status, String detail, String sentinel, String remedy) {
   public static final String MEDIA_TYPE = "application/problem+json";
 
@@ -32,7 +32,7 @@ public record Problem(String title, int status, String detail, String sentinel, 
     };
   }
 
-  /** Returns the fault that an error response describes. */
+  /// Returns the fault that an error response describes.
   public static Fault faultOf(HttpResponse<byte[]> response) {
     try {
       return Json.readResponse(response.body(), Problem.class).toFault();
@@ -43,7 +43,7 @@ public record Problem(String title, int status, String detail, String sentinel, 
     }
   }
 
-  /** The inverse of {@link #of}. An error that is not known becomes {@code SENTINEL_UNKNOWN}. */
+  /// The inverse of [#of]. An error that is not known becomes `SENTINEL_UNKNOWN`.
   public Fault toFault() {
     String reason = detail.isEmpty() ? title : detail;
     return Sentinels.named(sentinel)

@@ -13,7 +13,7 @@ import io.pawl.core.internal.replica.keys.Sealers;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.keys.WriterSessions;
 
-/** The part of a replica that encrypts, decrypts and manages the keys. */
+/// The part of a replica that encrypts, decrypts and manages the keys.
 public record MemberKeys(
     UnwrappedKeys unwrapped,
     KeyGenerator generator,

@@ -9,13 +9,11 @@ import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.log.RunningLog;
 import java.util.Optional;
 
-/**
- * What a replica contributes to the status of its member.
- *
- * @param leader the leader's node name, if it is known
- * @param keyProblem why a key of the key ring cannot be unwrapped
- * @param logProblem why the log cannot serve
- */
+/// What a replica contributes to the status of its member.
+///
+/// @param leader the leader's node name, if it is known
+/// @param keyProblem why a key of the key ring cannot be unwrapped
+/// @param logProblem why the log cannot serve
 public record ReplicaStatus(
     ReplicatedLog.Status log,
     Optional<String> leader,

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * Runs the state machine on a store and a log, and manages its keys. Start at {@link
- * io.pawl.core.internal.replica.Replica}.
- */
+/// Runs the state machine on a store and a log, and manages its keys. Start at
+/// [io.pawl.core.internal.replica.Replica].
 @NullMarked
 package io.pawl.core.internal.replica;
 

@@ -16,7 +16,7 @@ import io.pawl.domain.seal.SecretBytes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The digest that members exchange tells nothing to someone without the raft key. */
+/// The digest that members exchange tells nothing to someone without the raft key.
 final class ExchangedDigestTest {
   private final StoreApplier one = newMember();
   private final StoreApplier other = newMember();

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 
-/** What a faulty disk does to a file. */
+/// What a faulty disk does to a file.
 public enum FileDamage {
   FLIPPED_BIT,
   ZEROED_BLOCK,
@@ -16,10 +16,10 @@ public enum FileDamage {
 
   private static final int BLOCK = 4096;
 
-  /** The headers of a file are few of its bytes, and deserve more than their share. */
+  /// The headers of a file are few of its bytes, and deserve more than their share.
   private static final int HEADER = 128;
 
-  /** Damages a file in place, somewhere before its padding, and describes the result. */
+  /// Damages a file in place, somewhere before its padding, and describes the result.
   public String inflict(Path file, Random random) throws IOException {
     int used = usedLength(file);
     int offset = chooseOffset(used, random);
@@ -33,7 +33,7 @@ public enum FileDamage {
     return "%s of %s at offset %s of %s".formatted(this, file, offset, used);
   }
 
-  /** Chooses where to damage a file of this length. */
+  /// Chooses where to damage a file of this length.
   public static int chooseOffset(int length, Random random) {
     return random.nextInt(Math.max(1, random.nextInt(4) == 0 ? Math.min(length, HEADER) : length));
   }
@@ -53,7 +53,7 @@ public enum FileDamage {
     }
   }
 
-  /** Returns the length of a file without the zeros at its end. */
+  /// Returns the length of a file without the zeros at its end.
   public static int usedLength(Path file) throws IOException {
     byte[] content = Files.readAllBytes(file);
     int length = content.length;

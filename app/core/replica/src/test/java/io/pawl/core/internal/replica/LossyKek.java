@@ -6,7 +6,7 @@ import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.testkit.InMemoryKek;
 
-/** Cannot unwrap what it has wrapped, like a load balancer in front of two different services. */
+/// Cannot unwrap what it has wrapped, like a load balancer in front of two different services.
 public final class LossyKek extends InMemoryKek {
   public LossyKek() {
     super(8);

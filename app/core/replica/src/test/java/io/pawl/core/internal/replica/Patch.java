@@ -24,13 +24,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/**
- * A change to the production sources, which a test compiles and runs. Most patches plant a bug, to
- * show that a checker catches it. Production code therefore needs no switch that turns a defense
- * off.
- */
+/// A change to the production sources, which a test compiles and runs. Most patches plant a bug, to
+/// show that a checker catches it. Production code therefore needs no switch that turns a defense
+/// off.
 public final class Patch {
-  /** The production sources of all modules. */
+  /// The production sources of all modules.
   private static final Supplier<List<Path>> SOURCES = Suppliers.memoize(Patch::findSources);
 
   private final List<Edit> edits;
@@ -51,27 +49,23 @@ public final class Patch {
     this.edits = edits;
   }
 
-  /**
-   * Replaces a piece of code.
-   *
-   * @param type the simple name of a production class, with its directory if that is ambiguous
-   * @param original must occur exactly once in that class's source file
-   */
+  /// Replaces a piece of code.
+  ///
+  /// @param type the simple name of a production class, with its directory if that is ambiguous
+  /// @param original must occur exactly once in that class's source file
   public static Patch of(String type, String original, String replacement) {
     List<Path> files = SOURCES.get().stream().filter(it -> it.endsWith(type + ".java")).toList();
     checkArgument(files.size() == 1, "Expected one source file for %s, but found %s.", type, files);
     return new Patch(List.of(new Edit(files.get(0), original, replacement)));
   }
 
-  /** Returns a patch that makes both changes. */
+  /// Returns a patch that makes both changes.
   public Patch and(Patch other) {
     return new Patch(Stream.concat(edits.stream(), other.edits.stream()).toList());
   }
 
-  /**
-   * Compiles the changed classes into a new subdirectory, and returns it. They replace the
-   * originals in a process that has it first on its class path.
-   */
+  /// Compiles the changed classes into a new subdirectory, and returns it. They replace the
+  /// originals in a process that has it first on its class path.
   @CanIgnoreReturnValue
   public Path compile(Path directory) throws IOException {
     Path classes = Files.createTempDirectory(directory, "patch");
@@ -95,13 +89,11 @@ public final class Patch {
     return classes;
   }
 
-  /**
-   * Runs trials against the patched code in this JVM, until one fails with the given message. A bug
-   * often violates several properties, so other failures neither count nor end the search.
-   *
-   * @param trials needs a constructor without parameters. It gets its own copy of all of Pawl's
-   *     classes
-   */
+  /// Runs trials against the patched code in this JVM, until one fails with the given message. A
+  /// bug often violates several properties, so other failures neither count nor end the search.
+  ///
+  /// @param trials needs a constructor without parameters. It gets its own copy of all of Pawl's
+  ///   classes
   public void assertCaught(
       Class<? extends Supplier<Stream<Runnable>>> trials, String message, Path directory)
       throws IOException, ReflectiveOperationException {
@@ -137,15 +129,13 @@ public final class Patch {
         .toList();
   }
 
-  /** Skips the build's output, which other tests are changing. */
+  /// Skips the build's output, which other tests are changing.
   private static List<File> childrenOf(File file) {
     File[] children = file.listFiles(it -> !it.isHidden() && !it.getName().equals("target"));
     return children == null ? List.of() : List.of(children);
   }
 
-  /**
-   * Loads Pawl's classes again, preferring the patched ones. Libraries are shared with the test.
-   */
+  /// Loads Pawl's classes again, preferring the patched ones. Libraries are shared with the test.
   private static final class PatchedLoader extends URLClassLoader {
     PatchedLoader(Path patched) throws IOException {
       super(new URL[] {patched.toUri().toURL()}, Patch.class.getClassLoader());

@@ -5,10 +5,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 
-/**
- * Ports that no other test JVM uses. They are below the ephemeral range, where a port could be
- * taken while its node is stopped.
- */
+/// Ports that no other test JVM uses. They are below the ephemeral range, where a port could be
+/// taken while its node is stopped.
 public final class PortRange {
   private static final int MIN_PORT = 10_000;
   private static final int MAX_PORT = 32_000;
@@ -16,7 +14,7 @@ public final class PortRange {
 
   public static final PortRange OF_THIS_JVM = claim();
 
-  /** Listens on the first port until this JVM exits, which marks the range as taken. */
+  /// Listens on the first port until this JVM exits, which marks the range as taken.
   private final ServerSocket marker;
 
   private int offset;
@@ -36,7 +34,7 @@ public final class PortRange {
     throw new IllegalStateException("All port ranges are taken. Run fewer test JVMs at once.");
   }
 
-  /** Returns the next port that nothing listens on. */
+  /// Returns the next port that nothing listens on.
   public synchronized int next() {
     while (true) {
       offset = offset % (SIZE - 1) + 1;

@@ -12,11 +12,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs system programs. */
+/// Runs system programs.
 public final class Programs {
   private Programs() {}
 
-  /** Runs a command that must succeed. */
+  /// Runs a command that must succeed.
   public static void run(Object... command) {
     List<String> words = Stream.of(command).map(Object::toString).toList();
     try {
@@ -28,7 +28,7 @@ public final class Programs {
     }
   }
 
-  /** Compiles a C resource with gcc, and returns a library for {@code LD_PRELOAD}. */
+  /// Compiles a C resource with gcc, and returns a library for `LD_PRELOAD`.
   public static Path compileLibrary(String resource, Path directory) throws IOException {
     Path source = directory.resolve(resource);
     Path library = directory.resolve(resource + ".so");

@@ -7,29 +7,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Phaser;
 
-/**
- * Races tasks on real threads. The simulations run on one thread, so they cannot find a missing
- * lock or a lost wake-up. A scenario that hangs fails with the test's timeout, which prints the
- * stack of every thread.
- */
+/// Races tasks on real threads. The simulations run on one thread, so they cannot find a missing
+/// lock or a lost wake-up. A scenario that hangs fails with the test's timeout, which prints the
+/// stack of every thread.
 public final class Race {
-  /** Multiplies the rounds of every scenario, for a longer search than {@code mvn verify} makes. */
+  /// Multiplies the rounds of every scenario, for a longer search than `mvn verify` makes.
   private static final int EFFORT = Integer.getInteger("pawl.race.effort", 1);
 
   private Race() {}
 
-  /** Repeats a scenario, because a single round rarely hits a narrow window. */
+  /// Repeats a scenario, because a single round rarely hits a narrow window.
   public static void repeat(int rounds, Runnable scenario) {
     for (int round = 0; round < rounds * EFFORT; round++) {
       scenario.run();
     }
   }
 
-  /**
-   * Starts the tasks at the same moment, each on a thread of its own, and waits for all of them.
-   *
-   * @throws AssertionError as soon as a task fails, because the others may be waiting for it
-   */
+  /// Starts the tasks at the same moment, each on a thread of its own, and waits for all of them.
+  ///
+  /// @throws AssertionError as soon as a task fails, because the others may be waiting for it
   public static void run(Runnable... tasks) {
     Phaser start = new Phaser(tasks.length);
     CompletableFuture<Void> failure = new CompletableFuture<>();

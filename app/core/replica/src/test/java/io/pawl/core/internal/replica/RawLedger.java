@@ -7,7 +7,7 @@ import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** An application with one table of strings, below the API's codecs. */
+/// An application with one table of strings, below the API's codecs.
 public final class RawLedger {
   private RawLedger() {}
 
@@ -22,7 +22,7 @@ public final class RawLedger {
     return calls.transact(run -> run.get(storedKey(key)).flatMap(Bytes::decodeUtf8));
   }
 
-  /** The key under which the state machine stores an entry. */
+  /// The key under which the state machine stores an entry.
   public static Bytes storedKey(String key) {
     return ApplicationRows.prefixOf("entry").concat(Bytes.utf8(key));
   }

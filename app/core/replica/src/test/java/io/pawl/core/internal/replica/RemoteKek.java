@@ -8,11 +8,11 @@ import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.testkit.InMemoryKek;
 import java.util.Optional;
 
-/** The same key as {@link TestStates#KEK}, in a service that can go down. */
+/// The same key as [TestStates#KEK], in a service that can go down.
 public final class RemoteKek extends InMemoryKek {
   public boolean isDown;
 
-  /** How often it has been asked to unwrap a key. */
+  /// How often it has been asked to unwrap a key.
   public int unwraps;
 
   public RemoteKek() {

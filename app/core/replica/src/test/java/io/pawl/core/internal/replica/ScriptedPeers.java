@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** What three members respond to direct queries. A test changes their fields. */
+/// What three members respond to direct queries. A test changes their fields.
 public final class ScriptedPeers implements Peers {
   public final Peer n1 = new Peer(ScriptedLog.SELF);
   public final Peer n2 = new Peer(new Member("n2-1", "127.0.0.1:3", "127.0.0.1:4"));
   public final Peer n3 = new Peer(new Member("n3-1", "127.0.0.1:5", "127.0.0.1:6"));
   public final List<Peer> all = List.of(n1, n2, n3);
 
-  /** Whichever node listens at a member's address. */
+  /// Whichever node listens at a member's address.
   public static final class Peer {
     public Member member;
     public boolean isUp = true;

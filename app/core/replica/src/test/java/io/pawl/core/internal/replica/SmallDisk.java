@@ -9,9 +9,9 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A file system in memory that a test can fill. */
+/// A file system in memory that a test can fill.
 public record SmallDisk(Path root) implements AutoCloseable {
-  /** Mounts a disk at a new directory. Skips the test unless it runs as root on Linux. */
+  /// Mounts a disk at a new directory. Skips the test unless it runs as root on Linux.
   public static SmallDisk mount(Path root, int mebibytes) throws IOException {
     Files.createDirectory(root);
     assumeTrue(
@@ -20,7 +20,7 @@ public record SmallDisk(Path root) implements AutoCloseable {
     return new SmallDisk(root);
   }
 
-  /** Uses up the free space, except for this much. */
+  /// Uses up the free space, except for this much.
   public void fillLeaving(int mebibytes) throws IOException {
     try (OutputStream filler = Files.newOutputStream(root.resolve("filler"))) {
       while (root.toFile().getUsableSpace() > (long) mebibytes << 20) {
@@ -29,7 +29,7 @@ public record SmallDisk(Path root) implements AutoCloseable {
     }
   }
 
-  /** Grows or shrinks the disk, so that its files take this share of it. */
+  /// Grows or shrinks the disk, so that its files take this share of it.
   public void resizeToPercentUsed(int percent) {
     resize(usedBytes() * 100 / percent);
   }

@@ -24,11 +24,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Copies, searches and corrupts data directories. */
+/// Copies, searches and corrupts data directories.
 public final class TestDirectories {
   private TestDirectories() {}
 
-  /** Replaces {@code to} with a copy of {@code from}. Copying a running node simulates a crash. */
+  /// Replaces `to` with a copy of `from`. Copying a running node simulates a crash.
   public static void copy(Path from, Path to) throws IOException {
     delete(to);
     for (Path file : listRecursively(from)) {
@@ -42,14 +42,14 @@ public final class TestDirectories {
     }
   }
 
-  /** Lists a directory recursively, starting with the directory itself. */
+  /// Lists a directory recursively, starting with the directory itself.
   public static List<Path> listRecursively(Path directory) throws IOException {
     try (Stream<Path> found = Files.walk(directory)) {
       return found.toList();
     }
   }
 
-  /** Hashes every file under a directory. */
+  /// Hashes every file under a directory.
   public static Map<Path, HashCode> hashes(Path directory) throws IOException {
     Map<Path, HashCode> hashes = new TreeMap<>();
     for (Path file : listRecursively(directory)) {
@@ -60,15 +60,13 @@ public final class TestDirectories {
     return hashes;
   }
 
-  /** Returns the files under a directory that contain the given string. */
+  /// Returns the files under a directory that contain the given string.
   public static List<Path> filesContaining(String text, Path directory) throws IOException {
     return filesContaining(text.getBytes(StandardCharsets.UTF_8), directory);
   }
 
-  /**
-   * A running node may rename a file during the search, which then starts over. Skipping that file
-   * would miss its content.
-   */
+  /// A running node may rename a file during the search, which then starts over. Skipping that file
+  /// would miss its content.
   public static List<Path> filesContaining(byte[] needle, Path directory) throws IOException {
     while (true) {
       try {
@@ -95,7 +93,7 @@ public final class TestDirectories {
     return found;
   }
 
-  /** Returns the largest file under a directory whose name matches a regular expression. */
+  /// Returns the largest file under a directory whose name matches a regular expression.
   public static Path largestFile(Path directory, String name) throws IOException {
     return listRecursively(directory).stream()
         .filter(file -> file.getFileName().toString().matches(name))
@@ -103,12 +101,12 @@ public final class TestDirectories {
         .orElseThrow();
   }
 
-  /** Flips a bit in the middle of a file. */
+  /// Flips a bit in the middle of a file.
   public static void corrupt(Path file) throws IOException {
     corrupt(file, Files.size(file) / 2);
   }
 
-  /** Flips a bit in place, so that a running node sees nothing else change. */
+  /// Flips a bit in place, so that a running node sees nothing else change.
   public static void corrupt(Path file, long offset) throws IOException {
     try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
       bytes.seek(offset);

@@ -17,18 +17,16 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
-/**
- * Keeps the generations of a store in memory, where a test can watch, fail or tamper with them. It
- * fails the test if a generation is deleted while it is open.
- */
+/// Keeps the generations of a store in memory, where a test can watch, fail or tamper with them. It
+/// fails the test if a generation is deleted while it is open.
 public final class TestLocation implements StoreLocation {
-  /** Receives the name of each operation on the files or an engine, and may throw to fail it. */
+  /// Receives the name of each operation on the files or an engine, and may throw to fail it.
   public volatile Consumer<String> beforeOperation = operation -> {};
 
-  /** Receives each key that an engine looks up, or starts a scan from. */
+  /// Receives each key that an engine looks up, or starts a scan from.
   public volatile Consumer<Bytes> beforeRead = key -> {};
 
-  /** Receives the changes of each commit to an engine. */
+  /// Receives the changes of each commit to an engine.
   public volatile Consumer<Map<Bytes, Optional<Bytes>>> beforeCommit = changes -> {};
 
   private final List<Files> generations = new CopyOnWriteArrayList<>();
@@ -39,12 +37,12 @@ public final class TestLocation implements StoreLocation {
     volatile boolean isOpen;
   }
 
-  /** The rows of the current generation, as its engine has them. */
+  /// The rows of the current generation, as its engine has them.
   public WriterRegistryStore engineRows() {
     return current.orElseThrow().rows;
   }
 
-  /** Like {@link #engineRows}, for a generation that may still be unfinished. */
+  /// Like [#engineRows], for a generation that may still be unfinished.
   public WriterRegistryStore newestEngineRows() {
     return generations.getLast().rows;
   }
@@ -57,11 +55,9 @@ public final class TestLocation implements StoreLocation {
     return generations.stream().filter(files -> files.isOpen).count();
   }
 
-  /**
-   * Loses each engine's latest commits. The store must be closed.
-   *
-   * @param lost returns how many are lost, given how many were not synced
-   */
+  /// Loses each engine's latest commits. The store must be closed.
+  ///
+  /// @param lost returns how many are lost, given how many were not synced
   public void cutPower(IntUnaryOperator lost) {
     for (Files files : generations) {
       files.rows.lose(lost.applyAsInt(files.rows.unsyncedCommits()));

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Each method waits for a retry in a way that a simulation cannot control. */
+/// Each method waits for a retry in a way that a simulation cannot control.
 interface RetryViolations {
   default void sleeps() throws InterruptedException {
     Thread.sleep(1);

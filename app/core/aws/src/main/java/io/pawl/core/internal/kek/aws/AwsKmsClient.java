@@ -52,11 +52,9 @@ import software.amazon.awssdk.services.kms.model.InvalidCiphertextException;
 import software.amazon.awssdk.services.kms.model.KmsException;
 import software.amazon.awssdk.utils.AttributeMap;
 
-/**
- * Encrypts and decrypts with one key in AWS KMS. Every failure is {@code KEK_UNAVAILABLE}, so that
- * a member waits and retries. Errors omit the SDK's messages, which can quote a request or a
- * credential. Thread-safe.
- */
+/// Encrypts and decrypts with one key in AWS KMS. Every failure is `KEK_UNAVAILABLE`, so that a
+/// member waits and retries. Errors omit the SDK's messages, which can quote a request or a
+/// credential. Thread-safe.
 final class AwsKmsClient implements AutoCloseable {
   private static final int THREADS = 4;
   private static final int MAX_RESPONSE_BYTES = 64 << 10;
@@ -65,10 +63,8 @@ final class AwsKmsClient implements AutoCloseable {
   private final Duration timeout;
   private final KmsClient kms;
 
-  /**
-   * Tries the whole credential chain every time. If it reused the last provider, one STS failure
-   * would leave a pod with its host's role until it restarts.
-   */
+  /// Tries the whole credential chain every time. If it reused the last provider, one STS failure
+  /// would leave a pod with its host's role until it restarts.
   private final DefaultCredentialsProvider credentials =
       DefaultCredentialsProvider.builder().reuseLastProviderEnabled(false).build();
 
@@ -105,7 +101,7 @@ final class AwsKmsClient implements AutoCloseable {
     return payload(response.keyId(), response.ciphertextBlob());
   }
 
-  /** Returns empty only if KMS has examined the ciphertext and rejected it. */
+  /// Returns empty only if KMS has examined the ciphertext and rejected it.
   Optional<Bytes> decrypt(Bytes ciphertext, Map<String, String> context) {
     // Pin the ARN, or KMS would use whichever key the ciphertext names, even an attacker's.
     DecryptRequest request =
@@ -136,7 +132,7 @@ final class AwsKmsClient implements AutoCloseable {
     return Bytes.wrap(payload.asByteArray());
   }
 
-  /** Uses another thread, because the SDK's own timeout cannot abort a credential lookup. */
+  /// Uses another thread, because the SDK's own timeout cannot abort a credential lookup.
   private <T> T call(Callable<T> request) {
     FutureTask<T> response = new FutureTask<>(request);
     executor.execute(response);
@@ -191,10 +187,8 @@ final class AwsKmsClient implements AutoCloseable {
     }
   }
 
-  /**
-   * Uses a configured proxy only for HTTPS. The SDK would also proxy plain HTTP requests to a
-   * loopback address, which would expose the keys in them.
-   */
+  /// Uses a configured proxy only for HTTPS. The SDK would also proxy plain HTTP requests to a
+  /// loopback address, which would expose the keys in them.
   private record Transport(SdkHttpClient proxied, SdkHttpClient direct) implements SdkHttpClient {
     Transport(Duration timeout, AttributeMap defaults) {
       this(
@@ -226,7 +220,7 @@ final class AwsKmsClient implements AutoCloseable {
     }
   }
 
-  /** Requires HTTPS except on loopback, and limits response sizes, however the endpoint was set. */
+  /// Requires HTTPS except on loopback, and limits response sizes, however the endpoint was set.
   private final class Safeguards implements ExecutionInterceptor {
     @Override
     public void beforeTransmission(

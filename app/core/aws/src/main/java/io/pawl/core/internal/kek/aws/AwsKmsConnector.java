@@ -7,7 +7,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Connects to KMS with the AWS SDK. It is discovered through {@link java.util.ServiceLoader}. */
+/// Connects to KMS with the AWS SDK. It is discovered through [java.util.ServiceLoader].
 public final class AwsKmsConnector implements KmsConnector {
   @Override
   public Kek open(String arn, Optional<URI> endpoint, Duration timeout) {

@@ -14,21 +14,19 @@ import io.pawl.ports.kek.Kek;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A KEK that never leaves AWS KMS. A wrapped key has this format:
- *
- * <pre>
- * first 8 bytes of SHA-256(key_id | ciphertext) | ciphertext
- * </pre>
- *
- * <p>A KMS ciphertext names its own key, so KMS may deny access to a foreign or damaged one, which
- * looks like an outage. The checksum detects those without a request. It does not authenticate the
- * ciphertext: KMS does.
- */
+/// A KEK that never leaves AWS KMS. A wrapped key has this format:
+///
+/// ```
+/// first 8 bytes of SHA-256(key_id | ciphertext) | ciphertext
+/// ```
+///
+/// A KMS ciphertext names its own key, so KMS may deny access to a foreign or damaged one, which
+/// looks like an outage. The checksum detects those without a request. It does not authenticate the
+/// ciphertext: KMS does.
 final class AwsKmsKek implements Kek {
   private static final int CHECKSUM_BYTES = 8;
 
-  /** Unlike the ARN, this is the same for all replicas of a multi-Region key. */
+  /// Unlike the ARN, this is the same for all replicas of a multi-Region key.
   private final String keyId;
 
   private final AwsKmsClient kms;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** A key encryption key (KEK) in AWS KMS. Start with {@code AwsKmsKek}. */
+/// A key encryption key (KEK) in AWS KMS. Start with `AwsKmsKek`.
 @NullMarked
 package io.pawl.core.internal.kek.aws;
 

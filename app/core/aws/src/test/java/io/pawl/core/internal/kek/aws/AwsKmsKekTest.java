@@ -25,13 +25,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs the KEK contract and the outage scenarios against moto's emulation of AWS KMS.
- *
- * <p>The scenarios lock out one node at a time, but all nodes in this JVM have the same AWS
- * credentials. They therefore reach moto through a proxy, which tells them apart by the path of
- * their endpoint, and denies access as KMS would.
- */
+/// Runs the KEK contract and the outage scenarios against moto's emulation of AWS KMS.
+///
+/// The scenarios lock out one node at a time, but all nodes in this JVM have the same AWS
+/// credentials. They therefore reach moto through a proxy, which tells them apart by the path of
+/// their endpoint, and denies access as KMS would.
 @Tag("external")
 final class AwsKmsKekTest extends KekOutageScenarios implements KekContract {
   private final HttpServer proxy =

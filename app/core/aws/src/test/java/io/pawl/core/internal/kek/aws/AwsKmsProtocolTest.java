@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pins the requests and the stored format of a KEK in AWS KMS, and how it classifies failures. */
+/// Pins the requests and the stored format of a KEK in AWS KMS, and how it classifies failures.
 final class AwsKmsProtocolTest {
   private static final String ARN = "arn:aws:kms:eu-west-1:111122223333:key/mrk-1";
   private static final KeyBinding BINDING =
@@ -172,7 +172,7 @@ final class AwsKmsProtocolTest {
     }
   }
 
-  /** Returns the first line that a server receives, and closes the server. */
+  /// Returns the first line that a server receives, and closes the server.
   private static String firstLine(ServerSocket server) {
     try (server;
         Socket socket = server.accept()) {

@@ -14,10 +14,8 @@ import java.util.Map;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.kms.KmsClient;
 
-/**
- * An emulator of AWS, from the {@code moto_server} on the PATH. While it runs, this JVM has AWS
- * credentials in its system properties.
- */
+/// An emulator of AWS, from the `moto_server` on the PATH. While it runs, this JVM has AWS
+/// credentials in its system properties.
 public final class Moto implements AutoCloseable {
   private static final Map<String, String> CREDENTIALS =
       Map.of("aws.accessKeyId", "test", "aws.secretAccessKey", "test");
@@ -26,7 +24,7 @@ public final class Moto implements AutoCloseable {
   private final Path log;
   private final Process server;
 
-  /** Starts the emulator, with its log in a directory. */
+  /// Starts the emulator, with its log in a directory.
   public Moto(Path directory) throws IOException {
     log = directory.resolve("moto.log");
     server =
@@ -60,7 +58,7 @@ public final class Moto implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + port);
   }
 
-  /** Creates a symmetric KMS key, and returns its ARN. */
+  /// Creates a symmetric KMS key, and returns its ARN.
   public String createKey() {
     try (KmsClient kms =
         KmsClient.builder().region(Region.EU_WEST_1).endpointOverride(endpoint()).build()) {

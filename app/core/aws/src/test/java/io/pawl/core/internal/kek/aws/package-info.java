@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Tests a KEK in AWS KMS against a scripted server. */
+/// Tests a KEK in AWS KMS against a scripted server.
 @NullMarked
 package io.pawl.core.internal.kek.aws;
 

@@ -6,11 +6,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/**
- * Where and how often a node writes backups.
- *
- * @param keep how many of its own backups it keeps
- */
+/// Where and how often a node writes backups.
+///
+/// @param keep how many of its own backups it keeps
 public record BackupSchedule(Path directory, Duration interval, long keep) {
   public BackupSchedule {
     checkArgument(interval.toSeconds() >= 1, "The backup interval must be at least one second.");

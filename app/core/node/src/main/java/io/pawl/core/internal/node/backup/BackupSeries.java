@@ -37,24 +37,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/**
- * One node's backups of one cluster, in a directory that others may share. They are named {@code
- * NODE-CLUSTER-SEQUENCE-TIME.backup}.
- *
- * <p>A backup does not record when it was written, and anyone can give an old one a new name. So a
- * <em>ledger</em> on the data disk lists the backups that this node has published, oldest first,
- * each as a line {@code FINGERPRINT NAME}. Only a file that matches its line is the node's own.
- */
+/// One node's backups of one cluster, in a directory that others may share. They are named
+/// `NODE-CLUSTER-SEQUENCE-TIME.backup`.
+///
+/// A backup does not record when it was written, and anyone can give an old one a new name. So a
+/// *ledger* on the data disk lists the backups that this node has published, oldest first, each as
+/// a line `FINGERPRINT NAME`. Only a file that matches its line is the node's own.
 final class BackupSeries {
   private static final long MAX_SEQUENCE = 999_999_999;
   private static final int RECENT_LINES = 1000;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
-  /**
-   * Enough to tell backups of different states apart, because the first row is the last applied
-   * entry. Backups of the same state are identical, even if different members have written them.
-   */
+  /// Enough to tell backups of different states apart, because the first row is the last applied
+  /// entry. Backups of the same state are identical, even if different members have written them.
   private static final int FINGERPRINTED_BYTES = 64 << 10;
 
   private static final Pattern FINGERPRINT = Pattern.compile("\\p{XDigit}{64}");
@@ -75,15 +71,13 @@ final class BackupSeries {
     this.names = Pattern.compile(Pattern.quote(prefix) + "-(\\d{6,9})-(\\w+)\\.backup");
   }
 
-  /** The newest of this node's own backups. */
+  /// The newest of this node's own backups.
   Optional<Entry> latest() throws IOException {
     return Streams.findLast(own().values().stream());
   }
 
-  /**
-   * Copies a file into the series. It appears under its name only once it is durable and verified,
-   * and never replaces another, which a clone of this node may have just published.
-   */
+  /// Copies a file into the series. It appears under its name only once it is durable and verified,
+  /// and never replaces another, which a clone of this node may have just published.
   Path publish(Path source, Instant time, Consumer<Path> verifier) throws IOException {
     long highest = all().stream().mapToLong(Entry::sequence).max().orElse(0);
     long sequence = Math.min(highest + 1, MAX_SEQUENCE);
@@ -111,9 +105,7 @@ final class BackupSeries {
     return target;
   }
 
-  /**
-   * Deletes all but the newest of this node's own backups, and any partial file left by a crash.
-   */
+  /// Deletes all but the newest of this node's own backups, and any partial file left by a crash.
   void prune(long keep) throws IOException {
     for (String line : ledgerLines()) {
       Matcher fingerprint = FINGERPRINT.matcher(line);
@@ -136,12 +128,12 @@ final class BackupSeries {
     DurableFile.replace(ledger.get(), Bytes.utf8(String.join("\n", lines) + "\n"));
   }
 
-  /** Names the node too, because another member may be publishing an identical backup. */
+  /// Names the node too, because another member may be publishing an identical backup.
   private Path partial(String fingerprint) {
     return directory.resolve("." + node.value() + "-" + fingerprint + ".pawl-tmp");
   }
 
-  /** This node's own backups, oldest first, by their lines in the ledger. */
+  /// This node's own backups, oldest first, by their lines in the ledger.
   private Map<String, Entry> own() throws IOException {
     List<Entry> files = all();
     Map<String, Entry> own = new LinkedHashMap<>();
@@ -151,9 +143,7 @@ final class BackupSeries {
     return own;
   }
 
-  /**
-   * Also keeps the latest lines without a file, in case the backup disk is only missing for now.
-   */
+  /// Also keeps the latest lines without a file, in case the backup disk is only missing for now.
   private List<String> linesToKeep() throws IOException {
     Set<String> own = own().keySet();
     List<String> lines = ledgerLines();
@@ -186,7 +176,7 @@ final class BackupSeries {
         .toString();
   }
 
-  /** The files that are named like backups of this series, by sequence number. */
+  /// The files that are named like backups of this series, by sequence number.
   private List<Entry> all() throws IOException {
     return MoreFiles.listFiles(directory).stream()
         .flatMap(file -> parse(file).stream())

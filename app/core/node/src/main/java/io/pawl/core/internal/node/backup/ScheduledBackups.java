@@ -24,15 +24,13 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Writes a node's backups. All file operations run on a thread of their own, so a hung backup disk
- * stops neither requests nor a shutdown. Thread-safe.
- *
- * <p>Every member writes its own backups. If only the leader did, the newest backup could be on the
- * machine that has just failed.
- */
+/// Writes a node's backups. All file operations run on a thread of their own, so a hung backup disk
+/// stops neither requests nor a shutdown. Thread-safe.
+///
+/// Every member writes its own backups. If only the leader did, the newest backup could be on the
+/// machine that has just failed.
 public final class ScheduledBackups {
-  /** How often to call {@link #tick}. */
+  /// How often to call [#tick].
   public static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
 
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
@@ -54,7 +52,7 @@ public final class ScheduledBackups {
   @GuardedBy("this")
   private boolean needsRecheck;
 
-  /** When to start the next attempt, or to report the running one as stuck. */
+  /// When to start the next attempt, or to report the running one as stuck.
   @GuardedBy("this")
   private long deadlineNanos;
 
@@ -67,30 +65,26 @@ public final class ScheduledBackups {
   @GuardedBy("this")
   private boolean isFailing;
 
-  /** The member whose state is backed up. Its methods block. */
+  /// The member whose state is backed up. Its methods block.
   public interface Source {
-    /** Waits for every acknowledged write, and returns the cluster's id if the member serves. */
+    /// Waits for every acknowledged write, and returns the cluster's id if the member serves.
     Optional<ClusterId> catchUp();
 
-    /** The space that must stay free on the data disk. */
+    /// The space that must stay free on the data disk.
     long marginBytes();
 
     void write(Path file);
 
-    /**
-     * Throws unless the file is an authentic backup of the current cluster, and the KEK alone is
-     * enough to read it.
-     */
+    /// Throws unless the file is an authentic backup of the current cluster, and the KEK alone is
+    /// enough to read it.
     void verify(Path file);
   }
 
-  /**
-   * The suppliers throw once the data directory has been replaced.
-   *
-   * @param staging on the data disk, because the store cannot close while a backup is written from
-   *     it
-   * @param ledger the file on the data disk that lists the backups which this node has written
-   */
+  /// The suppliers throw once the data directory has been replaced.
+  ///
+  /// @param staging on the data disk, because the store cannot close while a backup is written from
+  ///   it
+  /// @param ledger the file on the data disk that lists the backups which this node has written
   public ScheduledBackups(
       BackupSchedule schedule,
       NodeName node,
@@ -112,12 +106,12 @@ public final class ScheduledBackups {
         schedule.interval().toSeconds(), lastSuccess, failures, isFailing);
   }
 
-  /** Makes the next tick check the latest backup again. Call this when a new member starts. */
+  /// Makes the next tick check the latest backup again. Call this when a new member starts.
   public synchronized void recheck() {
     needsRecheck = true;
   }
 
-  /** Starts a backup if one may be due. Does not block. */
+  /// Starts a backup if one may be due. Does not block.
   public synchronized void tick(Source source) {
     boolean isDue = clock.nanos() - deadlineNanos >= 0 || (needsRecheck && !isRunning);
     if (!isDue || isAbandoned) {
@@ -133,10 +127,8 @@ public final class ScheduledBackups {
     thread.execute(() -> attempt(source));
   }
 
-  /**
-   * Abandons the backup in progress, and starts no other. Call this before the member stops, so
-   * that the resulting failure of the backup is not reported.
-   */
+  /// Abandons the backup in progress, and starts no other. Call this before the member stops, so
+  /// that the resulting failure of the backup is not reported.
   public synchronized void abandon() {
     isAbandoned = true;
   }
@@ -155,10 +147,8 @@ public final class ScheduledBackups {
     }
   }
 
-  /**
-   * Writes a backup if one is due, and returns the time until the next. The schedule is based on
-   * the newest backup in the ledger, so restarts neither postpone nor multiply backups.
-   */
+  /// Writes a backup if one is due, and returns the time until the next. The schedule is based on
+  /// the newest backup in the ledger, so restarts neither postpone nor multiply backups.
   private Duration backUpIfDue(Source source, ClusterId cluster) throws IOException {
     DurableFile.createDirectories(schedule.directory());
     BackupSeries series = new BackupSeries(schedule.directory(), this::ledger, node, cluster);
@@ -188,13 +178,13 @@ public final class ScheduledBackups {
     return schedule.interval();
   }
 
-  /** A closed node no longer owns its data directory, so an abandoned backup must not use it. */
+  /// A closed node no longer owns its data directory, so an abandoned backup must not use it.
   private Path ledger() {
     requireNotAbandoned();
     return ledger.get();
   }
 
-  /** Verifies a copy before it is published. */
+  /// Verifies a copy before it is published.
   private void approve(Path copy, Source source) {
     source.verify(copy);
     requireNotAbandoned();
@@ -210,10 +200,8 @@ public final class ScheduledBackups {
     }
   }
 
-  /**
-   * Whether a backup counts toward the schedule. It does not if it is damaged, is of another
-   * cluster, or needs a KEK that has been replaced.
-   */
+  /// Whether a backup counts toward the schedule. It does not if it is damaged, is of another
+  /// cluster, or needs a KEK that has been replaced.
   private static boolean isUsable(Path backup, Source source) {
     try {
       source.verify(backup);

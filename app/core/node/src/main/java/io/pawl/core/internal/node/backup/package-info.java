@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Scheduled backups. */
+/// Scheduled backups.
 @NullMarked
 package io.pawl.core.internal.node.backup;
 

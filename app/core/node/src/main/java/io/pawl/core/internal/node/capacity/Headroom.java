@@ -7,47 +7,45 @@ import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 import java.math.RoundingMode;
 
-/**
- * The free disk space that a member keeps, so that an application can always get out of a full disk
- * by removing rows and compacting.
- *
- * <p>Removing a row frees nothing. It takes space, for its log entry and for a new copy of its
- * page. Only a compaction frees space, and it needs room first: it writes a snapshot beside the old
- * one, and then a store beside the old one. The first step frees at least as much as it takes, so
- * room for one <em>copy</em> of the data serves both. That room is needed however small the reserve
- * is, so the thresholds rise with the data:
- *
- * <pre>
- *                        with little data     with much data
- *   writes stop below    the reserve          a copy + 1/2 of the reserve
- *   removals stop below  1/2 of the reserve   a copy + 1/4 of the reserve
- * </pre>
- *
- * <p>The last quarter is for the flush of the last removals, so that a compaction still fits after
- * them. The compaction leaves no log and no garbage, and hence at least the space that was free at
- * the last write. Removals can then continue, and each round leaves more room for the next.
- *
- * <p>The size of a copy is an estimate, which assumes that every entry since the last snapshot has
- * added rows. Overwrites would therefore stop writes although the data does not grow, unless the
- * member {@linkplain #callsForSnapshot takes a snapshot} in time.
- *
- * <p>Another program can take so much that not even a snapshot fits. Refusing early would then
- * protect nothing, so only the reserve applies. This is the one case in which less free space
- * admits more.
- *
- * @param nextSnapshotBytes see {@link MemberStatus}
- */
+/// The free disk space that a member keeps, so that an application can always get out of a full
+/// disk by removing rows and compacting.
+///
+/// Removing a row frees nothing. It takes space, for its log entry and for a new copy of its page.
+/// Only a compaction frees space, and it needs room first: it writes a snapshot beside the old one,
+/// and then a store beside the old one. The first step frees at least as much as it takes, so room
+/// for one *copy* of the data serves both. That room is needed however small the reserve is, so the
+/// thresholds rise with the data:
+///
+/// ```
+///                        with little data     with much data
+///   writes stop below    the reserve          a copy + 1/2 of the reserve
+///   removals stop below  1/2 of the reserve   a copy + 1/4 of the reserve
+/// ```
+///
+/// The last quarter is for the flush of the last removals, so that a compaction still fits after
+/// them. The compaction leaves no log and no garbage, and hence at least the space that was free at
+/// the last write. Removals can then continue, and each round leaves more room for the next.
+///
+/// The size of a copy is an estimate, which assumes that every entry since the last snapshot has
+/// added rows. Overwrites would therefore stop writes although the data does not grow, unless the
+/// member [takes a snapshot][#callsForSnapshot] in time.
+///
+/// Another program can take so much that not even a snapshot fits. Refusing early would then
+/// protect nothing, so only the reserve applies. This is the one case in which less free space
+/// admits more.
+///
+/// @param nextSnapshotBytes see [MemberStatus]
 public record Headroom(DiskSpace disk, long nextSnapshotBytes) {
   public static Headroom of(MemberStatus status) {
     return new Headroom(status.disk(), status.nextSnapshotBytes());
   }
 
-  /** The most that a new store takes. Padding adds up to a quarter to a row of about 2 KiB. */
+  /// The most that a new store takes. Padding adds up to a quarter to a row of about 2 KiB.
   long copyBytes() {
     return nextSnapshotBytes + nextSnapshotBytes / 3;
   }
 
-  /** The free space with which this member lets the cluster accept writes. */
+  /// The free space with which this member lets the cluster accept writes.
   long bytesForWrites() {
     return Math.max(disk.reserve(), copyBytes() + disk.floor());
   }
@@ -60,7 +58,7 @@ public record Headroom(DiskSpace disk, long nextSnapshotBytes) {
     return spareBytes(Priority.REMOVAL) >= 0;
   }
 
-  /** How far the free space is above the threshold for a priority. It is negative below that. */
+  /// How far the free space is above the threshold for a priority. It is negative below that.
   long spareBytes(Priority priority) {
     boolean isRemoval = priority == Priority.REMOVAL;
     long withLittleData = isRemoval ? disk.floor() : disk.reserve();
@@ -72,39 +70,33 @@ public record Headroom(DiskSpace disk, long nextSnapshotBytes) {
     return disk.free() >= nextSnapshotBytes;
   }
 
-  /**
-   * Whether a log of this size has used about half of the room for writes that the last snapshot
-   * left. Each of its bytes takes one byte of the disk, and adds more than two to the estimate of a
-   * copy. A short log is never worth a snapshot.
-   */
+  /// Whether a log of this size has used about half of the room for writes that the last snapshot
+  /// left. Each of its bytes takes one byte of the disk, and adds more than two to the estimate of
+  /// a copy. A short log is never worth a snapshot.
   boolean callsForSnapshot(long logBytes) {
     long roomForWrites = disk.free() - bytesForWrites();
     return logBytes > disk.reserve() / 16 && roomForWrites < 4 * logBytes && fitsSnapshot();
   }
 
-  /** Whether less than another reserve is left before writes stop. */
+  /// Whether less than another reserve is left before writes stop.
   public boolean isLow() {
     return disk.free() - disk.reserve() < bytesForWrites();
   }
 
-  /**
-   * The most that a flush may write. An engine can take three times the size of scattered pages, so
-   * on a low disk, this is small enough for such a flush to fit in the last quarter.
-   */
+  /// The most that a flush may write. An engine can take three times the size of scattered pages,
+  /// so on a low disk, this is small enough for such a flush to fit in the last quarter.
   long flushLimit() {
     return isLow() ? disk.reserve() / 16 : Long.MAX_VALUE;
   }
 
-  /** How much more space lets writes continue. */
+  /// How much more space lets writes continue.
   long missingMebibytes() {
     return mebibytes(bytesForWrites() - disk.free());
   }
 
-  /**
-   * How much more space a node without data needs in order to store a snapshot of this size, fill
-   * its store, and still have half a reserve to spare before it stops writes. It is not positive if
-   * the node has enough.
-   */
+  /// How much more space a node without data needs in order to store a snapshot of this size, fill
+  /// its store, and still have half a reserve to spare before it stops writes. It is not positive
+  /// if the node has enough.
   public long missingMebibytesToJoin() {
     long freeAfterJoin = disk.free() - nextSnapshotBytes - copyBytes();
     return mebibytes(bytesForWrites() + disk.floor() - freeAfterJoin);

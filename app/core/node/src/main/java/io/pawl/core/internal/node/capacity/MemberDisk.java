@@ -20,16 +20,14 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Measures a member's {@link Headroom}, and gives back the space of its log and of its store's
- * garbage. Thread-safe.
- */
+/// Measures a member's [Headroom], and gives back the space of its log and of its store's garbage.
+/// Thread-safe.
 public final class MemberDisk {
   private static final Logger LOG = LoggerFactory.getLogger(MemberDisk.class);
 
   private static final int TICKS_BETWEEN_RETRIES = 10;
 
-  /** A smaller gain is not worth a rewrite, unless it keeps the cluster from accepting writes. */
+  /// A smaller gain is not worth a rewrite, unless it keeps the cluster from accepting writes.
   private static final long MIN_GARBAGE_BYTES = 8 << 20;
 
   private static final Duration READER_POLL_INTERVAL = Duration.ofMillis(10);
@@ -39,7 +37,7 @@ public final class MemberDisk {
   private final Supplier<Path> storeDirectory;
   private final Consumer<Fault> onCorruption;
 
-  /** Empty until the log has started, which needs this object for its admission control. */
+  /// Empty until the log has started, which needs this object for its admission control.
   private volatile Optional<LogMaintenance> log = Optional.empty();
 
   private int ticksUntilRetry;
@@ -59,11 +57,9 @@ public final class MemberDisk {
     log = Optional.of(started);
   }
 
-  /**
-   * Measures the disk. A second snapshot or a second store occupies the very room that is kept for
-   * a copy, and will give it back, so it counts as free. Otherwise, using that room would stop
-   * writes. The reserve must really be free, however.
-   */
+  /// Measures the disk. A second snapshot or a second store occupies the very room that is kept for
+  /// a copy, and will give it back, so it counts as free. Otherwise, using that room would stop
+  /// writes. The reserve must really be free, however.
   public Headroom headroom() {
     // Read these first, so that a file which is deleted meanwhile is not missing from both terms.
     long borrowed = borrowedBytes();
@@ -77,7 +73,7 @@ public final class MemberDisk {
     return store.copiedBytes() + log.map(LogMaintenance::extraSnapshotBytes).orElse(0L);
   }
 
-  /** The free space that a scheduled backup must leave, so that it never stops writes. */
+  /// The free space that a scheduled backup must leave, so that it never stops writes.
   public long backupMargin() {
     Headroom headroom = headroom();
     DiskSpace disk = headroom.disk();
@@ -86,11 +82,9 @@ public final class MemberDisk {
     return Math.max(disk.margin(), forWrites + disk.floor());
   }
 
-  /**
-   * Keeps flushes small while the disk is low, and takes a snapshot early if the log would
-   * otherwise stop writes. Call this periodically, on one thread at a time. It blocks during the
-   * snapshot.
-   */
+  /// Keeps flushes small while the disk is low, and takes a snapshot early if the log would
+  /// otherwise stop writes. Call this periodically, on one thread at a time. It blocks during the
+  /// snapshot.
   public void tick() {
     Headroom headroom = headroom();
     store.limitFlushes(headroom.flushLimit());
@@ -110,13 +104,11 @@ public final class MemberDisk {
     }
   }
 
-  /**
-   * Rewrites the store if that is worth it, because an engine may keep the space of deleted pages
-   * for any length of time. Blocks. Compact the log first: that makes room for the new store, and
-   * the snapshot shows how large the data is.
-   *
-   * @throws Fault {@code DISK_SPACE_LOW} if the new store does not fit
-   */
+  /// Rewrites the store if that is worth it, because an engine may keep the space of deleted pages
+  /// for any length of time. Blocks. Compact the log first: that makes room for the new store, and
+  /// the snapshot shows how large the data is.
+  ///
+  /// @throws Fault `DISK_SPACE_LOW` if the new store does not fit
   public void compactStore() {
     Headroom headroom = headroom();
     long rowBytes = headroom.nextSnapshotBytes();

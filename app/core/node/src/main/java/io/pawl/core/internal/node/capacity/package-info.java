@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Refuses writes before any member runs out of disk space. */
+/// Refuses writes before any member runs out of disk space.
 @NullMarked
 package io.pawl.core.internal.node.capacity;
 

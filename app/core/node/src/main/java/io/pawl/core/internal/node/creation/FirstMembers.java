@@ -32,7 +32,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the store and the log of a new cluster's first member. */
+/// Creates the store and the log of a new cluster's first member.
 public record FirstMembers(
     NodeSettings settings,
     DataDirectory directory,
@@ -41,7 +41,7 @@ public record FirstMembers(
     InstantSource wallClock) {
   private static final Logger LOG = LoggerFactory.getLogger(FirstMembers.class);
 
-  /** Errors for which a recovery ignores the store. A wrong KEK still fails the log replay. */
+  /// Errors for which a recovery ignores the store. A wrong KEK still fails the log replay.
   private static final Set<Sentinel> UNUSABLE_STORE =
       Set.of(
           LogError.SNAPSHOT_EMPTY,
@@ -49,10 +49,10 @@ public record FirstMembers(
           StoreError.NATIVE_LIBRARY_UNAVAILABLE,
           KekError.KEK_MISMATCH);
 
-  /** How much of a log was replayed. */
+  /// How much of a log was replayed.
   private record Extent(LogPosition applied, boolean isComplete) {}
 
-  /** Creates the first member of a new, empty database. */
+  /// Creates the first member of a new, empty database.
   public MemberIdentity empty() {
     KekChoice.requireSingle(kek);
     MemberIdentity first = directory.allocateMember(newClusterId(), /* isFirstMember= */ true);
@@ -61,10 +61,8 @@ public record FirstMembers(
     return first;
   }
 
-  /**
-   * Creates an empty store under a throwaway key, so that a start with another KEK fails. The first
-   * start generates the real keys, and its bootstrap replaces this store.
-   */
+  /// Creates an empty store under a throwaway key, so that a start with another KEK fails. The
+  /// first start generates the real keys, and its bootstrap replaces this store.
   private void bindToKek(MemberIdentity first) {
     try (LocalStore store = openStore(first);
         UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(first.clusterId()))) {
@@ -72,7 +70,7 @@ public record FirstMembers(
     }
   }
 
-  /** Creates the first member of a new database that has the state of a backup. */
+  /// Creates the first member of a new database that has the state of a backup.
   MemberIdentity fromBackup(Path file) {
     try {
       Backup backup = Backup.open(file, kek);
@@ -93,7 +91,7 @@ public record FirstMembers(
     return first;
   }
 
-  /** Implements {@link Platform#replay}. */
+  /// Implements [Platform#replay].
   public Platform.Rebuilt fromMember(MemberIdentity stopped, RecoveryMode mode) {
     Extent extent = writeBackup(stopped, mode == RecoveryMode.FORCED);
     ClusterId cluster = mode.successorOf(stopped.clusterId(), name(), random());
@@ -125,7 +123,7 @@ public record FirstMembers(
     return entropy.nextBytes(Long.BYTES).getLong();
   }
 
-  /** Builds a member's store and log from a backup. */
+  /// Builds a member's store and log from a backup.
   private void build(MemberIdentity first, Backup backup) {
     try (LocalStore store = openStore(first);
         UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(first.clusterId()))) {
@@ -136,13 +134,11 @@ public record FirstMembers(
     }
   }
 
-  /**
-   * Writes a backup of a stopped member, including the entries that are only in its log. They are
-   * replayed into a scratch store: some may be uncommitted, and must not reach the member's own
-   * store in case the recovery does not go ahead.
-   *
-   * @param force whether to keep the entries before any damage in the log, instead of failing
-   */
+  /// Writes a backup of a stopped member, including the entries that are only in its log. They are
+  /// replayed into a scratch store: some may be uncommitted, and must not reach the member's own
+  /// store in case the recovery does not go ahead.
+  ///
+  /// @param force whether to keep the entries before any damage in the log, instead of failing
   private Extent writeBackup(MemberIdentity member, boolean force) {
     MemberIdentity scratch = directory.allocateMember(member.clusterId(), false);
     try (LocalStore replayed = openStore(scratch);
@@ -176,10 +172,8 @@ public record FirstMembers(
     }
   }
 
-  /**
-   * Writes a stopped member's store to the backup file. Returns false if the store is empty or
-   * unusable, in which case the state has to come from the member's snapshot and log.
-   */
+  /// Writes a stopped member's store to the backup file. Returns false if the store is empty or
+  /// unusable, in which case the state has to come from the member's snapshot and log.
   private boolean exportStore(MemberIdentity member) {
     try (LocalStore store = openStore(member)) {
       new StoreApplier(member.clusterId(), store, kek::unwrap).writeSnapshot(directory.source());

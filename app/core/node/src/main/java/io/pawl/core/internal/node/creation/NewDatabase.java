@@ -25,16 +25,14 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Writes a database of one member into a directory that has none, without starting a node.
- *
- * <p>The database exists once its manifest does, and the manifest is written last. Until then, all
- * files belong to disposable members, which the next attempt deletes.
- */
+/// Writes a database of one member into a directory that has none, without starting a node.
+///
+/// The database exists once its manifest does, and the manifest is written last. Until then, all
+/// files belong to disposable members, which the next attempt deletes.
 public record NewDatabase(Dependencies dependencies, NodeSettings settings) {
   private static final Logger LOG = LoggerFactory.getLogger(NewDatabase.class);
 
-  /** Creates an empty database, which generates its data keys when it first starts. */
+  /// Creates an empty database, which generates its data keys when it first starts.
   public DatabaseId create() {
     return write(FirstMembers::empty);
   }
@@ -53,7 +51,7 @@ public record NewDatabase(Dependencies dependencies, NodeSettings settings) {
     }
   }
 
-  /** Resolves links, because backups are opened without following them. */
+  /// Resolves links, because backups are opened without following them.
   private static Path readableFile(Path backup) {
     if (!Files.isRegularFile(backup) || !Files.isReadable(backup)) {
       throw RequestError.FILE_UNREADABLE.fault("%s is not a readable file.", backup);

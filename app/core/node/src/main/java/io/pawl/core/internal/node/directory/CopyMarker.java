@@ -6,24 +6,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * An empty file that reveals whether its directory has been copied. Its fingerprint is its inode
- * number and modification time. The device number and the change time are left out, because they
- * also change when a volume is remounted or given to another owner.
- */
+/// An empty file that reveals whether its directory has been copied. Its fingerprint is its inode
+/// number and modification time. The device number and the change time are left out, because they
+/// also change when a volume is remounted or given to another owner.
 public record CopyMarker(Path file) {
-  /**
-   * How many inode numbers to skip before creating the marker. {@code cp -a} preserves the
-   * modification time, and file systems hand out the lowest free inode number. Without the gap, a
-   * copy on a new volume, or in place of the deleted original, could have the same fingerprint.
-   */
+  /// How many inode numbers to skip before creating the marker. `cp -a` preserves the modification
+  /// time, and file systems hand out the lowest free inode number. Without the gap, a copy on a new
+  /// volume, or in place of the deleted original, could have the same fingerprint.
   private static final int SKIPPED_INODES = 256;
 
-  /**
-   * Durably creates the marker, and returns its fingerprint.
-   *
-   * @param scratch an empty directory on the same file system, which the caller deletes afterwards
-   */
+  /// Durably creates the marker, and returns its fingerprint.
+  ///
+  /// @param scratch an empty directory on the same file system, which the caller deletes afterwards
   public String create(Path scratch) throws IOException {
     for (int i = 0; i < SKIPPED_INODES; i++) {
       Files.createFile(scratch.resolve(Integer.toString(i)));
@@ -34,7 +28,7 @@ public record CopyMarker(Path file) {
     return fingerprint();
   }
 
-  /** Returns whether this is the very file that had the given fingerprint. */
+  /// Returns whether this is the very file that had the given fingerprint.
   public boolean matches(String fingerprint) {
     try {
       return !Files.notExists(file) && fingerprint().equals(fingerprint);

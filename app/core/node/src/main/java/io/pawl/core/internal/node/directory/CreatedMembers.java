@@ -14,14 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The record of the members that Pawl has created in a data directory, and of those that it may
- * delete.
- *
- * <p>A member's files are no proof that they may be deleted, and neither is their absence from the
- * manifest: an operator may have copied them here. A member is <em>disposable</em> only until it is
- * first confirmed, and again once this directory's manifest has replaced it.
- */
+/// The record of the members that Pawl has created in a data directory, and of those that it may
+/// delete.
+///
+/// A member's files are no proof that they may be deleted, and neither is their absence from the
+/// manifest: an operator may have copied them here. A member is *disposable* only until it is first
+/// confirmed, and again once this directory's manifest has replaced it.
 record CreatedMembers(Layout layout, Engine engine) {
 
   List<String> ids() throws IOException {
@@ -34,10 +32,8 @@ record CreatedMembers(Layout layout, Engine engine) {
     return new MemberFiles(layout, id, engine);
   }
 
-  /**
-   * Records a new, disposable member, and returns its fingerprint. Call this before creating its
-   * files, so that a crash cannot leave unrecorded ones.
-   */
+  /// Records a new, disposable member, and returns its fingerprint. Call this before creating its
+  /// files, so that a crash cannot leave unrecorded ones.
   String add(String id) throws IOException {
     markDisposable(id);
     deleteTree(layout.scratch());
@@ -46,7 +42,7 @@ record CreatedMembers(Layout layout, Engine engine) {
     return fingerprint;
   }
 
-  /** Makes a member disposable, unless it has been disowned. */
+  /// Makes a member disposable, unless it has been disowned.
   void release(String id) throws IOException {
     if (Files.exists(layout.marker(id).file())) {
       markDisposable(id);
@@ -64,7 +60,7 @@ record CreatedMembers(Layout layout, Engine engine) {
     return layout.disposable().resolve(id);
   }
 
-  /** Deletes the disposable members, except for the given ones, which stop being disposable. */
+  /// Deletes the disposable members, except for the given ones, which stop being disposable.
   void deleteDisposable(Set<String> kept) throws IOException {
     if (Files.notExists(layout.disposable())) {
       return;
@@ -79,22 +75,20 @@ record CreatedMembers(Layout layout, Engine engine) {
     }
   }
 
-  /**
-   * Keeps the member disposable until the end, so that an interrupted deletion is finished later.
-   */
+  /// Keeps the member disposable until the end, so that an interrupted deletion is finished later.
   void delete(String id) throws IOException {
     filesOf(id).delete();
     Files.deleteIfExists(layout.marker(id).file());
     Files.deleteIfExists(disposableFile(id));
   }
 
-  /** Forgets a member, whose files then belong to the operator. */
+  /// Forgets a member, whose files then belong to the operator.
   void disown(String id) throws IOException {
     Files.deleteIfExists(disposableFile(id));
     Files.deleteIfExists(layout.marker(id).file());
   }
 
-  /** Removes others' access, which a copy or Kubernetes' fsGroup may have added. */
+  /// Removes others' access, which a copy or Kubernetes' fsGroup may have added.
   void restrictToOwner() throws IOException {
     for (String id : ids()) {
       FileSystemChecks.restrictToOwner(layout.member(id));

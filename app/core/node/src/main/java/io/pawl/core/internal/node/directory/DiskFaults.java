@@ -6,7 +6,7 @@ import io.pawl.domain.fault.StoreError;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Translates I/O errors in the data directory into faults. */
+/// Translates I/O errors in the data directory into faults.
 public final class DiskFaults {
   private DiskFaults() {}
 
@@ -15,7 +15,7 @@ public final class DiskFaults {
     void run() throws IOException;
   }
 
-  /** Runs an operation, and reports its failure as one of the given file. */
+  /// Runs an operation, and reports its failure as one of the given file.
   static void run(Path file, FileOperation operation) {
     try {
       operation.run();

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
-/** The storage engines on the class path. */
+/// The storage engines on the class path.
 public final class Engines {
-  /** The class files of the engines that come with Pawl, by the name of each engine. */
+  /// The class files of the engines that come with Pawl, by the name of each engine.
   private static final ImmutableMap<String, String> BUNDLED =
       ImmutableMap.of(
           "mvstore", "io/pawl/adapters/mvstore/MvEngine.class",
@@ -21,7 +21,7 @@ public final class Engines {
 
   private Engines() {}
 
-  /** Looks up an installed storage engine by name. */
+  /// Looks up an installed storage engine by name.
   public static Engine named(String name) {
     return installed().stream()
         .filter(engine -> engine.name().equals(name))
@@ -31,28 +31,24 @@ public final class Engines {
                 "Unknown storage engine '%s'. Available: %s.", name, String.join(", ", names())));
   }
 
-  /** Returns the names of the installed engines, in alphabetical order. */
+  /// Returns the names of the installed engines, in alphabetical order.
   public static List<String> names() {
     return installed().stream().map(Engine::name).sorted().toList();
   }
 
-  /**
-   * Returns the names of the installed and the bundled engines. A bundled engine that is no longer
-   * installed may have left files behind.
-   */
+  /// Returns the names of the installed and the bundled engines. A bundled engine that is no longer
+  /// installed may have left files behind.
   static Stream<String> knownNames() {
     return Stream.concat(names().stream(), BUNDLED.keySet().stream()).distinct();
   }
 
-  /** Uses Pawl's own class loader, so that every thread finds the same engines. */
+  /// Uses Pawl's own class loader, so that every thread finds the same engines.
   public static List<Engine> installed() {
     return installedIn(Engine.class.getClassLoader());
   }
 
-  /**
-   * Fails if one of Pawl's engines is present but not listed as a service. Otherwise, the order in
-   * which jars were merged would silently select the engine.
-   */
+  /// Fails if one of Pawl's engines is present but not listed as a service. Otherwise, the order in
+  /// which jars were merged would silently select the engine.
   static List<Engine> installedIn(ClassLoader loader) {
     List<Engine> engines = ImmutableList.copyOf(ServiceLoader.load(Engine.class, loader));
     BUNDLED.forEach((name, classFile) ->

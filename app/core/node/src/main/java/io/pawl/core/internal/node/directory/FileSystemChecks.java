@@ -18,7 +18,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node requires of the file system before it uses a data directory. */
+/// What a node requires of the file system before it uses a data directory.
 final class FileSystemChecks {
   private static final Logger LOG = LoggerFactory.getLogger(FileSystemChecks.class);
   private static final Set<PosixFilePermission> OWNER =
@@ -26,7 +26,7 @@ final class FileSystemChecks {
 
   private FileSystemChecks() {}
 
-  /** Checks that this process may write to the directory, or create it. */
+  /// Checks that this process may write to the directory, or create it.
   static void requireWritable(Path root) throws IOException {
     Path existing = nearestDirectory(root);
     if (!Files.isWritable(existing)) {
@@ -44,7 +44,7 @@ final class FileSystemChecks {
     return existing;
   }
 
-  /** Probes the file system in the directory, or in its nearest existing ancestor. */
+  /// Probes the file system in the directory, or in its nearest existing ancestor.
   static void requireDurableRename(Path root) {
     Path existing = nearestDirectory(root);
     try {
@@ -57,10 +57,8 @@ final class FileSystemChecks {
     }
   }
 
-  /**
-   * Rejects a symbolic link anywhere in a directory tree, which need not exist. Ratis and RocksDB
-   * follow links, so a planted one could overwrite or delete any file of the service user.
-   */
+  /// Rejects a symbolic link anywhere in a directory tree, which need not exist. Ratis and RocksDB
+  /// follow links, so a planted one could overwrite or delete any file of the service user.
   static void requireNoLinks(Path tree) throws IOException {
     requireNotLink(tree);
     if (Files.isDirectory(tree)) {
@@ -70,10 +68,8 @@ final class FileSystemChecks {
     }
   }
 
-  /**
-   * Removes the permissions of other users from a directory, unless it is missing or a link. A
-   * failure is only logged, because some volumes have fixed permissions or another owner.
-   */
+  /// Removes the permissions of other users from a directory, unless it is missing or a link. A
+  /// failure is only logged, because some volumes have fixed permissions or another owner.
   static void restrictToOwner(Path directory) {
     if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
       return;

@@ -4,26 +4,24 @@ package io.pawl.core.internal.node.directory;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
-/**
- * The paths in a data directory.
- *
- * <pre>
- * ID/                          the {@link MemberFiles} of member ID
- * pawl.internal/node           the {@link NodeManifest}, which names the current member
- * pawl.internal/version        the cluster version, see {@link VersionMarker}
- * pawl.internal/created/ID     a {@link CopyMarker} for each member directory that Pawl created
- * pawl.internal/disposable/ID  allows member ID to be deleted, unless the manifest names it
- * pawl.internal/scratch/       temporary files, while a marker is being created
- * pawl.internal/backup         a backup that is being downloaded
- * pawl.internal/scheduled      a backup that is being copied to the backup directory
- * pawl.internal/published      the ledger of the scheduled backups that this node has written
- * pawl.internal/source         a backup that a new cluster is being built from
- * pawl.internal/lock           excludes other processes
- * </pre>
- *
- * @param root is asked again for each path, so that it can refuse once the directory has been
- *     replaced
- */
+/// The paths in a data directory.
+///
+/// ```
+/// ID/                          the MemberFiles of member ID
+/// pawl.internal/node           the NodeManifest, which names the current member
+/// pawl.internal/version        the cluster version, see VersionMarker
+/// pawl.internal/created/ID     a CopyMarker for each member directory that Pawl created
+/// pawl.internal/disposable/ID  allows member ID to be deleted, unless the manifest names it
+/// pawl.internal/scratch/       temporary files, while a marker is being created
+/// pawl.internal/backup         a backup that is being downloaded
+/// pawl.internal/scheduled      a backup that is being copied to the backup directory
+/// pawl.internal/published      the ledger of the scheduled backups that this node has written
+/// pawl.internal/source         a backup that a new cluster is being built from
+/// pawl.internal/lock           excludes other processes
+/// ```
+///
+/// @param root is asked again for each path, so that it can refuse once the directory has been
+///   replaced
 record Layout(Supplier<Path> root) {
   // Not a dotfile, or `rm -r *` would delete a member's log and votes but keep its identity.
   static final String INTERNAL = "pawl.internal";
@@ -49,7 +47,7 @@ record Layout(Supplier<Path> root) {
     return internal().resolve("version");
   }
 
-  /** Only Pawl 5 created this path. */
+  /// Only Pawl 5 created this path.
   Path kind() {
     return internal().resolve("kind");
   }

@@ -3,7 +3,6 @@ package io.pawl.core.internal.node.directory;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.pawl.core.internal.replica.store.DiskLocation;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
@@ -18,18 +17,16 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One member's part of a {@link DataDirectory}.
- *
- * <pre>
- * log/              the Raft log, votes and snapshots
- * store-ENGINE/     the generations of the store, see {@link DiskLocation}
- * corrupt-store/    the previous store, until the snapshot and the log have been verified
- * </pre>
- *
- * <p>The store can be rebuilt from the latest snapshot and the log. This is how a node replaces a
- * corrupted store, and how it switches storage engines.
- */
+/// One member's part of a [DataDirectory].
+///
+/// ```
+/// log/              the Raft log, votes and snapshots
+/// store-ENGINE/     the generations of the store, see DiskLocation
+/// corrupt-store/    the previous store, until the snapshot and the log have been verified
+/// ```
+///
+/// The store can be rebuilt from the latest snapshot and the log. This is how a node replaces a
+/// corrupted store, and how it switches storage engines.
 public final class MemberFiles {
   private static final Logger LOG = LoggerFactory.getLogger(MemberFiles.class);
 
@@ -59,7 +56,7 @@ public final class MemberFiles {
     return home().resolve("store-" + engineName);
   }
 
-  /** Returns the paths that Pawl may have created. */
+  /// Returns the paths that Pawl may have created.
   private List<Path> ownedPaths() {
     return Stream.concat(
             Stream.of(log(), quarantine()),
@@ -67,9 +64,7 @@ public final class MemberFiles {
         .toList();
   }
 
-  /**
-   * Returns the stores of other engines, including those of engines that are no longer installed.
-   */
+  /// Returns the stores of other engines, including those of engines that are no longer installed.
   List<Path> unusedStores() throws IOException {
     Path used = store(engine.name());
     return MoreFiles.listFiles(home()).stream()
@@ -89,18 +84,16 @@ public final class MemberFiles {
     }
   }
 
-  /** Returns the directory of a store, which it creates if necessary. */
+  /// Returns the directory of a store, which it creates if necessary.
   public Path storeDirectory() {
     Path store = store(engine.name());
     DiskFaults.run(store, () -> DurableFile.createDirectories(store));
     return store;
   }
 
-  /**
-   * Moves a corrupt store aside, so that the next start rebuilds it. It is kept because the
-   * snapshot or the log may turn out to be damaged too. If a store is already quarantined, the
-   * current store is only an unfinished rebuild, and is deleted instead.
-   */
+  /// Moves a corrupt store aside, so that the next start rebuilds it. It is kept because the
+  /// snapshot or the log may turn out to be damaged too. If a store is already quarantined, the
+  /// current store is only an unfinished rebuild, and is deleted instead.
   public void quarantineStore() {
     Path store = store(engine.name());
     try {
@@ -123,14 +116,14 @@ public final class MemberFiles {
     deleteTree(quarantine());
   }
 
-  /** Names the engine that the member used before, while its store still exists. */
+  /// Names the engine that the member used before, while its store still exists.
   public Optional<String> previousEngine() {
     return Engines.knownNames()
         .filter(name -> !name.equals(engine.name()) && Files.exists(store(name)))
         .findFirst();
   }
 
-  /** Deletes the stores of other engines, which would otherwise retain deleted values forever. */
+  /// Deletes the stores of other engines, which would otherwise retain deleted values forever.
   public void deleteOtherStores() {
     Engines.knownNames()
         .filter(name -> !name.equals(engine.name()))
@@ -138,7 +131,7 @@ public final class MemberFiles {
         .forEach(MemberFiles::deleteTree);
   }
 
-  /** Deletes everything that Pawl created. */
+  /// Deletes everything that Pawl created.
   void delete() throws IOException {
     // Pawl never creates symbolic links, and following one could delete anything.
     if (!Files.isDirectory(home(), LinkOption.NOFOLLOW_LINKS)) {

@@ -11,10 +11,8 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.wire.Bytes;
 
-/**
- * The file that holds a node's durable lifecycle: a {@link MemberIdentity} as one line of JSON, and
- * its CRC-32C in hexadecimal on a second line.
- */
+/// The file that holds a node's durable lifecycle: a [MemberIdentity] as one line of JSON, and its
+/// CRC-32C in hexadecimal on a second line.
 final class NodeManifest {
   private NodeManifest() {}
 
@@ -23,11 +21,9 @@ final class NodeManifest {
     return Bytes.utf8(json + trailer(json.getBytes(UTF_8)));
   }
 
-  /**
-   * Decodes a manifest.
-   *
-   * @throws Fault if it is damaged
-   */
+  /// Decodes a manifest.
+  ///
+  /// @throws Fault if it is damaged
   static MemberIdentity decode(Bytes content) {
     String text = new String(content.toArray(), ISO_8859_1); // One character for each byte.
     String json = text.lines().findFirst().orElse("");

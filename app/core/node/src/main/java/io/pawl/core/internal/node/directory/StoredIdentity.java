@@ -18,10 +18,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What a data directory says about its member. Reading it needs no lock and no key, and changes
- * nothing.
- */
+/// What a data directory says about its member. Reading it needs no lock and no key, and changes
+/// nothing.
 public final class StoredIdentity {
   private final Layout layout;
   private final LogEngine logs;
@@ -29,11 +27,9 @@ public final class StoredIdentity {
   private final Optional<MemberIdentity> member;
   private final boolean wasLost;
 
-  /**
-   * Reads a directory, which need not exist.
-   *
-   * @throws Fault {@code FILE_UNREADABLE} or {@code STORE_UNAVAILABLE}
-   */
+  /// Reads a directory, which need not exist.
+  ///
+  /// @throws Fault `FILE_UNREADABLE` or `STORE_UNAVAILABLE`
   public static StoredIdentity read(Path directory, LogEngine logs) {
     try {
       return new StoredIdentity(new Layout(() -> directory), logs);
@@ -42,10 +38,8 @@ public final class StoredIdentity {
     }
   }
 
-  /**
-   * Finds the member that the manifest names. If the manifest is missing or damaged, or that
-   * member's log has been erased, any member that has been part of a cluster takes precedence.
-   */
+  /// Finds the member that the manifest names. If the manifest is missing or damaged, or that
+  /// member's log has been erased, any member that has been part of a cluster takes precedence.
   StoredIdentity(Layout layout, LogEngine logs) throws IOException {
     this.layout = layout;
     this.logs = logs;
@@ -76,10 +70,8 @@ public final class StoredIdentity {
     return !logs.files(layout.log(named.id()), named.clusterId()).isErased();
   }
 
-  /**
-   * Returns the newest member that has been part of a cluster. It has no fingerprint, so it counts
-   * as a copy, and never runs under its id again.
-   */
+  /// Returns the newest member that has been part of a cluster. It has no fingerprint, so it counts
+  /// as a copy, and never runs under its id again.
   private Optional<MemberIdentity> findLostMember() throws IOException {
     List<Path> newestFirst =
         entriesOf(layout.created()).stream()
@@ -107,7 +99,7 @@ public final class StoredIdentity {
     return Optional.empty();
   }
 
-  /** The member, even in a copied directory, or empty if there is none. */
+  /// The member, even in a copied directory, or empty if there is none.
   public Optional<MemberIdentity> member() {
     return member;
   }
@@ -116,22 +108,20 @@ public final class StoredIdentity {
     return member.map(it -> it.clusterId().database());
   }
 
-  /** The content of the manifest, which is empty if it is missing. */
+  /// The content of the manifest, which is empty if it is missing.
   Bytes manifest() {
     return manifest;
   }
 
-  /** Whether the member was found without the help of the manifest. */
+  /// Whether the member was found without the help of the manifest.
   boolean wasLost() {
     return wasLost;
   }
 
-  /**
-   * Throws if the directory only seems to be empty, because it contains the log of a member that
-   * Pawl has no record of, as after a copy that omitted {@code pawl.internal}.
-   *
-   * @throws Fault {@code NODE_NOT_READY}
-   */
+  /// Throws if the directory only seems to be empty, because it contains the log of a member that
+  /// Pawl has no record of, as after a copy that omitted `pawl.internal`.
+  ///
+  /// @throws Fault `NODE_NOT_READY`
   public void requireNoUnrecordedMember() {
     Path root = layout.root().get();
     try {

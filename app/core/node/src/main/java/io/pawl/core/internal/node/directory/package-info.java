@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The files in a node's data directory, and which of them Pawl owns. */
+/// The files in a node's data directory, and which of them Pawl owns.
 @NullMarked
 package io.pawl.core.internal.node.directory;
 

@@ -11,11 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Caches the keys that a KEK has unwrapped, until {@link #clear} is called. If a key service fails
- * partway through work that needs many keys, the next attempt requests only the remaining keys.
- * Thread-safe.
- */
+/// Caches the keys that a KEK has unwrapped, until [#clear] is called. If a key service fails
+/// partway through work that needs many keys, the next attempt requests only the remaining keys.
+/// Thread-safe.
 public final class CachingKek implements Kek {
   private final Kek delegate;
 
@@ -24,7 +22,7 @@ public final class CachingKek implements Kek {
 
   private record Request(OpaqueBinding binding, WrappedDek wrapped) {}
 
-  /** Takes ownership of the delegate. */
+  /// Takes ownership of the delegate.
   public CachingKek(Kek delegate) {
     this.delegate = delegate;
   }
@@ -49,7 +47,7 @@ public final class CachingKek implements Kek {
     return cache.isEmpty();
   }
 
-  /** Zeroes and forgets the cached keys. */
+  /// Zeroes and forgets the cached keys.
   public synchronized void clear() {
     cache.values().forEach(SecretBytes::close);
     cache.clear();
@@ -60,7 +58,7 @@ public final class CachingKek implements Kek {
     return delegate.wrap(binding, dek);
   }
 
-  /** Returns the KEKs without the cache, because callers ask which of them can unwrap a key. */
+  /// Returns the KEKs without the cache, because callers ask which of them can unwrap a key.
   @Override
   public List<Kek> all() {
     return delegate.all();

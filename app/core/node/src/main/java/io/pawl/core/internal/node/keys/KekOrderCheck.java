@@ -14,10 +14,8 @@ import io.pawl.ports.system.Entropy;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Refuses to run a member whose two KEKs are swapped. The check needs the key ring. A store that
- * was rebuilt, or has lost commits in a crash, has none until the log has been replayed.
- */
+/// Refuses to run a member whose two KEKs are swapped. The check needs the key ring. A store that
+/// was rebuilt, or has lost commits in a crash, has none until the log has been replayed.
 public final class KekOrderCheck {
   private final Kek kek;
   private final MemberIdentity member;
@@ -33,10 +31,8 @@ public final class KekOrderCheck {
     this.hasPassed = !KekChoice.isReplacing(kek);
   }
 
-  /**
-   * Call this before the member starts, and so before a new database generates its keys. It also
-   * tests the new KEK, so that a broken one is found before a rewrap.
-   */
+  /// Call this before the member starts, and so before a new database generates its keys. It also
+  /// tests the new KEK, so that a broken one is found before a rewrap.
   public void beforeStart(Entropy entropy, DataDirectory directory) {
     if (hasPassed) {
       return;
@@ -50,9 +46,8 @@ public final class KekOrderCheck {
     }
   }
 
-  /**
-   * Repeats the check on a running member. If the KEKs are swapped, reports that and returns false.
-   */
+  /// Repeats the check on a running member. If the KEKs are swapped, reports that and returns
+  /// false.
   public boolean permitsKeys() {
     try {
       onceRingExists();
@@ -66,11 +61,9 @@ public final class KekOrderCheck {
     return true;
   }
 
-  /**
-   * Checks the KEKs against the first key ring that the store has.
-   *
-   * @throws Fault {@code KEKS_SWAPPED}, or a failure of a KEK
-   */
+  /// Checks the KEKs against the first key ring that the store has.
+  ///
+  /// @throws Fault `KEKS_SWAPPED`, or a failure of a KEK
   private void onceRingExists() {
     if (!hasPassed) {
       Optional<KeyRing> ring = KeyRing.storedIn(stored);

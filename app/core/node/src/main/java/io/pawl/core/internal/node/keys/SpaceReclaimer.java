@@ -12,10 +12,8 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Acts when an erasure waits for this member's disk. It first compacts the log. If that is not
- * enough, it reports the pause.
- */
+/// Acts when an erasure waits for this member's disk. It first compacts the log. If that is not
+/// enough, it reports the pause.
 public final class SpaceReclaimer {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);
 
@@ -25,11 +23,9 @@ public final class SpaceReclaimer {
   private final LogMaintenance log;
   private volatile Optional<String> pause = Optional.empty();
 
-  /**
-   * Present from a compaction until the log has grown enough to be worth another, or the data has
-   * shrunk. Compacting for every small gain would keep the disk busy, and hide that the work hardly
-   * advances.
-   */
+  /// Present from a compaction until the log has grown enough to be worth another, or the data has
+  /// shrunk. Compacting for every small gain would keep the disk busy, and hide that the work
+  /// hardly advances.
   private OptionalLong snapshotBytesWhenCompacted = OptionalLong.empty();
 
   private int ticksUntilRetry;
@@ -39,7 +35,7 @@ public final class SpaceReclaimer {
     this.log = log;
   }
 
-  /** Call this periodically, on one thread at a time. It blocks during a compaction. */
+  /// Call this periodically, on one thread at a time. It blocks during a compaction.
   public void tick() {
     ticksUntilRetry = Math.max(0, ticksUntilRetry - 1);
     DiskBudget budget = erasure.budget(log);
@@ -71,7 +67,7 @@ public final class SpaceReclaimer {
     }
   }
 
-  /** Names this member and the missing space, while the work is paused. Never blocks. */
+  /// Names this member and the missing space, while the work is paused. Never blocks.
   public Optional<String> pause() {
     return pause;
   }

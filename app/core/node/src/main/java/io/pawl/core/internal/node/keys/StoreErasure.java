@@ -31,16 +31,15 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Rewrites a member's store after the key ring has changed, either on request or in the background.
- */
+/// Rewrites a member's store after the key ring has changed, either on request or in the
+/// background.
 public final class StoreErasure implements StoreEraser {
-  /** How often to call {@link #tick}. */
+  /// How often to call [#tick].
   public static final Duration INTERVAL = Duration.ofSeconds(30);
 
   private static final Logger LOG = LoggerFactory.getLogger(StoreErasure.class);
 
-  /** Long, because a failed attempt may have written most of a copy. */
+  /// Long, because a failed attempt may have written most of a copy.
   private static final Duration RETRY_DELAY = Duration.ofMinutes(15);
 
   private static final Duration READER_POLL_INTERVAL = Duration.ofMillis(10);
@@ -56,7 +55,7 @@ public final class StoreErasure implements StoreEraser {
   private final AtomicInteger rewrites = new AtomicInteger();
   private volatile Optional<KeyRing> previous = Optional.empty();
 
-  /** Each raises the budget by a quarter, so that the next copy waits for more space. */
+  /// Each raises the budget by a quarter, so that the next copy waits for more space.
   private final AtomicInteger copiesThatDidNotFit = new AtomicInteger();
 
   public StoreErasure(
@@ -137,7 +136,7 @@ public final class StoreErasure implements StoreEraser {
     };
   }
 
-  /** Measures the disk. */
+  /// Measures the disk.
   DiskBudget budget(LogMaintenance log) {
     return new DiskBudget(
         settings.name().value(),
@@ -145,17 +144,17 @@ public final class StoreErasure implements StoreEraser {
         log.nextSnapshotBytes() * (4 + copiesThatDidNotFit.get()) / 4);
   }
 
-  /** Whether the store has yet to be rewritten, and no rewrite is under way. */
+  /// Whether the store has yet to be rewritten, and no rewrite is under way.
   boolean hasPendingWork() {
     return rewrites.get() == 0 && store.isOutdated();
   }
 
-  /** Starts a rewrite in the background, if one is due and there is room for it. */
+  /// Starts a rewrite in the background, if one is due and there is room for it.
   public void tick(LogMaintenance log) {
     rewriteInBackground(log, this::hasSettled);
   }
 
-  /** Like {@link #tick}, but does not wait for the keys to settle. */
+  /// Like [#tick], but does not wait for the keys to settle.
   public void rewriteSoon(LogMaintenance log) {
     rewriteInBackground(log, store::isOutdated);
   }
@@ -176,10 +175,8 @@ public final class StoreErasure implements StoreEraser {
     return canStart;
   }
 
-  /**
-   * Whether the store is outdated, and the keys have not changed for a whole interval. A rotation
-   * is often followed by another, and a single rewrite covers both.
-   */
+  /// Whether the store is outdated, and the keys have not changed for a whole interval. A rotation
+  /// is often followed by another, and a single rewrite covers both.
   private boolean hasSettled() {
     Optional<KeyRing> current =
         KeyRing.storedIn(new State(store)).filter(ring -> store.isOutdated());

@@ -8,10 +8,8 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 
-/**
- * Recognizes the faults that are specific to this member's files. An authentic entry or row that
- * cannot be decoded is not among them: every member has the same one, so no repair would help.
- */
+/// Recognizes the faults that are specific to this member's files. An authentic entry or row that
+/// cannot be decoded is not among them: every member has the same one, so no repair would help.
 public final class Damage {
   private static final ImmutableSet<Sentinel> CHECKED_AT_STARTUP =
       ImmutableSet.of(
@@ -30,7 +28,7 @@ public final class Damage {
     return isCheckedAtStartup(fault) || NEEDS_PEERS.contains(fault.sentinel());
   }
 
-  /** Whether a restart either repairs the damage or finds it again. */
+  /// Whether a restart either repairs the damage or finds it again.
   static boolean isCheckedAtStartup(Fault fault) {
     return CHECKED_AT_STARTUP.contains(fault.sentinel());
   }

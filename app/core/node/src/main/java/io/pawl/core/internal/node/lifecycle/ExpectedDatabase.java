@@ -7,25 +7,21 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DatabaseId;
 import java.util.Optional;
 
-/**
- * Which database a node may open or join. An empty directory may be a typo or a missing volume, so
- * it never asks for a new database. Only the ID can show that a full one is the wrong one.
- *
- * @param id the configured ID. Without one, the node opens or joins any database
- */
+/// Which database a node may open or join. An empty directory may be a typo or a missing volume, so
+/// it never asks for a new database. Only the ID can show that a full one is the wrong one.
+///
+/// @param id the configured ID. Without one, the node opens or joins any database
 public record ExpectedDatabase(Optional<DatabaseId> id) {
 
   public boolean accepts(ClusterId cluster) {
     return id.isEmpty() || id.get().equals(cluster.database());
   }
 
-  /**
-   * Returns why a node must not use a directory.
-   *
-   * @param directory names it in the error
-   * @param stored the directory's member
-   * @param mayJoin whether the node may start without a member, and wait for its peers
-   */
+  /// Returns why a node must not use a directory.
+  ///
+  /// @param directory names it in the error
+  /// @param stored the directory's member
+  /// @param mayJoin whether the node may start without a member, and wait for its peers
   public Optional<Fault> refusalToOpen(
       String directory, Optional<MemberIdentity> stored, boolean mayJoin) {
     if (stored.isEmpty()) {

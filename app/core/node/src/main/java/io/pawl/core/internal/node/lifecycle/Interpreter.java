@@ -9,12 +9,10 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 
-/**
- * Performs the effects of a {@link Lifecycle}, and feeds their results back to it. A node runs each
- * event to completion. A simulation can stop after any effect.
- *
- * <p>Any thread may call {@link #lifecycle}. The other methods are confined to one.
- */
+/// Performs the effects of a [Lifecycle], and feeds their results back to it. A node runs each
+/// event to completion. A simulation can stop after any effect.
+///
+/// Any thread may call [#lifecycle]. The other methods are confined to one.
 public final class Interpreter {
   private final Platform platform;
   private final Queue<Effect> pending = new ArrayDeque<>();
@@ -26,24 +24,24 @@ public final class Interpreter {
     this.platform = platform;
   }
 
-  /** The current state, which is entered before the effects of its transition are performed. */
+  /// The current state, which is entered before the effects of its transition are performed.
   public Lifecycle lifecycle() {
     return lifecycle;
   }
 
-  /** Whether the last event has been handled completely. */
+  /// Whether the last event has been handled completely.
   public boolean isIdle() {
     return pending.isEmpty();
   }
 
-  /** Starts to handle an event. */
+  /// Starts to handle an event.
   public void accept(Event event) {
     checkState(isIdle(), "The previous event is still being handled.");
     refusal = Optional.empty();
     apply(event);
   }
 
-  /** Performs the next effect. */
+  /// Performs the next effect.
   public void step() {
     Effect effect = pending.remove();
     try {
@@ -56,14 +54,14 @@ public final class Interpreter {
     }
   }
 
-  /** Returns why the last event was refused, or why the node has halted. */
+  /// Returns why the last event was refused, or why the node has halted.
   Optional<Fault> refusal() {
     return lifecycle.state() instanceof NodeState.Halted halted
         ? Optional.of(halted.reason())
         : refusal;
   }
 
-  /** Throws the {@link #refusal}. A bug is thrown unwrapped, so that it is reported as one. */
+  /// Throws the [#refusal]. A bug is thrown unwrapped, so that it is reported as one.
   public void throwIfRefused() {
     Optional<Fault> fault = refusal();
     if (fault.isPresent()) {
@@ -72,7 +70,7 @@ public final class Interpreter {
     }
   }
 
-  /** Returns a fault as it is. Anything else is a bug. */
+  /// Returns a fault as it is. Anything else is a bug.
   private static Fault asFault(Throwable failure) {
     return failure instanceof Fault fault
         ? fault

@@ -9,18 +9,16 @@ import io.pawl.ports.peers.MemberStatus.Origin;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The member that is stored in a data directory. This is all that the lifecycle keeps across a
- * restart.
- *
- * @param bootstrapper whether it bootstraps the cluster as its only member
- * @param accepted whether the cluster has accepted it as a member
- * @param listen the Raft address that the other members know it by
- * @param fingerprint a fingerprint that distinguishes the directory from its copies
- * @param origin present if its cluster was recovered from another one without losing a write
- * @param predecessor the suspended member that it replaces, until it has been accepted
- * @param fence present once it has promised never to run again
- */
+/// The member that is stored in a data directory. This is all that the lifecycle keeps across a
+/// restart.
+///
+/// @param bootstrapper whether it bootstraps the cluster as its only member
+/// @param accepted whether the cluster has accepted it as a member
+/// @param listen the Raft address that the other members know it by
+/// @param fingerprint a fingerprint that distinguishes the directory from its copies
+/// @param origin present if its cluster was recovered from another one without losing a write
+/// @param predecessor the suspended member that it replaces, until it has been accepted
+/// @param fence present once it has promised never to run again
 public record MemberIdentity(
     String id,
     String cluster,
@@ -32,30 +30,26 @@ public record MemberIdentity(
     Optional<MemberIdentity> predecessor,
     Optional<Fence> fence) {
 
-  /**
-   * A member's promise to leave its cluster.
-   *
-   * @param recoverers the name of every node that has received the promise
-   * @param completeLog whether the log had every entry that the member had acknowledged
-   */
+  /// A member's promise to leave its cluster.
+  ///
+  /// @param recoverers the name of every node that has received the promise
+  /// @param completeLog whether the log had every entry that the member had acknowledged
   public record Fence(List<String> recoverers, boolean completeLog) {
-    /**
-     * The fence of a member that was rolled back. It names no recoverer, because the member fences
-     * itself.
-     */
+    /// The fence of a member that was rolled back. It names no recoverer, because the member fences
+    /// itself.
     static final Fence LOST_DATA = new Fence(List.of(), /* completeLog= */ false);
 
-    /** The fence of a member that has found its cluster's {@linkplain Succession successor}. */
+    /// The fence of a member that has found its cluster's [successor][Succession].
     static final Fence SUPERSEDED = new Fence(List.of(), /* completeLog= */ true);
   }
 
-  /** Validates the id, which names a directory, to prevent path traversal. */
+  /// Validates the id, which names a directory, to prevent path traversal.
   public MemberIdentity {
     checkArgument(isValidId(id), "Invalid member id '%s'.", id);
     cluster = ClusterId.parse(cluster).toString(); // Peers compare the text, including its case.
   }
 
-  /** Returns a member that no cluster has accepted yet. */
+  /// Returns a member that no cluster has accepted yet.
   public static MemberIdentity of(
       String id, ClusterId cluster, boolean bootstrapper, String listen, String fingerprint) {
     return new MemberIdentity(
@@ -78,23 +72,19 @@ public record MemberIdentity(
     return ClusterId.parse(cluster);
   }
 
-  /**
-   * Returns the member whose data counts in a recovery. While this member is replacing another,
-   * that is the predecessor, because this member may have no data yet.
-   */
+  /// Returns the member whose data counts in a recovery. While this member is replacing another,
+  /// that is the predecessor, because this member may have no data yet.
   public MemberIdentity original() {
     return predecessor.orElse(this);
   }
 
-  /**
-   * Whether this member starts its cluster, and has not been confirmed yet. The claim is checked
-   * against the cluster id, because the manifest is not authenticated.
-   */
+  /// Whether this member starts its cluster, and has not been confirmed yet. The claim is checked
+  /// against the cluster id, because the manifest is not authenticated.
   public boolean isFirstMember() {
     return bootstrapper && clusterId().isInitializedBy(Member.nodeOf(id));
   }
 
-  /** Whether this member is waiting to be added to an existing cluster. */
+  /// Whether this member is waiting to be added to an existing cluster.
   public boolean isJoining() {
     return !accepted && !bootstrapper;
   }

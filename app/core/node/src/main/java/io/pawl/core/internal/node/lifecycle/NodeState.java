@@ -8,36 +8,30 @@ import io.pawl.ports.peers.Promise;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What a node is doing. It rests in {@link Empty}, {@link Running}, {@link AwaitingKek}, {@link
- * Suspended} or {@link Halted}. In every other state, it is waiting for the result of an effect.
- */
+/// What a node is doing. It rests in [Empty], [Running], [AwaitingKek], [Suspended] or [Halted]. In
+/// every other state, it is waiting for the result of an effect.
 public sealed interface NodeState {
 
-  /** The member that this node reports on, if its data is here but it must not run. */
+  /// The member that this node reports on, if its data is here but it must not run.
   default Optional<Suspension> suspended() {
     return Optional.empty();
   }
 
-  /**
-   * A state with a member that may run. If there is also a suspended member, the active member is
-   * replacing it.
-   */
+  /// A state with a member that may run. If there is also a suspended member, the active member is
+  /// replacing it.
   sealed interface Active extends NodeState {
     MemberIdentity self();
   }
 
-  /**
-   * There is no member, so the node looks for a cluster to join.
-   *
-   * @param progress why it has found none
-   */
+  /// There is no member, so the node looks for a cluster to join.
+  ///
+  /// @param progress why it has found none
   record Empty(String progress) implements NodeState {}
 
-  /** A member is being allocated, to join a cluster with the given origin. */
+  /// A member is being allocated, to join a cluster with the given origin.
   record Joining(Optional<Origin> origin, Optional<Suspension> suspended) implements NodeState {}
 
-  /** The log of a member that must not run is being read. */
+  /// The log of a member that must not run is being read.
   record Inspecting(MemberIdentity self, boolean isCopy) implements NodeState {}
 
   record Starting(MemberIdentity self, Optional<Suspension> suspended) implements Active {}
@@ -45,12 +39,10 @@ public sealed interface NodeState {
   record AwaitingKek(MemberIdentity self, Optional<Suspension> suspended, Fault outage)
       implements Active {}
 
-  /**
-   * The member takes part in Raft. It serves clients unless it is still replacing another.
-   *
-   * @param refusal the last response of the cluster, unless it has confirmed the member
-   * @param nameConflicts how often in a row the cluster has found its name in use
-   */
+  /// The member takes part in Raft. It serves clients unless it is still replacing another.
+  ///
+  /// @param refusal the last response of the cluster, unless it has confirmed the member
+  /// @param nameConflicts how often in a row the cluster has found its name in use
   record Running(
       MemberIdentity self,
       Optional<Suspension> suspended,
@@ -58,20 +50,16 @@ public sealed interface NodeState {
       int nameConflicts)
       implements Active {}
 
-  /**
-   * The files of a damaged member are being read, to find out whether they can repair it.
-   *
-   * @param mayRestart whether a restart could repair the damage
-   */
+  /// The files of a damaged member are being read, to find out whether they can repair it.
+  ///
+  /// @param mayRestart whether a restart could repair the damage
   record Repairing(
       MemberIdentity self, Optional<Suspension> suspended, Fault damage, boolean mayRestart)
       implements Active {}
 
-  /**
-   * The member must not run, so the node looks for a cluster that it can join as a new member.
-   *
-   * @param obstacle why the node has not joined one yet, or an empty string
-   */
+  /// The member must not run, so the node looks for a cluster that it can join as a new member.
+  ///
+  /// @param obstacle why the node has not joined one yet, or an empty string
   record Suspended(Suspension member, String obstacle) implements NodeState {
     @Override
     public Optional<Suspension> suspended() {
@@ -79,11 +67,9 @@ public sealed interface NodeState {
     }
   }
 
-  /**
-   * The first member of a recovered cluster is being built from the stopped member's data.
-   *
-   * @param before the state to return to if that fails
-   */
+  /// The first member of a recovered cluster is being built from the stopped member's data.
+  ///
+  /// @param before the state to return to if that fails
   record Replaying(NodeState before, Event.Recover request) implements NodeState {
     @Override
     public Optional<Suspension> suspended() {
@@ -91,13 +77,11 @@ public sealed interface NodeState {
     }
   }
 
-  /**
-   * The members are being asked, one at a time, to promise that they leave the old cluster.
-   *
-   * @param replayed has the member that starts if the promises suffice
-   * @param fenced this node's member in the old cluster
-   * @param unasked the members that remain after the one that is being asked
-   */
+  /// The members are being asked, one at a time, to promise that they leave the old cluster.
+  ///
+  /// @param replayed has the member that starts if the promises suffice
+  /// @param fenced this node's member in the old cluster
+  /// @param unasked the members that remain after the one that is being asked
   record Fencing(
       Event.Recover request,
       Event.Replayed replayed,
@@ -115,6 +99,6 @@ public sealed interface NodeState {
     }
   }
 
-  /** The node cannot continue, for example because its member was removed. */
+  /// The node cannot continue, for example because its member was removed.
   record Halted(Fault reason) implements NodeState {}
 }

@@ -35,26 +35,24 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.event.Level;
 
-/**
- * The transitions of a recovery, which replaces a cluster that has lost its quorum with a new one
- * that starts from one member's data (ADR 0055).
- *
- * <p>The node that runs the recovery, the <em>recoverer</em>, asks each reachable member to leave
- * the old cluster. The member is then <em>fenced</em>: it stops, and durably records that it will
- * never run again. Only then does it respond with a <em>promise</em>, which reports the final end
- * of its log. The recoverer counts promises much as a Raft candidate counts votes.
- */
+/// The transitions of a recovery, which replaces a cluster that has lost its quorum with a new one
+/// that starts from one member's data (ADR 0055).
+///
+/// The node that runs the recovery, the *recoverer*, asks each reachable member to leave the old
+/// cluster. The member is then *fenced*: it stops, and durably records that it will never run
+/// again. Only then does it respond with a *promise*, which reports the final end of its log. The
+/// recoverer counts promises much as a Raft candidate counts votes.
 public final class Recovery {
-  /** Limits the size of the manifest. */
+  /// Limits the size of the manifest.
   private static final int MAX_RECOVERERS = 32;
 
-  /** Usually the dry run advises force. It cannot for a risk that shows only after fencing. */
+  /// Usually the dry run advises force. It cannot for a risk that shows only after fencing.
   private static final String IF_LOST =
       " Force the recovery only if each node named here is lost for good.";
 
   private Recovery() {}
 
-  /** Starts a recovery, unless the survey shows that it would fail. Nobody is fenced yet. */
+  /// Starts a recovery, unless the survey shows that it would fail. Nobody is fenced yet.
   static Transition begin(NodeState state, Event.Recover request) {
     Survey survey = request.survey();
     Optional<MemberIdentity> member =
@@ -84,7 +82,7 @@ public final class Recovery {
         : Optional.of("This node is joining a cluster that was recovered already.");
   }
 
-  /** Returns the only risk that force does not accept: that another log is complete and newer. */
+  /// Returns the only risk that force does not accept: that another log is complete and newer.
   public static Optional<String> predictRiskDespiteForce(Survey survey) {
     // Skip the comparison for a damaged member, because only a replay shows how much of its log
     // is usable.
@@ -94,13 +92,13 @@ public final class Recovery {
         : Optional.empty();
   }
 
-  /** Returns the risk that a recovery would find, as far as the nodes' reports show it. */
+  /// Returns the risk that a recovery would find, as far as the nodes' reports show it.
   public static Optional<String> predictRisk(Survey survey) {
     return findNewerLog(survey.self().log().last(), List.of(), survey)
         .or(() -> findRisk(survey.members(), List.of(), survey.expectedPromises()));
   }
 
-  /** Fences this node's own member, now that the caller is authorized and the data is usable. */
+  /// Fences this node's own member, now that the caller is authorized and the data is usable.
   static Transition stepReplaying(Replaying state, Event.Replayed replayed) {
     Survey survey = state.request().survey();
     // Record any damage that the replay has found. Otherwise, peers would consider this log
@@ -118,7 +116,7 @@ public final class Recovery {
         .precededBy(new WriteManifest(member));
   }
 
-  /** Resumes the member after a recovery that failed before it had fenced anybody. */
+  /// Resumes the member after a recovery that failed before it had fenced anybody.
   static Transition onReplayFailed(Replaying state, Fault fault) {
     Transition back =
         state.before() instanceof Running running
@@ -133,7 +131,7 @@ public final class Recovery {
     return proceed(state.with(state.unasked(), promises));
   }
 
-  /** Asks the next peer, if there is one. */
+  /// Asks the next peer, if there is one.
   private static Transition proceed(Fencing state) {
     Suspension fenced = state.fenced();
     if (!state.unasked().isEmpty()) {
@@ -145,10 +143,8 @@ public final class Recovery {
     return conclude(state);
   }
 
-  /**
-   * Starts the new cluster if the promises show that it is safe. At this step, a forced recovery is
-   * refused only if another member has a newer, complete log.
-   */
+  /// Starts the new cluster if the promises show that it is safe. At this step, a forced recovery
+  /// is refused only if another member has a newer, complete log.
   private static Transition conclude(Fencing state) {
     Suspension fenced = state.fenced();
     MemberIdentity rebuilt = state.replayed().rebuilt().first();
@@ -184,7 +180,7 @@ public final class Recovery {
         .precededBy(new Log(Level.WARN, message));
   }
 
-  /** Gives up. This node's member stays fenced, and rejoins its cluster if that has a leader. */
+  /// Gives up. This node's member stays fenced, and rejoins its cluster if that has a leader.
   static Transition abandon(Fencing state, Fault refusal) {
     return Transition.to(
             new Suspended(state.fenced(), ""),
@@ -193,7 +189,7 @@ public final class Recovery {
         .refusing(refusal);
   }
 
-  /** Fences this node's member for another node's recovery. */
+  /// Fences this node's member for another node's recovery.
   static Transition leave(NodeState state, Event.Leave request) {
     if (!isOnlyIn(request.cluster(), state)) {
       return Transition.to(state)
@@ -218,23 +214,21 @@ public final class Recovery {
         new Inspect(member));
   }
 
-  /** The member whose data a recovery would use or count. */
+  /// The member whose data a recovery would use or count.
   private static Optional<MemberIdentity> memberOf(NodeState state) {
     return state instanceof Running running
         ? Optional.of(running.self().original())
         : state.suspended().map(Suspension::identity);
   }
 
-  /**
-   * Whether this node has a member in the given cluster, and is not already joining another
-   * cluster.
-   */
+  /// Whether this node has a member in the given cluster, and is not already joining another
+  /// cluster.
   private static boolean isOnlyIn(ClusterId cluster, NodeState state) {
     return memberOf(state).filter(it -> it.clusterId().equals(cluster)).isPresent()
         && !(state instanceof Active active && !active.self().clusterId().equals(cluster));
   }
 
-  /** Returns this node's member, with a promise to one more recoverer. */
+  /// Returns this node's member, with a promise to one more recoverer.
   private static MemberIdentity fence(NodeState state, String recoverer, boolean foundDamage) {
     MemberIdentity member = memberOf(state).orElseThrow();
     List<String> earlier = member.fence().map(Fence::recoverers).orElse(List.of());
@@ -246,13 +240,11 @@ public final class Recovery {
     return member.fencedBy(new Fence(recoverers, isComplete && !foundDamage));
   }
 
-  /**
-   * Returns advice to recover on another node, if a complete log there is newer than {@code end}.
-   * The advice names the newest such log, so the operator is not redirected again unless that log
-   * turns out to be damaged.
-   *
-   * @param survey supplies the log positions of the members that have made no promise
-   */
+  /// Returns advice to recover on another node, if a complete log there is newer than `end`. The
+  /// advice names the newest such log, so the operator is not redirected again unless that log
+  /// turns out to be damaged.
+  ///
+  /// @param survey supplies the log positions of the members that have made no promise
   private static Optional<String> findNewerLog(
       LogPosition end, List<Promise> promises, Survey survey) {
     Stream<Promise> reported =
@@ -272,24 +264,20 @@ public final class Recovery {
                 survey.addressOf(it.id())));
   }
 
-  /**
-   * Returns why a recovery from the newest complete log could lose an acknowledged write, or leave
-   * two clusters.
-   *
-   * <ul>
-   *   <li>A committed entry is in a majority of the logs. So the newest log has it, unless a
-   *       majority is left out of the comparison. This is Raft's election restriction.
-   *   <li>Once a majority has left, the old cluster commits nothing more.
-   *   <li>Any two majorities overlap, so of two recoveries, one learns of the other. It goes ahead
-   *       only if the other recoverer has promised too. A recoverer promises only after its own
-   *       attempt has failed.
-   * </ul>
-   *
-   * @param members the latest configuration in the recoverer's log
-   * @param oldMembers the previous configuration during joint consensus, under which the other
-   *     members may have committed more entries
-   * @param promises the recoverer's own comes first
-   */
+  /// Returns why a recovery from the newest complete log could lose an acknowledged write, or leave
+  /// two clusters.
+  ///
+  /// - A committed entry is in a majority of the logs. So the newest log has it, unless a majority
+  ///   is left out of the comparison. This is Raft's election restriction.
+  /// - Once a majority has left, the old cluster commits nothing more.
+  /// - Any two majorities overlap, so of two recoveries, one learns of the other. It goes ahead
+  ///   only if the other recoverer has promised too. A recoverer promises only after its own
+  ///   attempt has failed.
+  ///
+  /// @param members the latest configuration in the recoverer's log
+  /// @param oldMembers the previous configuration during joint consensus, under which the other
+  ///   members may have committed more entries
+  /// @param promises the recoverer's own comes first
   private static Optional<String> findRisk(
       List<Member> members, List<Member> oldMembers, List<Promise> promises) {
     Promise own = promises.get(0);
@@ -326,14 +314,13 @@ public final class Recovery {
         .map(("%s has started a recovery too, and may have completed it." + IF_LOST)::formatted);
   }
 
-  /**
-   * Whether the member that started a node's recovery has made a promise. An earlier member of that
-   * node runs on another disk, and may know nothing of the recovery, so its promise must not count.
-   *
-   * <p>Promises name a recoverer only by its node. An earlier member therefore still passes for it
-   * if the configuration names neither of the two, and the earlier one was fenced under that name
-   * too.
-   */
+  /// Whether the member that started a node's recovery has made a promise. An earlier member of
+  /// that node runs on another disk, and may know nothing of the recovery, so its promise must not
+  /// count.
+  ///
+  /// Promises name a recoverer only by its node. An earlier member therefore still passes for it if
+  /// the configuration names neither of the two, and the earlier one was fenced under that name
+  /// too.
   private static boolean hasPromised(String node, List<Member> members, List<Promise> promises) {
     Predicate<Promise> isSucceeded =
         promise ->
@@ -344,7 +331,7 @@ public final class Recovery {
         .anyMatch(isSucceeded.negate());
   }
 
-  /** Returns the names of the members that have made no promise that meets a condition. */
+  /// Returns the names of the members that have made no promise that meets a condition.
   private static List<String> membersWithout(
       List<Member> members, List<Promise> promises, Predicate<Promise> condition) {
     return members.stream()

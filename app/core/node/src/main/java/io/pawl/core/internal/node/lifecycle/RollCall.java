@@ -11,51 +11,43 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/**
- * Makes sure before a recovery that the other nodes are gone, and not merely slow or restarting. It
- * keeps asking until every address has responded, or the time is up.
- */
+/// Makes sure before a recovery that the other nodes are gone, and not merely slow or restarting.
+/// It keeps asking until every address has responded, or the time is up.
 public final class RollCall {
   private RollCall() {}
 
-  /** What a roll call learns from one address. */
+  /// What a roll call learns from one address.
   public sealed interface Response {}
 
-  /** The node has a member, of this cluster or another, and no reason to refuse the recovery. */
+  /// The node has a member, of this cluster or another, and no reason to refuse the recovery.
   public record Present(MemberStatus status) implements Response {}
 
-  /** The node has no data. */
+  /// The node has no data.
   public record Empty() implements Response {}
 
-  /**
-   * The state of the node is unknown.
-   *
-   * @param isRunning whether the node has shown that it runs, as by refusing this node's
-   *     certificate
-   */
+  /// The state of the node is unknown.
+  ///
+  /// @param isRunning whether the node has shown that it runs, as by refusing this node's
+  ///   certificate
   public record Unknown(String reason, boolean isRunning) implements Response {}
 
-  /** The nodes and the time, as the recovering node sees them. The methods block. */
+  /// The nodes and the time, as the recovering node sees them. The methods block.
   public interface Network {
-    /**
-     * Asks every known address once.
-     *
-     * @throws Fault {@code RECOVERY_REFUSED} if any member has a quorum, or can elect a leader
-     */
+    /// Asks every known address once.
+    ///
+    /// @throws Fault `RECOVERY_REFUSED` if any member has a quorum, or can elect a leader
     Map<String, Response> ask();
 
-    /** Like {@link #ask}, but does not wait for a slow node, so that all responses are recent. */
+    /// Like [#ask], but does not wait for a slow node, so that all responses are recent.
     Map<String, Response> askBriefly();
 
-    /** Reports the progress, and pauses. Returns false instead if the time is up. */
+    /// Reports the progress, and pauses. Returns false instead if the time is up.
     boolean waitFor(String unknownNodes);
   }
 
-  /**
-   * Returns the last response from each address. One that is still {@link Unknown} counts as gone.
-   *
-   * @throws Fault {@code RECOVERY_REFUSED} if the cluster may still be serving
-   */
+  /// Returns the last response from each address. One that is still [Unknown] counts as gone.
+  ///
+  /// @throws Fault `RECOVERY_REFUSED` if the cluster may still be serving
   public static Map<String, Response> take(Network network) {
     Map<String, Response> responses = new TreeMap<>();
     BiConsumer<String, Response> record =
@@ -80,12 +72,12 @@ public final class RollCall {
     return responses;
   }
 
-  /** A node that has responded does not count as gone because it misses a later request. */
+  /// A node that has responded does not count as gone because it misses a later request.
   private static Response update(Response earlier, Response later) {
     return later instanceof Unknown unknown && !unknown.isRunning() ? earlier : later;
   }
 
-  /** Returns the statuses among some responses. */
+  /// Returns the statuses among some responses.
   public static List<MemberStatus> statuses(Map<String, Response> responses) {
     return responses.values().stream()
         .filter(Present.class::isInstance)

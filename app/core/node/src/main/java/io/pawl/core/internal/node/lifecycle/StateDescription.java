@@ -18,7 +18,7 @@ import io.pawl.domain.fault.Faults;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
 
-/** Puts the state of a {@link Lifecycle} into words, for clients and for the operator. */
+/// Puts the state of a [Lifecycle] into words, for clients and for the operator.
 record StateDescription(NodeState state, Repairs repairs) {
   private static final String WAIT_FOR_JOIN = "Wait until it has joined, or use another member.";
 
@@ -48,7 +48,7 @@ record StateDescription(NodeState state, Repairs repairs) {
     return ClusterError.MEMBER_SUSPENDED.fault("This member is restarting.");
   }
 
-  /** The usual remedy is to create a database, which a node that has peers must not do lightly. */
+  /// The usual remedy is to create a database, which a node that has peers must not do lightly.
   private static Fault notInitialized(String progress, String remedy) {
     return Faults.withRemedy(ClusterError.NOT_INITIALIZED.fault(progress), remedy);
   }

@@ -7,23 +7,21 @@ import io.pawl.ports.peers.MemberStatus;
 import java.util.Optional;
 import org.slf4j.event.Level;
 
-/**
- * Stops a member whose cluster has been superseded (ADR 0115).
- *
- * <p>A cluster's <em>successor</em> is one that was recovered from its data, or restored from one
- * of its backups. A successor elsewhere may be a drill, and changes nothing. One that runs in place
- * of a member <em>supersedes</em> the cluster, because clients would now reach both.
- */
+/// Stops a member whose cluster has been superseded (ADR 0115).
+///
+/// A cluster's *successor* is one that was recovered from its data, or restored from one of its
+/// backups. A successor elsewhere may be a drill, and changes nothing. One that runs in place of a
+/// member *supersedes* the cluster, because clients would now reach both.
 public final class Succession {
   private Succession() {}
 
-  /** Returns the event that stops a running member, if a survey shows that it is superseded. */
+  /// Returns the event that stops a running member, if a survey shows that it is superseded.
   public static Optional<Event> detect(NodeState.Running running, Survey survey) {
     // A node that is still joining has no data to keep, and abandons its join instead.
     return running.self().isJoining() ? Optional.empty() : find(survey).map(Event.Superseded::new);
   }
 
-  /** Tells the operator of a superseded member which side is running now. */
+  /// Tells the operator of a superseded member which side is running now.
   public static String describe(Survey survey) {
     Optional<MemberStatus> successor = find(survey);
     if (successor.isPresent()) {
@@ -35,9 +33,7 @@ public final class Succession {
         : "";
   }
 
-  /**
-   * Returns a peer that runs the cluster's successor, with the name and the address of a member.
-   */
+  /// Returns a peer that runs the cluster's successor, with the name and the address of a member.
   static Optional<MemberStatus> find(Survey survey) {
     return survey.others().stream()
         .filter(peer -> runsSuccessor(peer, survey.self().cluster()))
@@ -58,7 +54,7 @@ public final class Succession {
     return one.node().equals(other.node()) && one.httpAddress().equals(other.httpAddress());
   }
 
-  /** Fences the member, so that it does not resume after a restart while the successor is down. */
+  /// Fences the member, so that it does not resume after a restart while the successor is down.
   static Transition stop(NodeState.Running running, MemberStatus successor) {
     MemberIdentity member = running.self().fencedBy(MemberIdentity.Fence.SUPERSEDED);
     String message =

@@ -19,17 +19,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * What the reachable nodes report about their members. Unlike a promise, a report does not stop a
- * member, whose log may still grow. A survey can therefore rule out a recovery, but cannot prove
- * that one is safe.
- *
- * @param members the latest configuration in this member's log
- * @param others the responses of the other nodes, which may belong to any cluster
- */
+/// What the reachable nodes report about their members. Unlike a promise, a report does not stop a
+/// member, whose log may still grow. A survey can therefore rule out a recovery, but cannot prove
+/// that one is safe.
+///
+/// @param members the latest configuration in this member's log
+/// @param others the responses of the other nodes, which may belong to any cluster
 public record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others) {
 
-  /** Creates a survey from responses that may include this member's own, and duplicates. */
+  /// Creates a survey from responses that may include this member's own, and duplicates.
   public static Survey of(MemberStatus self, List<Member> members, List<MemberStatus> responses) {
     return new Survey(
         self,
@@ -42,22 +40,20 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
             .toList());
   }
 
-  /** Whether a node's cluster was recovered from a log at least as new as the given one. */
+  /// Whether a node's cluster was recovered from a log at least as new as the given one.
   static boolean continues(MemberStatus other, Origin log) {
     return recoveredUpTo(other, log.cluster())
         .filter(last -> LogPosition.BY_RECENCY.compare(log.last(), last) <= 0)
         .isPresent();
   }
 
-  /** The last entry recovered, if the other node's cluster was recovered from the given one. */
+  /// The last entry recovered, if the other node's cluster was recovered from the given one.
   private static Optional<LogPosition> recoveredUpTo(MemberStatus other, String cluster) {
     return other.origin().filter(origin -> origin.cluster().equals(cluster)).map(Origin::last);
   }
 
-  /**
-   * Refuses to recover a cluster twice. The earlier recovery lost no acknowledged write, so
-   * whatever this log has beyond it was never committed.
-   */
+  /// Refuses to recover a cluster twice. The earlier recovery lost no acknowledged write, so
+  /// whatever this log has beyond it was never committed.
   public Optional<Fault> earlierRecovery() {
     return others.stream()
         .flatMap(other -> describeRecovery(other).stream())
@@ -65,7 +61,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         .map(ClusterError.ALREADY_RECOVERED::fault);
   }
 
-  /** Refuses to recover a database while a peer runs its successor, which has another ID. */
+  /// Refuses to recover a database while a peer runs its successor, which has another ID.
   public Optional<Fault> runningSuccessor() {
     String advice =
         "%s has already recovered or restored this database, as %s. To join it, start this node with that ID and an empty"
@@ -78,11 +74,9 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         .map(ClusterError.ALREADY_RECOVERED::fault);
   }
 
-  /**
-   * Returns this survey.
-   *
-   * @throws Fault {@code ALREADY_RECOVERED}
-   */
+  /// Returns this survey.
+  ///
+  /// @throws Fault `ALREADY_RECOVERED`
   public Survey requireNotRecovered() {
     Fault.throwIfPresent(earlierRecovery());
     return this;
@@ -108,14 +102,14 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         && continues(other, new Origin(self.cluster().toString(), self.log().last()));
   }
 
-  /** The nodes that run in another cluster, which this node will not join by itself. */
+  /// The nodes that run in another cluster, which this node will not join by itself.
   public List<MemberStatus> foreigners() {
     return others.stream()
         .filter(it -> !it.cluster().equals(self.cluster()) && !it.isSuspended() && !follows(it))
         .toList();
   }
 
-  /** Tells the operator about the nodes in another cluster, if there are any. */
+  /// Tells the operator about the nodes in another cluster, if there are any.
   public Optional<String> advice() {
     // A cluster that still has a leader was not fenced, so the recovery has split it instead.
     return earlierRecovery()
@@ -141,24 +135,22 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         .formatted(name, other.cluster(), self.cluster());
   }
 
-  /** The responses from this member's cluster, including its own. */
+  /// The responses from this member's cluster, including its own.
   public Stream<MemberStatus> reachable() {
     return Stream.concat(Stream.of(self), others.stream())
         .filter(status -> status.cluster().equals(self.cluster()));
   }
 
-  /**
-   * Whether a recovery from this survey cannot overlook a later state on a node. That is so if the
-   * survey has the node's log, or the node has another database, or the cluster that this one was
-   * recovered from.
-   */
+  /// Whether a recovery from this survey cannot overlook a later state on a node. That is so if the
+  /// survey has the node's log, or the node has another database, or the cluster that this one was
+  /// recovered from.
   public boolean accountsFor(MemberStatus node) {
     return reachable().anyMatch(it -> it.member().equals(node.member()))
         || !node.cluster().database().equals(self.cluster().database())
         || recoveredUpTo(self, node.cluster().toString()).isPresent();
   }
 
-  /** The client address of a reachable member. */
+  /// The client address of a reachable member.
   String addressOf(String id) {
     return reachable()
         .map(MemberStatus::member)
@@ -168,7 +160,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         .httpAddress();
   }
 
-  /** The promises that a recovery would get, if nothing changed meanwhile. */
+  /// The promises that a recovery would get, if nothing changed meanwhile.
   List<Promise> expectedPromises() {
     return reachable()
         .map(it ->
@@ -177,7 +169,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         .toList();
   }
 
-  /** Reports on every node that responded, and on every member that did not. */
+  /// Reports on every node that responded, and on every member that did not.
   public List<Report> reports() {
     return Stream.concat(
             reachable().map(status -> new Report(status.member(), Optional.of(status))),
@@ -188,9 +180,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         .toList();
   }
 
-  /**
-   * Applies {@link #runningMajority(List)} to the configuration of this member, if it is running.
-   */
+  /// Applies [#runningMajority(List)] to the configuration of this member, if it is running.
   public Optional<Fault> runningMajority() {
     return self.isSuspended()
         ? Optional.empty()
@@ -201,12 +191,10 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
     return reachable().filter(it -> it.member().id().equals(member.id())).findFirst();
   }
 
-  /**
-   * Refuses a recovery while the old cluster can still elect a leader. Having no leader is not
-   * enough, because that is also true during every election.
-   *
-   * @param members the status of each member; empty for one that is unreachable
-   */
+  /// Refuses a recovery while the old cluster can still elect a leader. Having no leader is not
+  /// enough, because that is also true during every election.
+  ///
+  /// @param members the status of each member; empty for one that is unreachable
   public static Optional<Fault> runningMajority(List<Optional<MemberStatus>> members) {
     List<MemberStatus> running =
         members.stream().flatMap(Optional::stream).filter(it -> !it.isSuspended()).toList();

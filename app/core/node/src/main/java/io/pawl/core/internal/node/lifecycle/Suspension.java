@@ -11,15 +11,13 @@ import io.pawl.ports.peers.MemberStatus.Origin;
 import io.pawl.ports.peers.Promise;
 import java.util.Optional;
 
-/**
- * A member that must not run under its id, because it has promised not to, or because its data is a
- * copy or is damaged and it may have forgotten a vote or an entry. Its data stays in place, and can
- * be compared and recovered, until a cluster has accepted a successor.
- *
- * @param role one of the roles of a suspended member
- * @param reason why it is suspended, and what happens next. Unauthenticated clients can see it
- * @param advice what an operator can do about it
- */
+/// A member that must not run under its id, because it has promised not to, or because its data is
+/// a copy or is damaged and it may have forgotten a vote or an entry. Its data stays in place, and
+/// can be compared and recovered, until a cluster has accepted a successor.
+///
+/// @param role one of the roles of a suspended member
+/// @param reason why it is suspended, and what happens next. Unauthenticated clients can see it
+/// @param advice what an operator can do about it
 public record Suspension(
     MemberIdentity identity, LogSummary log, MemberRole role, String reason, String advice) {
   private static final String REJOINS =
@@ -39,11 +37,9 @@ public record Suspension(
           + " a node with an empty data directory, or salvage what is still readable with `pawl"
           + " recover --force` or `NodeBuilder.forceRecovery`.";
 
-  /**
-   * Suspends a member that was not running when its node opened the data directory.
-   *
-   * @param listen the Raft address that the node now advertises
-   */
+  /// Suspends a member that was not running when its node opened the data directory.
+  ///
+  /// @param listen the Raft address that the node now advertises
   static Suspension of(
       MemberIdentity self, LogSummary log, String listen, boolean hasJoinAddresses) {
     MemberIdentity member = self.original();
@@ -76,7 +72,7 @@ public record Suspension(
         : damaged(member, log, LogError.LOG_DAMAGED, hasJoinAddresses);
   }
 
-  /** Suspends a member that cannot repair itself from its own files. */
+  /// Suspends a member that cannot repair itself from its own files.
   static Suspension damaged(
       MemberIdentity member, LogSummary log, Sentinel damage, boolean hasJoinAddresses) {
     if (damage == LogError.VOTE_LOST) {
@@ -96,7 +92,7 @@ public record Suspension(
         hasPeers ? CONSIDER_RECOVERY : RESTORE_OR_SALVAGE);
   }
 
-  /** Suspends a member that has promised to leave its cluster. */
+  /// Suspends a member that has promised to leave its cluster.
   static Suspension fenced(MemberIdentity member, LogSummary log) {
     Fence fence = member.fence().orElseThrow();
     MemberRole role =
@@ -120,7 +116,7 @@ public record Suspension(
         "If the recovery has failed, run `pawl recover` or call `NodeBuilder.recover` again.");
   }
 
-  /** Suspends a member whose votes cannot be trusted, but whose log can. */
+  /// Suspends a member whose votes cannot be trusted, but whose log can.
   private static Suspension withCompleteLog(MemberIdentity member, LogSummary log, String cause) {
     return log.members().size() == 1
         ? new Suspension(
@@ -140,12 +136,12 @@ public record Suspension(
     return reason + " " + advice;
   }
 
-  /** The end of this member's log, in the form that a cluster recovered from it would report. */
+  /// The end of this member's log, in the form that a cluster recovered from it would report.
   Origin end() {
     return new Origin(identity.cluster(), log.last());
   }
 
-  /** Returns what a fenced member tells the node that recovers its cluster. */
+  /// Returns what a fenced member tells the node that recovers its cluster.
   Promise promise() {
     return new Promise(
         identity.id(),

@@ -12,7 +12,7 @@ import io.pawl.domain.machine.State;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Decides which proposals a member appends while it is the leader. Thread-safe. */
+/// Decides which proposals a member appends while it is the leader. Thread-safe.
 public final class Admission {
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
 
@@ -26,17 +26,15 @@ public final class Admission {
             Suppliers.memoizeWithExpiration(disk::headroom, DISK_CHECK_INTERVAL));
   }
 
-  /** Returns a result if the proposal must not be appended. */
+  /// Returns a result if the proposal must not be appended.
   Optional<Result> admit(Proposal proposal, State state) {
     return awaitsSurvey
         ? Optional.of(new Result.Refused(LogError.NO_LEADER, "The leader is still starting."))
         : capacity.admit(proposal, state);
   }
 
-  /**
-   * Whether this member has yet to ask the others if its cluster was superseded while it was down.
-   * Until then, it admits no write.
-   */
+  /// Whether this member has yet to ask the others if its cluster was superseded while it was down.
+  /// Until then, it admits no write.
   public boolean awaitsSurvey() {
     return awaitsSurvey;
   }

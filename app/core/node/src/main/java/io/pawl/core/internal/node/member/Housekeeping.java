@@ -13,10 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * The periodic work of a member that needs a real node: its disk and its KEK. All other work is in
- * {@link BackgroundTasks}, which the simulation runs too.
- */
+/// The periodic work of a member that needs a real node: its disk and its KEK. All other work is in
+/// [BackgroundTasks], which the simulation runs too.
 final class Housekeeping {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -42,18 +40,16 @@ final class Housekeeping {
         new Task(INTERVAL, disk::tick));
   }
 
-  /** A rekey does not reach a node whose join was interrupted, although it already has rows. */
+  /// A rekey does not reach a node whose join was interrupted, although it already has rows.
   private void eraseOnceJoined(StoreErasure erasure) {
     if (monitor.latest().problems().isEmpty() && isResumingJoin.getAndSet(false)) {
       erasure.rewriteSoon(replica.consensus().log());
     }
   }
 
-  /**
-   * Zeroes the keys in the {@link CachingKek}, so that a retired key does not stay in memory. The
-   * cache is kept while this member lacks a key or is catching up, because the member may have to
-   * start over and unwrap the keys again.
-   */
+  /// Zeroes the keys in the [CachingKek], so that a retired key does not stay in memory. The cache
+  /// is kept while this member lacks a key or is catching up, because the member may have to start
+  /// over and unwrap the keys again.
   private void clearKekCache() {
     if (!kek.isEmpty()) {
       replica

@@ -51,10 +51,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The part of a node's composition root that runs more than once. It builds the member that is
- * stored in the data directory, when the node starts or joins, and again after each repair.
- */
+/// The part of a node's composition root that runs more than once. It builds the member that is
+/// stored in the data directory, when the node starts or joins, and again after each repair.
 public final class MemberAssembly {
   private static final Logger LOG = LoggerFactory.getLogger(MemberAssembly.class);
 
@@ -97,13 +95,11 @@ public final class MemberAssembly {
     this.scrubThread = threads.pool(ThreadRole.SCRUB, 1);
   }
 
-  /**
-   * Starts a member, which later stops in the reverse order.
-   *
-   * @param lifecycle returns the node's current lifecycle, which knows whether the cluster has
-   *     confirmed the member
-   * @throws Fault if the member cannot start. Everything that was opened is closed
-   */
+  /// Starts a member, which later stops in the reverse order.
+  ///
+  /// @param lifecycle returns the node's current lifecycle, which knows whether the cluster has
+  ///   confirmed the member
+  /// @throws Fault if the member cannot start. Everything that was opened is closed
   public RunningMember start(MemberIdentity identity, Supplier<Lifecycle> lifecycle) {
     return ResourceStack.ownedBy(resources -> start(identity, lifecycle, resources));
   }
@@ -219,10 +215,8 @@ public final class MemberAssembly {
         .start(log.build(), context.applier(), context.snapshots(), context.cipher(), fail);
   }
 
-  /**
-   * Closing a store may leave its latest commits to the log. If the log is damaged, the store may
-   * have the only copy of them.
-   */
+  /// Closing a store may leave its latest commits to the log. If the log is damaged, the store may
+  /// have the only copy of them.
   private static void syncBeforeRepair(LocalStore store, CompletableFuture<Fault> failure) {
     Fault cause = failure.getNow(null);
     if (cause != null && Damage.isDamage(cause) && cause.sentinel() != StoreError.STORE_CORRUPTED) {
@@ -238,7 +232,7 @@ public final class MemberAssembly {
     return peers.lastFailure(address).map(PeerFailure::reason);
   }
 
-  /** An error fails the member, because the scheduler would silently stop repeating the task. */
+  /// An error fails the member, because the scheduler would silently stop repeating the task.
   private static void runOrFail(Task task, Consumer<Fault> fail) {
     try {
       task.action().run();

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Writes and verifies the backups of a running member. */
+/// Writes and verifies the backups of a running member.
 public record MemberBackups(NodeSettings settings, Kek kek, Replica replica, MemberDisk disk)
     implements ScheduledBackups.Source {
 
@@ -48,7 +48,7 @@ public record MemberBackups(NodeSettings settings, Kek kek, Replica replica, Mem
     }
   }
 
-  /** Writes a backup to a new file, which appears once it is verified. */
+  /// Writes a backup to a new file, which appears once it is verified.
   public void publish(Path file) {
     Path partial = file.resolveSibling(UUID.randomUUID() + ".partial");
     try {

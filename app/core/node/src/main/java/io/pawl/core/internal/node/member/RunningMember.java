@@ -14,13 +14,11 @@ import io.pawl.ports.support.ResourceStack;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * A member of a cluster in this process: a {@link Replica} on the real adapters. {@link
- * MemberAssembly} builds and starts it.
- *
- * @param failure completes with the first reason why this member cannot continue. Callbacks must
- *     not block
- */
+/// A member of a cluster in this process: a [Replica] on the real adapters. [MemberAssembly] builds
+/// and starts it.
+///
+/// @param failure completes with the first reason why this member cannot continue. Callbacks must
+///   not block
 public record RunningMember(
     Member self,
     Replica replica,
@@ -41,12 +39,12 @@ public record RunningMember(
     return cluster().self().get();
   }
 
-  /** Blocks until another member has taken over as the leader, or none can. */
+  /// Blocks until another member has taken over as the leader, or none can.
   public void transferLeadership() {
     cluster().transferLeadership().join();
   }
 
-  /** Returns a fault if this member's state has diverged from that of the others. */
+  /// Returns a fault if this member's state has diverged from that of the others.
   public Optional<Fault> checkDivergence() {
     return divergence.compareAfter(replica.applier().applied().index()).join();
   }

@@ -18,7 +18,7 @@ import io.pawl.ports.peers.MemberStatus;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Adds what the node knows about a running member to the status of its replica. */
+/// Adds what the node knows about a running member to the status of its replica.
 record StatusReporter(
     NodeStatus node,
     MemberIdentity identity,
@@ -38,7 +38,7 @@ record StatusReporter(
         disk.headroom());
   }
 
-  /** Returns the most important reason why this member cannot serve. */
+  /// Returns the most important reason why this member cannot serve.
   Optional<ReadinessProblem> problem(ReplicaStatus replica) {
     return node.shutdown()
         .or(() -> replica.keyProblem().map(Fault::getMessage).map(Kind.KEYS::because))
@@ -60,10 +60,8 @@ record StatusReporter(
         : Optional.empty();
   }
 
-  /**
-   * Returns why the cluster has yet to confirm this member. A joining node is not ready until it
-   * knows that it was added. If it were removed before then, it would simply join again.
-   */
+  /// Returns why the cluster has yet to confirm this member. A joining node is not ready until it
+  /// knows that it was added. If it were removed before then, it would simply join again.
   Optional<ReadinessProblem> unconfirmed() {
     return lifecycle.get().state() instanceof NodeState.Active active && active.self().isJoining()
         ? Optional.of(Kind.MEMBERSHIP.because("The cluster has not confirmed this member yet."))

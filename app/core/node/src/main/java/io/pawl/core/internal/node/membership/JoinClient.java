@@ -30,27 +30,23 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** The requests with which a node finds its cluster and joins it. Most methods block. */
+/// The requests with which a node finds its cluster and joins it. Most methods block.
 public record JoinClient(
     NodeSettings settings, DataDirectory directory, Kek kek, PeerClient peers) {
 
-  /** Errors that are reported even if a node that is asked later fails for another reason. */
+  /// Errors that are reported even if a node that is asked later fails for another reason.
   private static final Set<Sentinel> MOST_TELLING =
       Set.of(
           LogError.STATE_MISMATCH, LogError.MEMBER_DATA_MISSING, ClusterError.REMOVAL_UNCONFIRMED);
 
-  /**
-   * Returns the status of the given members and of the configured peers, omitting those that do not
-   * respond.
-   */
+  /// Returns the status of the given members and of the configured peers, omitting those that do
+  /// not respond.
   List<MemberStatus> findPeers(List<Member> members) {
     return peers.statuses(settings.addressesOf(members)).join();
   }
 
-  /**
-   * Returns why this node must not ask to join a peer's cluster under its name. The leader applies
-   * the same rule. Checking first also keeps an empty directory empty.
-   */
+  /// Returns why this node must not ask to join a peer's cluster under its name. The leader applies
+  /// the same rule. Checking first also keeps an empty directory empty.
   Optional<String> nameConflict(MemberStatus peer) {
     try {
       return peers.members(peer.member().httpAddress()).join().members().stream()
@@ -62,7 +58,7 @@ public record JoinClient(
     }
   }
 
-  /** Does not advise the removal of a member that is up. */
+  /// Does not advise the removal of a member that is up.
   private Optional<String> conflictWith(MemberApi.MemberReport namesake) {
     return Applicant.refusalToReplace(namesake.id(), directory.memberIds())
         .map(refusal ->
@@ -73,11 +69,9 @@ public record JoinClient(
         .map(Fault::getMessage);
   }
 
-  /**
-   * Returns why this node's disk is too small for its peers' data. A node becomes a voter once it
-   * has received the data, and before it has stored the rows. If it then halted as the second
-   * member, the first would lose its quorum.
-   */
+  /// Returns why this node's disk is too small for its peers' data. A node becomes a voter once it
+  /// has received the data, and before it has stored the rows. If it then halted as the second
+  /// member, the first would lose its quorum.
   Optional<String> lackOfSpace(List<MemberStatus> members) {
     // Take the largest, because a peer that is itself joining may have no data yet.
     long snapshotBytes =
@@ -90,12 +84,10 @@ public record JoinClient(
                 .formatted(missing));
   }
 
-  /**
-   * Checks that this node supports a peer's cluster version and can unwrap its keys. Returns false
-   * if the peer is not serving.
-   *
-   * @throws Fault if the cluster's version is unsupported, or a key cannot be unwrapped
-   */
+  /// Checks that this node supports a peer's cluster version and can unwrap its keys. Returns false
+  /// if the peer is not serving.
+  ///
+  /// @throws Fault if the cluster's version is unsupported, or a key cannot be unwrapped
   boolean verify(MemberStatus peer) {
     String subject = "The cluster at " + peer.member().httpAddress();
     peer.versions().cluster().requireSupported(subject);
@@ -116,13 +108,11 @@ public record JoinClient(
     }
   }
 
-  /**
-   * Asks the leader to add this node, or to confirm that it is a member. Any member can forward the
-   * request.
-   *
-   * @return the index of the last log entry that the member has acknowledged
-   * @throws Fault until it is a member
-   */
+  /// Asks the leader to add this node, or to confirm that it is a member. Any member can forward
+  /// the request.
+  ///
+  /// @return the index of the last log entry that the member has acknowledged
+  /// @throws Fault until it is a member
   long requestJoin(RunningMember local, MemberIdentity identity, List<Member> formerPeers) {
     Member self = local.self();
     MemberApi.JoinRequest request =
@@ -177,7 +167,7 @@ public record JoinClient(
     return settings.addressesOf(members);
   }
 
-  /** Keeps a dead node's timeout from delaying every step of a join. */
+  /// Keeps a dead node's timeout from delaying every step of a join.
   private Set<String> reachableFirst(Set<String> addresses) {
     Set<String> ordered = new LinkedHashSet<>(addresses);
     ordered.removeIf(address -> peers.lastFailure(address).isPresent());
@@ -185,7 +175,7 @@ public record JoinClient(
     return ordered;
   }
 
-  /** Whether another node is worth trying, because it may respond differently. */
+  /// Whether another node is worth trying, because it may respond differently.
   private static boolean isSpecificToNode(Sentinel refusal) {
     return switch (refusal.kind().retry()) {
       case ELSEWHERE, ONCE_RESOLVED -> true;
@@ -195,11 +185,9 @@ public record JoinClient(
     };
   }
 
-  /**
-   * Whether at least half of the members confirm that this member was removed. The quorum that
-   * commits a removal is large enough for that. The first report alone is not trusted, because it
-   * may come from a member that was rolled back to an old configuration.
-   */
+  /// Whether at least half of the members confirm that this member was removed. The quorum that
+  /// commits a removal is large enough for that. The first report alone is not trusted, because it
+  /// may come from a member that was rolled back to an old configuration.
   private boolean isRemoved(RunningMember local, MemberApi.JoinRequest request) {
     List<Member> members = local.log().members();
     List<CompletableFuture<Boolean>> responses =
@@ -211,10 +199,8 @@ public record JoinClient(
     return confirmations > 0 && 2 * confirmations >= members.size();
   }
 
-  /**
-   * Asks a peer whether this member was removed. A response from a different member at the peer's
-   * address does not count, because that member may have joined a fork.
-   */
+  /// Asks a peer whether this member was removed. A response from a different member at the peer's
+  /// address does not count, because that member may have joined a fork.
   private CompletableFuture<Boolean> confirmsRemoval(Member peer, MemberApi.JoinRequest request) {
     return peers
         .status(peer)

@@ -35,12 +35,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Polls the peers, and reports to the {@link Lifecycle} what it finds. While no member is running,
- * it looks for a cluster to join. After that, it checks every few seconds that the member still
- * belongs to the cluster, has lost no entries, has not diverged from the others, and has not been
- * superseded.
- */
+/// Polls the peers, and reports to the [Lifecycle] what it finds. While no member is running, it
+/// looks for a cluster to join. After that, it checks every few seconds that the member still
+/// belongs to the cluster, has lost no entries, has not diverged from the others, and has not been
+/// superseded.
 public final class Membership implements AutoCloseable {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -77,12 +75,12 @@ public final class Membership implements AutoCloseable {
     this.nextSurveyNanos = scheduler.nanos();
   }
 
-  /** Starts polling. The node must accept HTTP requests by now. */
+  /// Starts polling. The node must accept HTTP requests by now.
   public void start(ThreadOwner threads) {
     threads.start(ThreadRole.MEMBERSHIP, this::run);
   }
 
-  /** What to do about the peers that run in another cluster, if there are any. */
+  /// What to do about the peers that run in another cluster, if there are any.
   public Optional<String> foreignPeerAdvice() {
     return foreignPeerAdvice;
   }
@@ -97,7 +95,7 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  /** Makes one observation, and returns how long to wait before the next. */
+  /// Makes one observation, and returns how long to wait before the next.
   private Duration poll() {
     Lifecycle lifecycle = supervisor.lifecycle();
     NodeState state = lifecycle.state();
@@ -165,7 +163,7 @@ public final class Membership implements AutoCloseable {
     return new Event.NotFound(whyEmpty(responses));
   }
 
-  /** Explains why a node without a member can join none of its peers, which it has just asked. */
+  /// Explains why a node without a member can join none of its peers, which it has just asked.
   private String whyEmpty(List<MemberStatus> responses) {
     Optional<DatabaseId> expected = settings.database();
     if (expected.isEmpty()) {
@@ -217,7 +215,7 @@ public final class Membership implements AutoCloseable {
             .collect(joining());
   }
 
-  /** Advances the join, or confirms that this node is still a member. */
+  /// Advances the join, or confirms that this node is still a member.
   private Duration confirmMembership(
       Lifecycle lifecycle, NodeState.Running running, RunningMember local) {
     long acknowledged;
@@ -244,7 +242,7 @@ public final class Membership implements AutoCloseable {
     return SETTLED_POLL_INTERVAL;
   }
 
-  /** Returns the event that stops the member, if it finds that the cluster has been superseded. */
+  /// Returns the event that stops the member, if it finds that the cluster has been superseded.
   private Optional<Event> surveyIfDue(NodeState.Running running, RunningMember local) {
     boolean isDue = local.admission().awaitsSurvey() || scheduler.nanos() - nextSurveyNanos >= 0;
     return isDue ? Succession.detect(running, survey(running, local)) : Optional.empty();

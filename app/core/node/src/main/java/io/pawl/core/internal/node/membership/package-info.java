@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Finds the cluster, joins it, and keeps checking that this node still belongs to it. */
+/// Finds the cluster, joins it, and keeps checking that this node still belongs to it.
 @NullMarked
 package io.pawl.core.internal.node.membership;
 

@@ -21,13 +21,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.event.Level;
 
-/**
- * What a running member knows about its cluster at one moment.
- *
- * @param members empty unless this node is one of them
- * @param survey the latest status reports, which may predate a change to {@code members}
- * @param pausedWork present while an erasure waits for this member's disk
- */
+/// What a running member knows about its cluster at one moment.
+///
+/// @param members empty unless this node is one of them
+/// @param survey the latest status reports, which may predate a change to `members`
+/// @param pausedWork present while an erasure waits for this member's disk
 public record ClusterObservation(
     MemberStatus self,
     List<Member> members,
@@ -42,7 +40,7 @@ public record ClusterObservation(
     }
   }
 
-  /** A line for the log. */
+  /// A line for the log.
   record Change(Level level, String message) {}
 
   private enum Presence {
@@ -51,7 +49,7 @@ public record ClusterObservation(
     UNREACHABLE
   }
 
-  /** Describes what has changed, or the current state if this is the member's first observation. */
+  /// Describes what has changed, or the current state if this is the member's first observation.
   List<Change> changesSince(Optional<ClusterObservation> previous) {
     Optional<ClusterObservation> before =
         previous.filter(it -> it.self.member().id().equals(self.member().id()));
@@ -136,7 +134,7 @@ public record ClusterObservation(
     return absentees().count();
   }
 
-  /** The reports on the members that are unreachable or suspended. */
+  /// The reports on the members that are unreachable or suspended.
   Stream<Report> absentees() {
     return reports().filter(report -> presenceOf(report) != Presence.REACHABLE);
   }
@@ -156,7 +154,7 @@ public record ClusterObservation(
         .orElse(Presence.UNREACHABLE);
   }
 
-  /** Describes a change of leader. Comparing terms also reveals a reelection of the same leader. */
+  /// Describes a change of leader. Comparing terms also reveals a reelection of the same leader.
   private Stream<Change> leadership(Optional<MemberStatus> before) {
     Optional<String> previous = before.flatMap(MemberStatus::leader);
     if (self.leader().isEmpty()) {
@@ -194,7 +192,7 @@ public record ClusterObservation(
         isRewrapped ? Stream.of(info("The keys were rewrapped with a new KEK.")) : Stream.empty());
   }
 
-  /** Returns the keys of {@code source} that {@code ring} lacks, oldest first. */
+  /// Returns the keys of `source` that `ring` lacks, oldest first.
   private static Stream<RingKey> missingFrom(KeyRing ring, KeyRing source) {
     return source.keys().stream()
         .filter(key -> ring.find(key.id()).isEmpty())

@@ -22,15 +22,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Observes a running member, and remembers what it saw last. Observing can wait for a quorum or for
- * the disk, whereas probes and scrapes must get a response at once. Thread-safe.
- */
+/// Observes a running member, and remembers what it saw last. Observing can wait for a quorum or
+/// for the disk, whereas probes and scrapes must get a response at once. Thread-safe.
 public final class MemberMonitor {
-  /**
-   * How long a member counts as ready without another observation. It exceeds the pause between two
-   * observations plus the timeout of a read barrier, so only a member that is stuck reaches it.
-   */
+  /// How long a member counts as ready without another observation. It exceeds the pause between
+  /// two observations plus the timeout of a read barrier, so only a member that is stuck reaches
+  /// it.
   private static final Duration READY_FOR = Duration.ofSeconds(5);
 
   private final Replica replica;
@@ -46,11 +43,9 @@ public final class MemberMonitor {
     }
   }
 
-  /**
-   * @param survey returns the latest statuses of all members
-   * @param whyUnreachable returns a phrase for a member's address, if the reason is known
-   * @param pausedWork see {@link ClusterObservation#pausedWork}
-   */
+  /// @param survey returns the latest statuses of all members
+  /// @param whyUnreachable returns a phrase for a member's address, if the reason is known
+  /// @param pausedWork see [ClusterObservation#pausedWork]
   public MemberMonitor(
       Readiness readiness,
       Supplier<List<Report>> survey,
@@ -67,7 +62,7 @@ public final class MemberMonitor {
                 nanos(), Vitals.notServing(Kind.STARTING.because("This member is starting."))));
   }
 
-  /** Observes the member. Blocks for as long as a read barrier does. */
+  /// Observes the member. Blocks for as long as a read barrier does.
   @CanIgnoreReturnValue
   public NodeObserver.Observation observe() {
     long start = nanos();
@@ -92,10 +87,8 @@ public final class MemberMonitor {
     return new NodeObserver.Observation(problems, Optional.of(cluster));
   }
 
-  /**
-   * Appends the unreachable and suspended members to a list of problems. Their absence does not by
-   * itself make this member unready, but may explain its other problems.
-   */
+  /// Appends the unreachable and suspended members to a list of problems. Their absence does not by
+  /// itself make this member unready, but may explain its other problems.
   private List<ReadinessProblem> withAbsentMembers(
       List<ReadinessProblem> problems, ClusterObservation cluster) {
     return Stream.concat(
@@ -113,7 +106,7 @@ public final class MemberMonitor {
     return "%s is unreachable at %s%s.".formatted(member.node(), member.httpAddress(), reason);
   }
 
-  /** Returns empty if the rows cannot be read, as while a snapshot is being installed. */
+  /// Returns empty if the rows cannot be read, as while a snapshot is being installed.
   private OptionalLong countRows() {
     try {
       return OptionalLong.of(ApplicationRows.count(replica.state()));
@@ -122,7 +115,7 @@ public final class MemberMonitor {
     }
   }
 
-  /** The result of the latest observation. Never blocks. */
+  /// The result of the latest observation. Never blocks.
   public Vitals latest() {
     Sample sample = requireNonNull(latest.get());
     Duration age = Duration.ofNanos(nanos() - sample.startNanos());

@@ -8,17 +8,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What a node knows about itself at one moment, whether or not a member is running.
- *
- * @param certificate empty without TLS
- * @param backups empty if none are scheduled
- * @param kekIds starts with the new KEK during a replacement
- * @param newDatabase the database's ID, if the node was started with another
- * @param foreignPeer what to do about a peer that runs in another cluster, if there is one
- * @param watchFailures the causes of the failed watches that the application has not closed
- * @param configuredNodes the number of configured peers, including this node
- */
+/// What a node knows about itself at one moment, whether or not a member is running.
+///
+/// @param certificate empty without TLS
+/// @param backups empty if none are scheduled
+/// @param kekIds starts with the new KEK during a replacement
+/// @param newDatabase the database's ID, if the node was started with another
+/// @param foreignPeer what to do about a peer that runs in another cluster, if there is one
+/// @param watchFailures the causes of the failed watches that the application has not closed
+/// @param configuredNodes the number of configured peers, including this node
 public record NodeCondition(
     Instant now,
     Optional<MemberStatus.Certificate> certificate,

@@ -11,23 +11,19 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Tells the operator what has changed, by comparing successive observations of this node. A state
- * that lasts less than the interval between two observations may go unnoticed.
- */
+/// Tells the operator what has changed, by comparing successive observations of this node. A state
+/// that lasts less than the interval between two observations may go unnoticed.
 public final class NodeObserver {
   private static final Logger LOG = LoggerFactory.getLogger(NodeObserver.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /** For this many observations after startup, not being ready is normal and is not logged. */
+  /// For this many observations after startup, not being ready is normal and is not logged.
   private static final int STARTUP_OBSERVATIONS = 10;
 
-  /**
-   * What the node knows at one moment.
-   *
-   * @param problems why the node fails its readiness probe
-   * @param cluster empty while no member is serving
-   */
+  /// What the node knows at one moment.
+  ///
+  /// @param problems why the node fails its readiness probe
+  /// @param cluster empty while no member is serving
   public record Observation(
       List<ReadinessProblem> problems, Optional<ClusterObservation> cluster) {}
 
@@ -39,18 +35,14 @@ public final class NodeObserver {
   private Optional<List<ReadinessProblem>> loggedProblems = Optional.empty();
   private Optional<ClusterObservation> lastCluster = Optional.empty();
 
-  /**
-   * @param onError must halt the node
-   */
+  /// @param onError must halt the node
   public NodeObserver(Supplier<Observation> node, Consumer<Error> onError) {
     this.node = node;
     this.onError = onError;
   }
 
-  /**
-   * Observes until the result is closed. That takes a thread of its own, because an observation can
-   * wait for a quorum or for the disk.
-   */
+  /// Observes until the result is closed. That takes a thread of its own, because an observation
+  /// can wait for a quorum or for the disk.
   public AutoCloseable start(ThreadOwner threads) {
     return threads.repeat(
         threads.pool(ThreadRole.OBSERVER, 1), Duration.ZERO, INTERVAL, this::observe);

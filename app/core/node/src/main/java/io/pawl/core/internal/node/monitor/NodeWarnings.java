@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a node's current warnings, and logs each when it appears and when it ends. Thread-safe. */
+/// Keeps a node's current warnings, and logs each when it appears and when it ends. Thread-safe.
 public final class NodeWarnings {
   private static final Logger LOG = LoggerFactory.getLogger(NodeWarnings.class);
 
@@ -22,11 +22,9 @@ public final class NodeWarnings {
     this.rules = new WarningRules(startedAt);
   }
 
-  /**
-   * Replaces the warnings with those of a new observation.
-   *
-   * @param cluster empty while no member is serving
-   */
+  /// Replaces the warnings with those of a new observation.
+  ///
+  /// @param cluster empty while no member is serving
   public synchronized void update(NodeCondition node, Optional<ClusterObservation> cluster) {
     List<Warning> before = latest.warnings();
     List<Warning> now = rules.evaluate(node, cluster);
@@ -41,13 +39,13 @@ public final class NodeWarnings {
     onlyIn(now, before).forEach(it -> LOG.warn("Warning {}: {}", it.kind(), it.message()));
   }
 
-  /** Omits the absent members, because a {@link ClusterObservation} logs them. */
+  /// Omits the absent members, because a [ClusterObservation] logs them.
   private static Stream<Warning> onlyIn(List<Warning> warnings, List<Warning> others) {
     return warnings.stream()
         .filter(it -> !others.contains(it) && !WarningKind.MEMBER_UNREACHABLE.isKindOf(it));
   }
 
-  /** Never blocks. */
+  /// Never blocks.
   public WarningReport latest() {
     return latest;
   }

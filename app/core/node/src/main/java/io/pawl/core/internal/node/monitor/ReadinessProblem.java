@@ -3,39 +3,37 @@ package io.pawl.core.internal.node.monitor;
 
 import java.util.List;
 
-/**
- * A reason why a node is not ready.
- *
- * @param message says what is wrong. It is for people, and unauthenticated clients can see it
- */
+/// A reason why a node is not ready.
+///
+/// @param message says what is wrong. It is for people, and unauthenticated clients can see it
 public record ReadinessProblem(Kind kind, String message) {
 
-  /** What keeps a node from serving. */
+  /// What keeps a node from serving.
   public enum Kind {
-    /** No member is running, for example because the node is joining, suspended or repairing. */
+    /// No member is running, for example because the node is joining, suspended or repairing.
     NOT_SERVING,
     HALTED,
     SHUTTING_DOWN,
     STARTING,
-    /** The member has not been observed for some time. */
+    /// The member has not been observed for some time.
     STUCK,
-    /** The cluster has not added this member yet, or may have removed it. */
+    /// The cluster has not added this member yet, or may have removed it.
     MEMBERSHIP,
     NO_LEADER,
     NO_QUORUM,
-    /** The member has many committed entries left to apply. */
+    /// The member has many committed entries left to apply.
     LAGGING,
     KEYS,
     LOG,
     CERTIFICATE,
-    /** Does not by itself make a node unready, but may explain its other problems. */
+    /// Does not by itself make a node unready, but may explain its other problems.
     HINT;
 
     public ReadinessProblem because(String message) {
       return new ReadinessProblem(this, message);
     }
 
-    /** Whether the message has a figure that changes while the problem stays the same. */
+    /// Whether the message has a figure that changes while the problem stays the same.
     boolean reportsProgress() {
       return this == LAGGING || this == STUCK;
     }
@@ -45,7 +43,7 @@ public record ReadinessProblem(Kind kind, String message) {
     return problems.stream().map(ReadinessProblem::message).toList();
   }
 
-  /** Returns a value that differs between two problems only if the difference is worth logging. */
+  /// Returns a value that differs between two problems only if the difference is worth logging.
   ReadinessProblem withoutProgress() {
     return kind.reportsProgress() ? kind.because("") : this;
   }

@@ -5,24 +5,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * What a node tells its application about itself.
- *
- * @param problems why it is not ready
- * @param rows the number of rows in all tables. Empty unless it has a usable copy of them
- */
+/// What a node tells its application about itself.
+///
+/// @param problems why it is not ready
+/// @param rows the number of rows in all tables. Empty unless it has a usable copy of them
 public record Vitals(
     List<ReadinessProblem> problems,
     Optional<String> writesRefused,
     boolean isLeader,
     OptionalLong rows) {
-  /** The vitals of a node on which no member serves. */
+  /// The vitals of a node on which no member serves.
   public static Vitals notServing(ReadinessProblem reason) {
     return new Vitals(
         List.of(reason), Optional.empty(), /* isLeader= */ false, OptionalLong.empty());
   }
 
-  /** Replaces the problems with one that supersedes them. */
+  /// Replaces the problems with one that supersedes them.
   public Vitals withProblem(ReadinessProblem problem) {
     return new Vitals(List.of(problem), writesRefused, isLeader, rows);
   }

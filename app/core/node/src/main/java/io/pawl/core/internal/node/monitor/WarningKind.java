@@ -5,7 +5,7 @@ import com.google.common.base.Ascii;
 import com.google.errorprone.annotations.FormatMethod;
 import io.pawl.ports.peers.MemberStatus;
 
-/** The conditions that a node warns of. Its status and its metrics name them in lower case. */
+/// The conditions that a node warns of. Its status and its metrics name them in lower case.
 public enum WarningKind {
   BACKUP_FAILING,
   BACKUP_OVERDUE,

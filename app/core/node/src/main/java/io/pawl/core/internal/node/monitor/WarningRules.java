@@ -32,21 +32,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Decides what a node warns of. The Java API, the status, the metrics and the log all report these
- * results. A message names no file, and stays the same for as long as its cause does.
- *
- * @param startedAt when the node started
- */
+/// Decides what a node warns of. The Java API, the status, the metrics and the log all report these
+/// results. A message names no file, and stays the same for as long as its cause does.
+///
+/// @param startedAt when the node started
 record WarningRules(Instant startedAt) {
   private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(7);
 
-  /** A backup is overdue after this many intervals. */
+  /// A backup is overdue after this many intervals.
   private static final int BACKUP_INTERVALS = 2;
 
-  /**
-   * @param cluster empty while no member is serving
-   */
+  /// @param cluster empty while no member is serving
   List<Warning> evaluate(NodeCondition node, Optional<ClusterObservation> cluster) {
     return Streams.concat(
             node.backups().stream().flatMap(backups -> ofBackups(backups, node.now())),
@@ -140,7 +136,7 @@ record WarningRules(Instant startedAt) {
             .flatMap(Optional::stream));
   }
 
-  /** An absent member may have been recovered, and may then hold the only copy of later writes. */
+  /// An absent member may have been recovered, and may then hold the only copy of later writes.
   private static Warning ofAbsentMember(Report report) {
     return MEMBER_UNREACHABLE.warning(
         "%s is %s at %s. Check its log, and restart it before another member fails. Remove it only if its data is lost.",

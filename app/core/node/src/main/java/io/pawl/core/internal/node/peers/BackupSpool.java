@@ -24,10 +24,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/**
- * Keeps a member's latest backup in a file until an operator has downloaded it, part by part. Its
- * methods block.
- */
+/// Keeps a member's latest backup in a file until an operator has downloaded it, part by part. Its
+/// methods block.
 final class BackupSpool {
   static final int MAX_PART_BYTES = 1 << 20;
   private static final long MAX_IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -36,22 +34,20 @@ final class BackupSpool {
   private final StoreApplier applier;
   private final Supplier<DiskSpace> disk;
 
-  /** Guards the file. */
+  /// Guards the file.
   private final Lock lock = new ReentrantLock();
 
   private volatile Optional<String> current = Optional.empty();
   private long lastUsedNanos;
 
-  /**
-   * @param path returns the file, or throws if its directory no longer belongs to this node
-   */
+  /// @param path returns the file, or throws if its directory no longer belongs to this node
   BackupSpool(Supplier<Path> path, StoreApplier applier, Supplier<DiskSpace> disk) {
     this.path = path;
     this.applier = applier;
     this.disk = disk;
   }
 
-  /** Writes a backup, which replaces the previous one. It may use the disk reserve. */
+  /// Writes a backup, which replaces the previous one. It may use the disk reserve.
   Backup write() {
     lock.lock();
     try {
@@ -82,7 +78,7 @@ final class BackupSpool {
     }
   }
 
-  /** Reads the part that starts at the offset. The backup is discarded after its last part. */
+  /// Reads the part that starts at the offset. The backup is discarded after its last part.
   Bytes read(String id, long offset) {
     requireCurrent(id); // Fails fast during a write, instead of waiting for the lock.
     lock.lock();
@@ -126,11 +122,9 @@ final class BackupSpool {
         cause, "An erasure has discarded this backup, because it may hold old keys.");
   }
 
-  /**
-   * Frees the space of a backup that its operator has abandoned.
-   *
-   * @param nowNanos the time on the {@link System#nanoTime} clock
-   */
+  /// Frees the space of a backup that its operator has abandoned.
+  ///
+  /// @param nowNanos the time on the [System#nanoTime] clock
   void discardIfAbandoned(long nowNanos) {
     if (!lock.tryLock()) {
       return;

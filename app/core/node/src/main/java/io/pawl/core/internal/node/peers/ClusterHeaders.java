@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** Tells an operator's client the revision, the cluster and its members with every response. */
+/// Tells an operator's client the revision, the cluster and its members with every response.
 final class ClusterHeaders {
-  /** The header with the cluster's ID, followed by a space and the URLs of its members. */
+  /// The header with the cluster's ID, followed by a space and the URLs of its members.
   static final String CLUSTER = "Pawl-Cluster";
 
   private final Replica replica;
@@ -22,7 +22,7 @@ final class ClusterHeaders {
     this.replica = replica;
   }
 
-  /** Passes each header's name and value to a response. */
+  /// Passes each header's name and value to a response.
   void addTo(BiConsumer<String, Object> response) {
     long revision = replica.applier().revision();
     response.accept("Pawl-Revision", revision);

@@ -23,14 +23,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Serves a node's HTTP address. It serves each {@link PeerRoute} to members, and the {@link
- * OperatorRequests} of anyone with a certificate from the members' CA. An operator's certificate is
- * client-only, and may use a peer route only for monitoring.
- *
- * <p>A node runs one member at a time, and starts another after each repair. The frontend outlives
- * them all, and responds even while none is serving.
- */
+/// Serves a node's HTTP address. It serves each [PeerRoute] to members, and the [OperatorRequests]
+/// of anyone with a certificate from the members' CA. An operator's certificate is client-only, and
+/// may use a peer route only for monitoring.
+///
+/// A node runs one member at a time, and starts another after each repair. The frontend outlives
+/// them all, and responds even while none is serving.
 public record Frontend(
     NodeSettings settings,
     boolean servesOperators,
@@ -40,12 +38,10 @@ public record Frontend(
     Calls calls) {
   private static final Logger LOG = LoggerFactory.getLogger(Frontend.class);
 
-  /**
-   * Starts to accept requests over HTTP.
-   *
-   * @param credentials empty without TLS
-   * @param resources closed when the node stops, before its member does
-   */
+  /// Starts to accept requests over HTTP.
+  ///
+  /// @param credentials empty without TLS
+  /// @param resources closed when the node stops, before its member does
   public void listen(
       Optional<MemberCredentials> credentials, ThreadOwner threads, ResourceStack resources) {
     resources
@@ -57,7 +53,7 @@ public record Frontend(
         .listen(settings.http());
   }
 
-  /** The node as a request from a member sees it at this moment. */
+  /// The node as a request from a member sees it at this moment.
   public RouteContext routeContext() {
     return new RouteContext(standby, initializer, serving.get().map(member -> member.replica));
   }
@@ -80,7 +76,7 @@ public record Frontend(
       return Responder.respond(routeContext(), route, request, call -> admit(route, call, request));
     }
 
-    /** Throws unless the sender may make the call, and logs a change before it starts. */
+    /// Throws unless the sender may make the call, and logs a change before it starts.
     private void admit(PeerRoute route, PeerCall call, PeerListener.Request request) {
       if (request.isFromOperator() && !call.isMonitoring()) {
         throw refuseOperator(call, request);

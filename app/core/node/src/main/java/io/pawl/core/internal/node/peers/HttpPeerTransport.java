@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reaches other nodes over HTTP, authenticated by this node's certificate. */
+/// Reaches other nodes over HTTP, authenticated by this node's certificate.
 public final class HttpPeerTransport implements Transport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HttpPeerTransport.class);
 
-  /** Includes the TLS handshake, which takes seconds in a JVM that is short of CPU time. */
+  /// Includes the TLS handshake, which takes seconds in a JVM that is short of CPU time.
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
   private final String scheme;
@@ -41,9 +41,7 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
   private final CloseableHttpClient http;
   private final WarningLimit warnings = new WarningLimit();
 
-  /**
-   * @param tls has this node's certificate and trusts only members; null without TLS
-   */
+  /// @param tls has this node's certificate and trusts only members; null without TLS
   public HttpPeerTransport(@Nullable SSLContext tls) {
     this.scheme = tls == null ? "http" : "https";
     HttpClient.Builder client =
@@ -61,7 +59,7 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
     return scheme + "://" + address;
   }
 
-  /** The JDK's timeout ends once the headers have arrived, so a second one covers the body. */
+  /// The JDK's timeout ends once the headers have arrived, so a second one covers the body.
   @Override
   public <T extends Record> CompletableFuture<T> send(
       String address, PeerRequest request, Duration timeout, Class<T> type) {
@@ -93,7 +91,7 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
     return result;
   }
 
-  /** A peer chooses its own address, but must not choose what this member asks for. */
+  /// A peer chooses its own address, but must not choose what this member asks for.
   private URI uriOf(String address, PeerRequest request) {
     URI uri = URI.create(url(address) + target(request));
     checkArgument(address.equals(uri.getRawAuthority()), "The address is not HOST:PORT.");
@@ -116,10 +114,8 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
     return Json.readResponse(response.body(), type);
   }
 
-  /**
-   * Logs why a TLS handshake was refused, because callers only treat the peer as unreachable and
-   * retry.
-   */
+  /// Logs why a TLS handshake was refused, because callers only treat the peer as unreachable and
+  /// retry.
   private void logRefusal(String peer, @Nullable Throwable failure) {
     Optional.ofNullable(failure)
         .flatMap(Handshakes::refusal)

@@ -10,22 +10,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The keys with which an operator can retry a change safely. A key has the form {@code
- * REVISION-RANDOM}, for example {@code 17-f81d4fae}.
- */
+/// The keys with which an operator can retry a change safely. A key has the form `REVISION-RANDOM`,
+/// for example `17-f81d4fae`.
 final class IdempotencyKeys {
   private static final Pattern KEY_FORMAT = Pattern.compile("(\\d{1,18})-([\\w-]{8,64})");
 
   private IdempotencyKeys() {}
 
-  /**
-   * Derives the id of a request from its key.
-   *
-   * @param scope the operator and the operation, so that the same key yields a different id for
-   *     another operator or operation
-   * @throws IllegalArgumentException if the key is malformed
-   */
+  /// Derives the id of a request from its key.
+  ///
+  /// @param scope the operator and the operation, so that the same key yields a different id for
+  ///   another operator or operation
+  /// @throws IllegalArgumentException if the key is malformed
   static RequestId toRequestId(String scope, String key) {
     Matcher parts = KEY_FORMAT.matcher(key);
     checkArgument(

@@ -17,10 +17,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/**
- * The transport of a standalone node. A member that asks all members also asks itself, so this
- * delivers such requests without a socket. Every other address is unreachable.
- */
+/// The transport of a standalone node. A member that asks all members also asks itself, so this
+/// delivers such requests without a socket. Every other address is unreachable.
 public final class InProcessTransport implements Transport {
   private final Executor workers;
   private volatile Optional<Supplier<RouteContext>> self = Optional.empty();
@@ -29,7 +27,7 @@ public final class InProcessTransport implements Transport {
     this.workers = threads.pool(ThreadRole.PEER, ThreadOwner.UNLIMITED);
   }
 
-  /** Starts to deliver requests. Until then, this node is unreachable too. */
+  /// Starts to deliver requests. Until then, this node is unreachable too.
   public void listen(Supplier<RouteContext> node) {
     self = Optional.of(node);
   }
@@ -50,7 +48,7 @@ public final class InProcessTransport implements Transport {
     }
   }
 
-  /** Refuses with a fault that has no cause, as if it had crossed a network. */
+  /// Refuses with a fault that has no cause, as if it had crossed a network.
   private Record respond(PeerRequest request) {
     try {
       return Responder.respond(self.orElseThrow().get(), request.route(), request, call -> {});

@@ -19,18 +19,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Calls the {@linkplain PeerRoute routes} of other nodes. */
+/// Calls the [routes][PeerRoute] of other nodes.
 public final class PeerClient implements Peers {
-  /** For routine surveys, in which a missed response does no harm. */
+  /// For routine surveys, in which a missed response does no harm.
   public static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
 
-  /** Allows for the first TLS handshakes of a JVM that has just started. */
+  /// Allows for the first TLS handshakes of a JVM that has just started.
   public static final Duration COLD_START_TIMEOUT = Duration.ofSeconds(3);
 
-  /** For requests whose failure leads to a decision, which a slow node must not cause. */
+  /// For requests whose failure leads to a decision, which a slow node must not cause.
   public static final Duration SLOW_NODE_TIMEOUT = Duration.ofSeconds(10);
 
-  /** For requests that make the other node contact further members. */
+  /// For requests that make the other node contact further members.
   private static final Duration CLUSTER_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration LOG_SCAN_TIMEOUT = Duration.ofMinutes(1);
@@ -40,7 +40,7 @@ public final class PeerClient implements Peers {
   private static final PeerRequest STATUS_EVEN_IF_SUSPENDED =
       PeerRequest.to(PeerRoute.STATUS).with("suspended", true);
 
-  /** Far more than a cluster has members. */
+  /// Far more than a cluster has members.
   private static final int MAX_ADDRESSES = 256;
 
   private final Transport transport;
@@ -56,12 +56,10 @@ public final class PeerClient implements Peers {
     return status(member.httpAddress(), STATUS_TIMEOUT);
   }
 
-  /**
-   * Returns the status of each node that is reachable and has a member, running or suspended. Never
-   * fails.
-   *
-   * @param addresses as {@code HOST:PORT}
-   */
+  /// Returns the status of each node that is reachable and has a member, running or suspended.
+  /// Never fails.
+  ///
+  /// @param addresses as `HOST:PORT`
   public CompletableFuture<List<MemberStatus>> statuses(Collection<String> addresses) {
     return statuses(addresses, STATUS_TIMEOUT);
   }
@@ -98,12 +96,12 @@ public final class PeerClient implements Peers {
     byAddress.put(address, value);
   }
 
-  /** The name of the node that last reported its status at an address. */
+  /// The name of the node that last reported its status at an address.
   public Optional<String> lastName(String address) {
     return Optional.ofNullable(names.get(address));
   }
 
-  /** Why the latest request for a node's status has failed, if it has. */
+  /// Why the latest request for a node's status has failed, if it has.
   public Optional<PeerFailure> lastFailure(String address) {
     return Optional.ofNullable(failures.get(address));
   }
@@ -128,7 +126,7 @@ public final class PeerClient implements Peers {
     return sendWhileResponsive(member, request);
   }
 
-  /** Sends a request that may take minutes, and gives up on it as soon as the member hangs. */
+  /// Sends a request that may take minutes, and gives up on it as soon as the member hangs.
   private CompletableFuture<?> sendWhileResponsive(Member member, PeerRequest request) {
     CompletableFuture<?> response =
         transport.send(
@@ -181,7 +179,7 @@ public final class PeerClient implements Peers {
     return transport.send(address, request, CLUSTER_TIMEOUT, MemberApi.Ring.class);
   }
 
-  /** Whether a peer's cluster has a quorum. Only then does the peer serve its key ring. Blocks. */
+  /// Whether a peer's cluster has a quorum. Only then does the peer serve its key ring. Blocks.
   public boolean hasQuorum(MemberStatus peer) {
     return keyRing(peer.member().httpAddress()).handle((ring, failure) -> failure == null).join();
   }
@@ -195,7 +193,7 @@ public final class PeerClient implements Peers {
     return transport.send(address, request, CLUSTER_TIMEOUT, MemberApi.JoinResponse.class);
   }
 
-  /** Waits until the other node has stopped its member, and has read its log. */
+  /// Waits until the other node has stopped its member, and has read its log.
   public CompletableFuture<Promise> requestPromise(
       Member member, MemberApi.PromiseRequest recovery) {
     PeerRequest request = PeerRequest.to(PeerRoute.PROMISE, recovery);

@@ -10,26 +10,22 @@ import java.net.http.HttpTimeoutException;
 import java.security.cert.CertificateException;
 import javax.net.ssl.SSLException;
 
-/**
- * Why a node has not reported its status.
- *
- * @param reason a phrase that unauthenticated clients can see, so it never quotes the node's
- *     response
- */
+/// Why a node has not reported its status.
+///
+/// @param reason a phrase that unauthenticated clients can see, so it never quotes the node's
+///   response
 public record PeerFailure(String reason) {
-  /** The node is running, and is waiting for a cluster too. */
+  /// The node is running, and is waiting for a cluster too.
   public static final PeerFailure NO_CLUSTER = new PeerFailure("no cluster yet");
 
-  /**
-   * Whether a running node has refused the request or the handshake. A proxy's error is neither.
-   */
+  /// Whether a running node has refused the request or the handshake. A proxy's error is neither.
   public static boolean isRefusal(Throwable failure) {
     return Throwables.getRootCause(failure) instanceof Fault fault
         ? fault.sentinel() != RequestError.REQUEST_MALFORMED
         : Throwables.getCausalChain(failure).stream().anyMatch(PeerFailure::isTlsRefusal);
   }
 
-  /** Only its message tells a peer's alert from a connection that was closed in the handshake. */
+  /// Only its message tells a peer's alert from a connection that was closed in the handshake.
   private static boolean isTlsRefusal(Throwable cause) {
     return cause instanceof CertificateException
         || (cause instanceof SSLException

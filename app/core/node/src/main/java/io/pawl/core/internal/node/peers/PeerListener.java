@@ -60,13 +60,11 @@ import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A small HTTP server for JSON requests from members and operators. With TLS, nobody without a
- * certificate from the members' CA completes a handshake, and no thread waits for one.
- *
- * <p>It uses the relocated Netty that comes with Ratis, so that it cannot conflict with the
- * application's Netty (ADR 0105).
- */
+/// A small HTTP server for JSON requests from members and operators. With TLS, nobody without a
+/// certificate from the members' CA completes a handshake, and no thread waits for one.
+///
+/// It uses the relocated Netty that comes with Ratis, so that it cannot conflict with the
+/// application's Netty (ADR 0105).
 final class PeerListener implements AutoCloseable {
   static final int MAX_ANONYMOUS = 256;
 
@@ -79,36 +77,32 @@ final class PeerListener implements AutoCloseable {
   private final WarningLimit warnings = new WarningLimit();
   private final ResourceStack resources = new ResourceStack();
 
-  /** The connections that have yet to authenticate, which anyone can open. */
+  /// The connections that have yet to authenticate, which anyone can open.
   private final FairSet<InetAddress, Channel> anonymous = new FairSet<>(MAX_ANONYMOUS);
 
-  /** What a listener serves. */
+  /// What a listener serves.
   interface Handler {
-    /** Returns a document, or a {@link Download}. May block, and refuses by throwing. */
+    /// Returns a document, or a [Download]. May block, and refuses by throwing.
     Record respond(Request request);
 
-    /** The refusal of a request that no route matches. */
+    /// The refusal of a request that no route matches.
     Fault unknownRoute();
 
-    /** Passes the name and the value of each header that all responses have. */
+    /// Passes the name and the value of each header that all responses have.
     void addHeaders(BiConsumer<String, Object> response);
   }
 
-  /** A response that is not JSON. */
+  /// A response that is not JSON.
   record Download(Bytes content) {}
 
-  /**
-   * The owner of a certificate from the members' CA.
-   *
-   * @param isOperator whether the certificate is client-only, so that its owner is not a member
-   */
+  /// The owner of a certificate from the members' CA.
+  ///
+  /// @param isOperator whether the certificate is client-only, so that its owner is not a member
   record Sender(NodeName name, boolean isOperator) {}
 
-  /**
-   * A request.
-   *
-   * @param sender empty without TLS
-   */
+  /// A request.
+  ///
+  /// @param sender empty without TLS
   record Request(
       String method,
       String path,
@@ -118,7 +112,7 @@ final class PeerListener implements AutoCloseable {
       InetAddress source,
       Optional<Sender> sender)
       implements HttpInput {
-    /** Whether a route matches, whose pattern may end with {@code *} for the last segment. */
+    /// Whether a route matches, whose pattern may end with `*` for the last segment.
     boolean matches(String routeMethod, String pattern) {
       return method.equals(routeMethod)
           && (pattern.equals(path) || pattern.equals(directory() + "*"));
@@ -143,7 +137,7 @@ final class PeerListener implements AutoCloseable {
       return Json.read(body.toArray(), type);
     }
 
-    /** Names the sender for the log. */
+    /// Names the sender for the log.
     String describeSender() {
       String name = sender.map(it -> it.name().value()).orElse("anonymous");
       return UrlEscapers.urlPathSegmentEscaper().escape(name) + " at " + source.getHostAddress();
@@ -161,17 +155,15 @@ final class PeerListener implements AutoCloseable {
     }
   }
 
-  /**
-   * @param tls trusts only members and operators
-   * @param workers runs the handler
-   */
+  /// @param tls trusts only members and operators
+  /// @param workers runs the handler
   PeerListener(Optional<Credentials> tls, Handler handler, Executor workers) {
     this.tls = tls;
     this.handler = handler;
     this.workers = workers;
   }
 
-  /** Starts the event loop, which Netty creates and {@link #close} ends. */
+  /// Starts the event loop, which Netty creates and [#close] ends.
   private EventLoopGroup startLoop() {
     EventLoopGroup loop =
         new NioEventLoopGroup(1, new DefaultThreadFactory(ThreadRole.PEER_LISTENER.prefix()));
@@ -223,7 +215,7 @@ final class PeerListener implements AutoCloseable {
     return new SslHandler(engine);
   }
 
-  /** No route takes a large body, so a request with one is meant for some other route. */
+  /// No route takes a large body, so a request with one is meant for some other route.
   private final class Aggregator extends HttpObjectAggregator {
     private final Address address;
 
@@ -276,7 +268,7 @@ final class PeerListener implements AutoCloseable {
     }
   }
 
-  /** Checks every request, because a certificate can expire or lose its CA after the handshake. */
+  /// Checks every request, because a certificate can expire or lose its CA after the handshake.
   private Optional<Sender> authenticate(
       ChannelHandlerContext channel, HttpMessage message, Address address) {
     checkArgument(!message.headers().contains("Origin"), "Request from a web page.");

@@ -7,7 +7,7 @@ import io.pawl.core.internal.protocol.HttpInput;
 import java.util.List;
 import java.util.Optional;
 
-/** A request that a member sends. */
+/// A request that a member sends.
 public record PeerRequest(
     PeerRoute route, ImmutableListMultimap<String, String> query, Optional<Record> body)
     implements HttpInput {
@@ -20,7 +20,7 @@ public record PeerRequest(
     return new PeerRequest(route, ImmutableListMultimap.of(), Optional.of(body));
   }
 
-  /** Returns this request with one more query parameter. */
+  /// Returns this request with one more query parameter.
   PeerRequest with(String name, Object value) {
     ImmutableListMultimap.Builder<String, String> extended = ImmutableListMultimap.builder();
     return new PeerRequest(route, extended.putAll(query).put(name, value.toString()).build(), body);

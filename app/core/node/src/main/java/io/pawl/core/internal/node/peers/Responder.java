@@ -8,15 +8,13 @@ import io.pawl.core.internal.protocol.HttpInput;
 import io.pawl.core.internal.replica.jobs.Threads;
 import java.util.function.Consumer;
 
-/** Serves a {@link PeerRoute} on a thread that may block. */
+/// Serves a [PeerRoute] on a thread that may block.
 final class Responder {
   private Responder() {}
 
-  /**
-   * Returns the body of the response, or throws the refusal.
-   *
-   * @param accessCheck throws unless the sender may make the call
-   */
+  /// Returns the body of the response, or throws the refusal.
+  ///
+  /// @param accessCheck throws unless the sender may make the call
   static Record respond(
       RouteContext node, PeerRoute route, HttpInput request, Consumer<PeerCall> accessCheck) {
     PeerCall call = route.parse(request, node);

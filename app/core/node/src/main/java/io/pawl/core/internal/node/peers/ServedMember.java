@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** A member, with what the {@link Frontend} keeps for as long as that member runs. */
+/// A member, with what the [Frontend] keeps for as long as that member runs.
 public final class ServedMember {
   private static final Duration SPOOL_CHECK_INTERVAL = Duration.ofMinutes(1);
 
@@ -16,17 +16,15 @@ public final class ServedMember {
   final BackupSpool backups;
   final ClusterHeaders headers;
 
-  /**
-   * @param spool returns a file on the data disk for a backup, which a restart deletes. It throws
-   *     once the data directory has been replaced
-   */
+  /// @param spool returns a file on the data disk for a backup, which a restart deletes. It throws
+  ///   once the data directory has been replaced
   public ServedMember(Replica replica, Supplier<Path> spool, Supplier<DiskSpace> disk) {
     this.replica = replica;
     this.backups = new BackupSpool(spool, replica.applier(), disk);
     this.headers = new ClusterHeaders(replica);
   }
 
-  /** Deletes a backup that is no longer being downloaded. */
+  /// Deletes a backup that is no longer being downloaded.
   public Task spoolCleanup() {
     return new Task(SPOOL_CHECK_INTERVAL, () -> backups.discardIfAbandoned(System.nanoTime()));
   }

@@ -25,10 +25,8 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Turns the requests to recover a cluster into events of the lifecycle. It consults the peers on
- * the caller's thread, so that a slow peer does not hold up the lifecycle.
- */
+/// Turns the requests to recover a cluster into events of the lifecycle. It consults the peers on
+/// the caller's thread, so that a slow peer does not hold up the lifecycle.
 public record ClusterRecovery(
     NodeSettings settings,
     DataDirectory directory,
@@ -40,7 +38,7 @@ public record ClusterRecovery(
 
   private static final int MAX_MORE_PEERS = 64;
 
-  /** Excludes a path or a query, which would let the caller send any request as this member. */
+  /// Excludes a path or a query, which would let the caller send any request as this member.
   private static final Pattern ADDRESS = Pattern.compile("[\\w.:\\[\\]-]+:\\d+");
 
   @Override
@@ -74,7 +72,7 @@ public record ClusterRecovery(
 
   // A node that recovers by itself, without a request.
 
-  /** Recovers the cluster. A standalone node cannot ask other members, so it must have none. */
+  /// Recovers the cluster. A standalone node cannot ask other members, so it must have none.
   public ClusterId recoverFromOwnData(boolean force) {
     if (settings.isStandalone()) {
       NodeState state = supervisor.lifecycle().state();
@@ -86,7 +84,7 @@ public record ClusterRecovery(
     return recover(force, List.of());
   }
 
-  /** A standalone node has no peers to wait for, so it either resumes or fails at once. */
+  /// A standalone node has no peers to wait for, so it either resumes or fails at once.
   public void resumeStandalone() {
     NodeState state = supervisor.lifecycle().state();
     if (state instanceof NodeState.Suspended suspended) {
@@ -96,7 +94,7 @@ public record ClusterRecovery(
     }
   }
 
-  /** Recovers a member that has all of its writes, and that was its cluster's only one. */
+  /// Recovers a member that has all of its writes, and that was its cluster's only one.
   private void resume(Suspension member) {
     requireAlone(member);
     if (!member.role().hasCompleteLog()) {
@@ -133,11 +131,9 @@ public record ClusterRecovery(
         settings.data(), owner);
   }
 
-  /**
-   * Returns the error for a damaged member. If the store of a previous engine still exists, the
-   * error advises switching back to that engine first, because a forced recovery would not read
-   * that store.
-   */
+  /// Returns the error for a damaged member. If the store of a previous engine still exists, the
+  /// error advises switching back to that engine first, because a forced recovery would not read
+  /// that store.
   private Fault damaged(Suspension member) {
     Optional<String> engine = directory.filesOf(member.identity()).previousEngine();
     return engine.isPresent()

@@ -32,10 +32,7 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Surveys a cluster for one recovery, with a {@link RollCall} over the real network. Not
- * thread-safe.
- */
+/// Surveys a cluster for one recovery, with a [RollCall] over the real network. Not thread-safe.
 final class RecoverySurvey implements RollCall.Network {
   private static final Logger LOG = LoggerFactory.getLogger(RecoverySurvey.class);
 
@@ -49,9 +46,7 @@ final class RecoverySurvey implements RollCall.Network {
   private final MemberStatus self;
   private final Stopwatch elapsed = Stopwatch.createStarted();
 
-  /**
-   * @param morePeers addresses to ask besides those of the members and of the configured peers
-   */
+  /// @param morePeers addresses to ask besides those of the members and of the configured peers
   RecoverySurvey(
       NodeSettings settings,
       PeerClient peers,
@@ -66,7 +61,7 @@ final class RecoverySurvey implements RollCall.Network {
     this.self = surveyOf(List.of()).self();
   }
 
-  /** Surveys this member's cluster. Refuses to recover one that can still elect a leader. */
+  /// Surveys this member's cluster. Refuses to recover one that can still elect a leader.
   Survey take(RecoveryMode mode) {
     Map<String, Response> responses = RollCall.take(this);
     requireNoOwnQuorum();
@@ -119,7 +114,7 @@ final class RecoverySurvey implements RollCall.Network {
     }
   }
 
-  /** A running member may reach nodes that this one cannot, and may have a newer configuration. */
+  /// A running member may reach nodes that this one cannot, and may have a newer configuration.
   private Response askAboutQuorum(String address, MemberStatus peer) {
     if (peer.leader().isPresent() && peers.hasQuorum(peer)) {
       throw ClusterError.RECOVERY_REFUSED.fault("%s has a quorum.", peer.member().node());
@@ -148,9 +143,7 @@ final class RecoverySurvey implements RollCall.Network {
     return true;
   }
 
-  /**
-   * Returns the survey of a cluster that cannot elect a leader, and that has not been recovered.
-   */
+  /// Returns the survey of a cluster that cannot elect a leader, and that has not been recovered.
   @CanIgnoreReturnValue
   private Survey requireLost(Map<String, Response> responses) {
     Survey survey = surveyOf(RollCall.statuses(responses));
@@ -176,11 +169,9 @@ final class RecoverySurvey implements RollCall.Network {
         .orElseThrow(lifecycle::refusal);
   }
 
-  /**
-   * Requires every configured peer to show that it has no later state of this database. A log with
-   * one member needs no other member's promise, but it may be an old copy, from before those peers
-   * joined.
-   */
+  /// Requires every configured peer to show that it has no later state of this database. A log with
+  /// one member needs no other member's promise, but it may be an old copy, from before those peers
+  /// joined.
   private void requireNoLaterMember(Survey survey, Map<String, Response> responses) {
     List<String> doubtful =
         settings.otherNodes().stream()

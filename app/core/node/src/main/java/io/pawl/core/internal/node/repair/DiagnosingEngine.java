@@ -15,12 +15,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Rereads a store's files when its engine reports {@code STORE_UNAVAILABLE}, and reports {@code
- * STORE_CORRUPTED} instead if one has a bad sector. No engine needs to tell the two apart.
- */
+/// Rereads a store's files when its engine reports `STORE_UNAVAILABLE`, and reports
+/// `STORE_CORRUPTED` instead if one has a bad sector. No engine needs to tell the two apart.
 record DiagnosingEngine(Engine engine) implements Engine {
-  /** Lets operations that fail together share one pass over the files. */
+  /// Lets operations that fail together share one pass over the files.
   private static final Duration DIAGNOSIS_TTL = Duration.ofSeconds(1);
 
   @Override
@@ -46,7 +44,7 @@ record DiagnosingEngine(Engine engine) implements Engine {
     };
   }
 
-  /** Runs an operation, and attributes its I/O error to the damaged file, if there is one. */
+  /// Runs an operation, and attributes its I/O error to the damaged file, if there is one.
   private static <T> T diagnose(Supplier<T> operation, Supplier<Optional<Path>> damagedFile) {
     try {
       return operation.get();

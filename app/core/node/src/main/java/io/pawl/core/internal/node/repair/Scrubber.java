@@ -17,16 +17,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Rereads a running member's store, log and snapshot, so that damage is repaired while the other
- * copies are intact, rather than found when they are needed.
- */
+/// Rereads a running member's store, log and snapshot, so that damage is repaired while the other
+/// copies are intact, rather than found when they are needed.
 public final class Scrubber implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
   private static final int BYTES_PER_SECOND = 16 << 20;
   private static final int STEP_BYTES = 1 << 20;
 
-  /** Added to each row or entry for rate limiting, because small ones cost CPU time, not I/O. */
+  /// Added to each row or entry for rate limiting, because small ones cost CPU time, not I/O.
   private static final int OVERHEAD_BYTES = 256;
 
   private final String member;
@@ -38,11 +36,8 @@ public final class Scrubber implements AutoCloseable {
   private final ResourceStack repetition = new ResourceStack();
   private volatile boolean isClosed;
 
-  /**
-   * @param member the ID of the member, for the log
-   * @param onMemberFailure starts the repair, or halts the node after an {@link Error}, without
-   *     blocking
-   */
+  /// @param member the ID of the member, for the log
+  /// @param onMemberFailure starts the repair, or halts the node after an [Error], without blocking
   public Scrubber(
       String member, LocalStore store, LogMaintenance log, Consumer<Fault> onMemberFailure) {
     this.member = member;
@@ -51,11 +46,9 @@ public final class Scrubber implements AutoCloseable {
     this.onMemberFailure = onMemberFailure;
   }
 
-  /**
-   * Schedules scrubs. The first starts at once, because startup reads no page of the store.
-   *
-   * @param thread must serve nothing else, because a scrub can take minutes
-   */
+  /// Schedules scrubs. The first starts at once, because startup reads no page of the store.
+  ///
+  /// @param thread must serve nothing else, because a scrub can take minutes
   public void start(ThreadOwner threads, Executor thread, Duration interval) {
     repetition.add(threads.repeat(thread, Duration.ZERO, interval, this::scrub));
   }
@@ -76,7 +69,7 @@ public final class Scrubber implements AutoCloseable {
     }
   }
 
-  /** Throttles the scrub, in short steps so that it does not delay a shutdown. */
+  /// Throttles the scrub, in short steps so that it does not delay a shutdown.
   private void pace(int bytes) {
     for (long left = (long) bytes + OVERHEAD_BYTES; left > 0; left -= STEP_BYTES) {
       if (isClosed) {

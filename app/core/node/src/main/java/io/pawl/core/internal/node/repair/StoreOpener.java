@@ -32,23 +32,19 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/**
- * Opens a member's store.
- *
- * <p>A corrupt store is quarantined and rebuilt from the snapshot and the log. Two checks protect
- * its data. Before the quarantine, the KEK must authenticate the snapshot or the log, if the member
- * has either, so that starting with a wrong KEK changes nothing. Before the quarantined store is
- * deleted, the snapshot and the log must prove to be authentic and complete.
- */
+/// Opens a member's store.
+///
+/// A corrupt store is quarantined and rebuilt from the snapshot and the log. Two checks protect its
+/// data. Before the quarantine, the KEK must authenticate the snapshot or the log, if the member
+/// has either, so that starting with a wrong KEK changes nothing. Before the quarantined store is
+/// deleted, the snapshot and the log must prove to be authentic and complete.
 public record StoreOpener(
     NodeSettings settings, DataDirectory directory, Kek kek, Entropy entropy) {
 
-  /**
-   * Opens the store of a member that is about to run.
-   *
-   * @param onFailure told if the store turns out to be corrupt, or cannot be read or written
-   * @throws Fault {@code STORE_CORRUPTED} if the store must be rebuilt
-   */
+  /// Opens the store of a member that is about to run.
+  ///
+  /// @param onFailure told if the store turns out to be corrupt, or cannot be read or written
+  /// @throws Fault `STORE_CORRUPTED` if the store must be rebuilt
   public LocalStore open(MemberIdentity member, LongSupplier nanoClock, Consumer<Fault> onFailure) {
     MemberFiles files = directory.filesOf(member);
     if (files.hasQuarantinedStore()) {
@@ -77,7 +73,7 @@ public record StoreOpener(
     }
   }
 
-  /** Opens the store of a member that is not running, without any repair. */
+  /// Opens the store of a member that is not running, without any repair.
   public LocalStore openStopped(MemberIdentity member) {
     return openFiles(member, LocalStore.Settings.OFFLINE);
   }
@@ -89,7 +85,7 @@ public record StoreOpener(
     return LocalStore.open(location, new StoreEncryption(member.clusterId(), kek, entropy), use);
   }
 
-  /** Throws unless the snapshot and the log are authentic and complete. */
+  /// Throws unless the snapshot and the log are authentic and complete.
   private void verifyRebuild(MemberIdentity member) {
     AtomicReference<KeyRing> ring = new AtomicReference<>();
     Function<Path, AppliedEntry> verifySnapshot =
@@ -111,12 +107,10 @@ public record StoreOpener(
     return SnapshotFile.verify(snapshot, kek::unwrap).requireSupported();
   }
 
-  /**
-   * Checks that the KEK authenticates the snapshot or the log, and could protect a new store.
-   *
-   * @return false if the member has neither, so that the KEK may still be wrong
-   * @throws Fault {@code KEK_MISMATCH}
-   */
+  /// Checks that the KEK authenticates the snapshot or the log, and could protect a new store.
+  ///
+  /// @return false if the member has neither, so that the KEK may still be wrong
+  /// @throws Fault `KEK_MISMATCH`
   @CanIgnoreReturnValue
   private boolean requireKekUnlessEmpty(MemberIdentity member) {
     KeyGenerator.check(kek, entropy);

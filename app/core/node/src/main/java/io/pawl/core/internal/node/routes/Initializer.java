@@ -6,17 +6,15 @@ import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.peers.Promise;
 import java.util.List;
 
-/** Makes this node the first member of a new cluster. Its methods block. */
+/// Makes this node the first member of a new cluster. Its methods block.
 public interface Initializer {
 
-  /**
-   * Starts a cluster from this node's own data, unless its cluster can still elect a leader.
-   *
-   * @param force whether to proceed even if unreachable or damaged members may have later writes
-   * @param morePeers further addresses at which members may run, as {@code HOST:PORT}
-   */
+  /// Starts a cluster from this node's own data, unless its cluster can still elect a leader.
+  ///
+  /// @param force whether to proceed even if unreachable or damaged members may have later writes
+  /// @param morePeers further addresses at which members may run, as `HOST:PORT`
   ClusterId recover(boolean force, List<String> morePeers);
 
-  /** Stops this node's member for good, unless its cluster has a quorum. */
+  /// Stops this node's member for good, unless its cluster has a quorum.
   Promise leave(ClusterId cluster, NodeName recoverer);
 }

@@ -22,21 +22,21 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the requests about keys and their writers, and builds the responses. */
+/// Reads the requests about keys and their writers, and builds the responses.
 public final class KeyMessages {
-  /** A writer takes less than 150 bytes of JSON, so a page stays below 40 KiB. */
+  /// A writer takes less than 150 bytes of JSON, so a page stays below 40 KiB.
   private static final int WRITERS_PER_PAGE = 256;
 
   private KeyMessages() {}
 
-  /** The key that a request's query names. */
+  /// The key that a request's query names.
   public static DekId requestedKey(HttpInput request) {
     Optional<Long> id = request.number("key");
     checkArgument(id.isPresent(), "?key=ID must name a key.");
     return new DekId(id.get());
   }
 
-  /** The slot after which a listing of writers continues, or empty for the first page. */
+  /// The slot after which a listing of writers continues, or empty for the first page.
   public static Optional<NodeSlot> lastListedSlot(HttpInput request) {
     String after = request.parameter("after").orElse("");
     checkArgument(after.matches("([0-9a-f]{4})?"), "?after must be a slot, such as 00ff.");
@@ -45,7 +45,7 @@ public final class KeyMessages {
         : Optional.of(new NodeSlot(HexFormat.fromHexDigits(after)));
   }
 
-  /** Returns one page of a key's writers. A full page may be followed by an empty one. */
+  /// Returns one page of a key's writers. A full page may be followed by an empty one.
   public static KeyApi.WriterList writers(State state, DekId key, Optional<NodeSlot> after) {
     if (!KeyTable.isTaken(state, key)) {
       throw CoreError.KEY_UNKNOWN.fault("The cluster has never had key %s.", key);

@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * What a {@link PeerRoute} can use of the node that received the request.
- *
- * @param serving empty while the node is in standby
- */
+/// What a [PeerRoute] can use of the node that received the request.
+///
+/// @param serving empty while the node is in standby
 public record RouteContext(Standby standby, Initializer initializer, Optional<Replica> serving) {
 
-  /** Asks the members that this node knows of for their status, even if it is suspended. */
+  /// Asks the members that this node knows of for their status, even if it is suspended.
   public CompletableFuture<List<Report>> survey() {
     return serving
         .map(member -> member.consensus().cluster().memberStatuses())

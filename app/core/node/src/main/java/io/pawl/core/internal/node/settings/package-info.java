@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The configuration of a node. */
+/// The configuration of a node.
 @NullMarked
 package io.pawl.core.internal.node.settings;
 

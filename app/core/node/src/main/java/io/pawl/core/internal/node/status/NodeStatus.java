@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Gathers what a node reports about itself, whether or not a member is running. Thread-safe. */
+/// Gathers what a node reports about itself, whether or not a member is running. Thread-safe.
 public final class NodeStatus {
   private final Dependencies dependencies;
   private final NodeSettings settings;
@@ -57,7 +57,7 @@ public final class NodeStatus {
     this.warnings = new NodeWarnings(dependencies.wallClock().instant());
   }
 
-  /** From now on, this node is not ready, and must not lead. */
+  /// From now on, this node is not ready, and must not lead.
   public void announceShutdown() {
     isShuttingDown = true;
   }
@@ -68,7 +68,7 @@ public final class NodeStatus {
         : Optional.empty();
   }
 
-  /** Why this node's certificate cannot be used at the moment. Always empty without TLS. */
+  /// Why this node's certificate cannot be used at the moment. Always empty without TLS.
   public Optional<ReadinessProblem> certificateProblem() {
     return credentials
         .flatMap(it -> it.members().problemAt(dependencies.wallClock().instant()))
@@ -88,7 +88,7 @@ public final class NodeStatus {
         new Headroom(settings.diskSpace(), /* nextSnapshotBytes= */ 0));
   }
 
-  /** Returns the status that this node reports for a member, running or suspended. */
+  /// Returns the status that this node reports for a member, running or suspended.
   public MemberStatus of(
       MemberIdentity member,
       ReplicatedLog.Status log,
@@ -119,16 +119,14 @@ public final class NodeStatus {
         headroom.nextSnapshotBytes());
   }
 
-  /** Never blocks. */
+  /// Never blocks.
   public WarningReport warnings() {
     return warnings.latest();
   }
 
-  /**
-   * Measures the disk, and may read the TLS files.
-   *
-   * @param cluster empty while no member is serving
-   */
+  /// Measures the disk, and may read the TLS files.
+  ///
+  /// @param cluster empty while no member is serving
   public void updateWarnings(
       Optional<ClusterObservation> cluster,
       Optional<String> foreignPeer,
@@ -147,7 +145,7 @@ public final class NodeStatus {
         cluster);
   }
 
-  /** Counts a node once, even if it responds at several addresses, such as an alias of its own. */
+  /// Counts a node once, even if it responds at several addresses, such as an alias of its own.
   private int configuredNodes() {
     Set<String> nodes = new HashSet<>(Set.of(settings.name().value()));
     settings.otherNodes().forEach(address -> nodes.add(peers.lastName(address).orElse(address)));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What a node reports about itself to its peers and its operators. */
+/// What a node reports about itself to its peers and its operators.
 @NullMarked
 package io.pawl.core.internal.node.status;
 

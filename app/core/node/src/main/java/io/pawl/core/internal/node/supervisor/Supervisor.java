@@ -57,22 +57,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/**
- * Starts and stops the member that runs in this node. It does so when the node starts, and again
- * for each join, repair and recovery.
- *
- * <p>The {@link Lifecycle} makes those decisions, as a pure function from an event to a list of
- * effects. This class gives it one thread, and performs its effects in {@link LocalPlatform}. To
- * follow an ordinary start, you need not read the lifecycle. Unless the data directory is a copy,
- * or its member was being repaired or recovered, it makes only these two decisions:
- *
- * <pre>
- * Event.DirectoryOpened  -->  LocalPlatform.start, which calls MemberAssembly.start
- * Event.Started          -->  the member is serving, so calls reach it
- * </pre>
- *
- * <p>Queries only read the latest state, so probes respond while an event is being handled.
- */
+/// Starts and stops the member that runs in this node. It does so when the node starts, and again
+/// for each join, repair and recovery.
+///
+/// The [Lifecycle] makes those decisions, as a pure function from an event to a list of effects.
+/// This class gives it one thread, and performs its effects in [LocalPlatform]. To follow an
+/// ordinary start, you need not read the lifecycle. Unless the data directory is a copy, or its
+/// member was being repaired or recovered, it makes only these two decisions:
+///
+/// ```
+/// Event.DirectoryOpened  -->  LocalPlatform.start, which calls MemberAssembly.start
+/// Event.Started          -->  the member is serving, so calls reach it
+/// ```
+///
+/// Queries only read the latest state, so probes respond while an event is being handled.
 public final class Supervisor implements Standby, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
@@ -87,15 +85,13 @@ public final class Supervisor implements Standby, AutoCloseable {
   private final Interpreter interpreter;
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
 
-  /** A copy of {@link #halted} that closing cancels, which ends the listener's thread. */
+  /// A copy of [#halted] that closing cancels, which ends the listener's thread.
   private final CompletableFuture<Fault> haltNotice = halted.copy();
 
   private volatile Optional<RunningMember> runningMember = Optional.empty();
   private volatile boolean isClosed;
 
-  /**
-   * @param thread handles one event at a time
-   */
+  /// @param thread handles one event at a time
   public Supervisor(
       NodeSettings settings,
       DataDirectory directory,
@@ -121,50 +117,48 @@ public final class Supervisor implements Standby, AutoCloseable {
     this.interpreter = new Interpreter(initial, platform);
   }
 
-  /**
-   * Starts the member stored in the data directory, or suspends it if it must not run.
-   *
-   * @throws Fault if the node cannot continue
-   */
+  /// Starts the member stored in the data directory, or suspends it if it must not run.
+  ///
+  /// @throws Fault if the node cannot continue
   public void startStoredMember() {
     directory
         .identity()
         .ifPresent(self -> request(new Event.DirectoryOpened(self, directory.isCopy())));
   }
 
-  /** Calls back at most once, on a thread that may close this object, if the node must exit. */
+  /// Calls back at most once, on a thread that may close this object, if the node must exit.
   public void onHalt(ThreadOwner threads, Consumer<Fault> halt) {
     Halts.listen(threads, haltNotice, halt);
   }
 
-  /** Halts the node, because one of its threads has failed in a way that nothing handles. */
+  /// Halts the node, because one of its threads has failed in a way that nothing handles.
   public void crash(Throwable failure) {
     if (!isClosed) {
       halt(Halts.faultOf(failure));
     }
   }
 
-  /** Halts the node if its data directory has been replaced. Must be called periodically. */
+  /// Halts the node if its data directory has been replaced. Must be called periodically.
   public void checkDirectory() {
     directory.faultIfReplaced().ifPresent(this::crash);
   }
 
-  /** A replaced directory makes other operations fail too, and is then the real cause. */
+  /// A replaced directory makes other operations fail too, and is then the real cause.
   private void halt(Fault reason) {
     halted.complete(directory.faultIfReplaced().orElse(reason));
   }
 
-  /** Why the node cannot continue. It stays empty if the node is closed first. */
+  /// Why the node cannot continue. It stays empty if the node is closed first.
   public Optional<Fault> haltCause() {
     return Optional.ofNullable(halted.getNow(null));
   }
 
-  /** Returns why this node is stopping: the cause of its halt, or a normal shutdown. */
+  /// Returns why this node is stopping: the cause of its halt, or a normal shutdown.
   public Fault stopReason() {
     return haltCause().orElseGet(Supervisor::shuttingDown);
   }
 
-  /** Throws if the node has halted or has been closed. */
+  /// Throws if the node has halted or has been closed.
   public void requireRunning() {
     if (isClosed || halted.isDone()) {
       throw stopReason();
@@ -175,15 +169,13 @@ public final class Supervisor implements Standby, AutoCloseable {
     return interpreter.lifecycle();
   }
 
-  /** The member that has started and has not been stopped. Any thread may call this. */
+  /// The member that has started and has not been stopped. Any thread may call this.
   public Optional<RunningMember> runningMember() {
     return runningMember;
   }
 
-  /**
-   * Checks for a quorum with a read barrier. Knowing a leader is not enough, because members
-   * briefly remember a leader that has died.
-   */
+  /// Checks for a quorum with a read barrier. Knowing a leader is not enough, because members
+  /// briefly remember a leader that has died.
   public boolean hasQuorum() {
     return runningMember().filter(it -> it.log().readBarrier().join()).isPresent();
   }
@@ -201,7 +193,7 @@ public final class Supervisor implements Standby, AutoCloseable {
     return lifecycle().refusal();
   }
 
-  /** Observes the serving member, or why there is none. May wait for a quorum or for the disk. */
+  /// Observes the serving member, or why there is none. May wait for a quorum or for the disk.
   public NodeObserver.Observation observe() {
     return serving()
         .map(member -> member.monitor().observe())
@@ -211,7 +203,7 @@ public final class Supervisor implements Standby, AutoCloseable {
                 Optional.empty()));
   }
 
-  /** Observes the node now, and returns the problems in its {@link #vitals}. */
+  /// Observes the node now, and returns the problems in its [#vitals].
   public List<ReadinessProblem> checkReadiness() {
     Optional<RunningMember> observed = serving();
     try {
@@ -225,7 +217,7 @@ public final class Supervisor implements Standby, AutoCloseable {
     return vitals().problems();
   }
 
-  /** Like {@link #observe}, but reuses the latest observation, and so never blocks. */
+  /// Like [#observe], but reuses the latest observation, and so never blocks.
   public Vitals vitals() {
     return serving()
         .filter(any -> !halted.isDone())
@@ -234,10 +226,8 @@ public final class Supervisor implements Standby, AutoCloseable {
         .orElseGet(() -> Vitals.notServing(whyNotServing()));
   }
 
-  /**
-   * Describes why no member is serving. Omits the refusal's remedy, which is meant for the sender
-   * of a request.
-   */
+  /// Describes why no member is serving. Omits the refusal's remedy, which is meant for the sender
+  /// of a request.
   private ReadinessProblem whyNotServing() {
     Fault refusal = refusal();
     String reason =
@@ -247,16 +237,14 @@ public final class Supervisor implements Standby, AutoCloseable {
         .orElse(Kind.NOT_SERVING.because(reason));
   }
 
-  /**
-   * The member that may serve requests. One that has failed may not, even before it has stopped.
-   */
+  /// The member that may serve requests. One that has failed may not, even before it has stopped.
   public Optional<RunningMember> serving() {
     return lifecycle().isServing()
         ? runningMember().filter(it -> !it.failure().isDone())
         : Optional.empty();
   }
 
-  /** Returns the replica of the member that is {@link #serving}, or throws why there is none. */
+  /// Returns the replica of the member that is [#serving], or throws why there is none.
   public Replica servingReplica() {
     return serving().orElseThrow(this::refusal).replica();
   }
@@ -266,11 +254,9 @@ public final class Supervisor implements Standby, AutoCloseable {
     return lifecycle().state().suspended().map(SuspendedMember::new);
   }
 
-  /**
-   * Handles a request, and returns the lifecycle after it.
-   *
-   * @throws Fault if it is refused
-   */
+  /// Handles a request, and returns the lifecycle after it.
+  ///
+  /// @throws Fault if it is refused
   @CanIgnoreReturnValue
   public Lifecycle request(Event event) {
     return await(submit(() -> respondTo(event)));
@@ -282,7 +268,7 @@ public final class Supervisor implements Standby, AutoCloseable {
     return lifecycle();
   }
 
-  /** Handles an observation, unless the lifecycle has moved on since it was made. */
+  /// Handles an observation, unless the lifecycle has moved on since it was made.
   @SuppressWarnings("ReferenceEquality") // An equal state may belong to a later run of the member.
   public void report(Lifecycle observed, Event event) {
     await(submit(() -> lifecycle() == observed ? handle(event) : observed));
@@ -340,7 +326,7 @@ public final class Supervisor implements Standby, AutoCloseable {
         : lifecycle();
   }
 
-  /** Waits for the current event, and then stops the running member. */
+  /// Waits for the current event, and then stops the running member.
   @Override
   public void close() {
     isClosed = true;
@@ -348,11 +334,9 @@ public final class Supervisor implements Standby, AutoCloseable {
     await(CompletableFuture.runAsync(platform::stop, thread).thenApply(stopped -> true));
   }
 
-  /** Performs the lifecycle's effects on the data directory, the running member and the network. */
+  /// Performs the lifecycle's effects on the data directory, the running member and the network.
   private final class LocalPlatform implements Platform {
-    /**
-     * Creates the log before the member is recorded, so that a missing log always means data loss.
-     */
+    /// Creates the log before the member is recorded, so that a missing log always means data loss.
     @Override
     public MemberIdentity allocate(ClusterId cluster) {
       MemberIdentity member = directory.allocateMember(cluster, /* isFirstMember= */ false);
@@ -473,7 +457,7 @@ public final class Supervisor implements Standby, AutoCloseable {
       return status.ofSuspended(member);
     }
 
-    /** Asks the members, and also the configured peers in case members have moved. */
+    /// Asks the members, and also the configured peers in case members have moved.
     @Override
     public CompletableFuture<List<Report>> survey() {
       MemberStatus self = status();

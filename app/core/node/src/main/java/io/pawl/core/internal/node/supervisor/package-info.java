@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Runs the node's lifecycle, and performs its effects on the real files and the real member. */
+/// Runs the node's lifecycle, and performs its effects on the real files and the real member.
 @NullMarked
 package io.pawl.core.internal.node.supervisor;
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pawl deletes and overwrites only what it created. */
+/// Pawl deletes and overwrites only what it created.
 final class DataDirectoryTest {
   private static final ClusterId CLUSTER = new ClusterId(1, 2);
   private static final Engine ENGINE = Engines.named("mvstore");
@@ -308,7 +308,7 @@ final class DataDirectoryTest {
         stored -> {});
   }
 
-  /** Creates a member with a store and a log, which the cluster has not accepted yet. */
+  /// Creates a member with a store and a log, which the cluster has not accepted yet.
   private static MemberIdentity createMember(DataDirectory directory) throws IOException {
     MemberIdentity member = directory.allocateMember(CLUSTER, false);
     directory.adopt(member);

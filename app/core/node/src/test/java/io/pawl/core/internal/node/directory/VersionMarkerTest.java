@@ -24,7 +24,7 @@ final class VersionMarkerTest {
     assertThatThrownBy(() -> open(file)).hasMessageContaining("RELEASE_TOO_OLD");
   }
 
-  /** A service manager restarts a node after a disk error, but not after invalid input. */
+  /// A service manager restarts a node after a disk error, but not after invalid input.
   @Test
   void a_failed_read_is_a_disk_error() {
     assertThatThrownBy(() -> open(directory)).hasMessageContaining("STORE_UNAVAILABLE");

@@ -6,15 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigInteger;
 import java.util.List;
 
-/** The events of a {@link Simulation} that affect a whole deployment. Each lets it settle first. */
+/// The events of a [Simulation] that affect a whole deployment. Each lets it settle first.
 record Deployments(Simulation simulation, List<SimulatedNode> nodes, SimulatedRaft raft) {
   static final String LOST_IN_ROLLOUT = "the writes that the rollout has lost";
   static final String SUPERSEDED_SERVES = "the superseded members that have a quorum";
 
-  /**
-   * Restarts one node after another on an ephemeral directory, for as long as each becomes ready.
-   * All containers then restart, and find their volumes again.
-   */
+  /// Restarts one node after another on an ephemeral directory, for as long as each becomes ready.
+  /// All containers then restart, and find their volumes again.
   void rollOutWithoutVolumes() {
     simulation.settle();
     BigInteger earlier = raft.acknowledged();
@@ -38,10 +36,8 @@ record Deployments(Simulation simulation, List<SimulatedNode> nodes, SimulatedRa
         .isZero();
   }
 
-  /**
-   * Forces a recovery while all other machines are off. They then boot with their old
-   * configuration, once while the survivor runs, and again while it is down.
-   */
+  /// Forces a recovery while all other machines are off. They then boot with their old
+  /// configuration, once while the survivor runs, and again while it is down.
   void returnAfterRecovery(SimulatedNode survivor, SimulatedOperator operator) {
     simulation.settle();
     List<SimulatedNode> lost = nodes.stream().filter(it -> !it.equals(survivor)).toList();

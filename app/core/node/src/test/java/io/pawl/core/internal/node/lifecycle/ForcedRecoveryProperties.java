@@ -25,16 +25,16 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** An operator forces a recovery on any survivor, and then on each node that a refusal names. */
+/// An operator forces a recovery on any survivor, and then on each node that a refusal names.
 final class ForcedRecoveryProperties {
   private static final ClusterId CLUSTER = new ClusterId(2, 2);
 
   enum Condition {
     INTACT,
-    /** Reports its log, but does not respond to the request for a promise. */
+    /// Reports its log, but does not respond to the request for a promise.
     NEVER_PROMISES,
     DAMAGED,
-    /** Looks intact, but a replay stops after the first entry. */
+    /// Looks intact, but a replay stops after the first entry.
     ALTERED
   }
 
@@ -128,7 +128,7 @@ final class ForcedRecoveryProperties {
         .ofMaxSize(4);
   }
 
-  /** What is left of a cluster. Each entry holds the number of writes up to it. */
+  /// What is left of a cluster. Each entry holds the number of writes up to it.
   private static final class Remains {
     private final List<Survivor> survivors;
     private final List<SimulatedNode> nodes = new ArrayList<>();

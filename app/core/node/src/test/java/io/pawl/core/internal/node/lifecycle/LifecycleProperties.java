@@ -20,10 +20,8 @@ import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 
-/**
- * Runs the production lifecycle on one to five simulated nodes, with crashes after any effect,
- * partitions, slow responses, lost and damaged disks, and an operator who makes mistakes.
- */
+/// Runs the production lifecycle on one to five simulated nodes, with crashes after any effect,
+/// partitions, slow responses, lost and damaged disks, and an operator who makes mistakes.
 final class LifecycleProperties {
 
   @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
@@ -61,7 +59,7 @@ final class LifecycleProperties {
         .isTrue();
   }
 
-  /** The recovered member is damaged before it is confirmed, so only the old one has the writes. */
+  /// The recovered member is damaged before it is confirmed, so only the old one has the writes.
   @Example
   void a_forced_recovery_keeps_the_members_that_it_has_not_read() {
     Simulation simulation = Simulation.withDatabaseId(1);
@@ -73,7 +71,7 @@ final class LifecycleProperties {
     simulation.settle();
   }
 
-  /** The others never see the removal of n4, and commit a write under the old configuration. */
+  /// The others never see the removal of n4, and commit a write under the old configuration.
   @Example
   void a_recovery_during_a_membership_change_counts_the_old_members_too() {
     Simulation simulation = new Simulation(5, /* hasFencing= */ true);
@@ -89,7 +87,7 @@ final class LifecycleProperties {
     simulation.settle();
   }
 
-  /** The recovery succeeds on n0's mount point, and n0's volume then makes a promise for it. */
+  /// The recovery succeeds on n0's mount point, and n0's volume then makes a promise for it.
   @Example
   void an_earlier_member_of_a_node_cannot_vouch_for_that_nodes_recovery() {
     Simulation simulation = Simulation.withDatabaseId(3);
@@ -106,7 +104,7 @@ final class LifecycleProperties {
     simulation.settle();
   }
 
-  /** As above, but the second recoverer's log lacks both of n0's members. */
+  /// As above, but the second recoverer's log lacks both of n0's members.
   @Example
   void a_removed_member_cannot_vouch_for_its_successors_recovery() {
     Simulation simulation = Simulation.withDatabaseId(5);
@@ -162,14 +160,14 @@ final class LifecycleProperties {
     return Arbitraries.of(1, 2, 3, 4, 5);
   }
 
-  /** Half of the schedules damage no disk, so that they must settle without {@code --force}. */
+  /// Half of the schedules damage no disk, so that they must settle without `--force`.
   @Provide
   Arbitrary<List<Action>> schedules() {
     return Arbitraries.oneOf(
         schedulesOf(faults(/* damage= */ 0)), schedulesOf(faults(/* damage= */ 1)));
   }
 
-  /** Mixes an operator's mistakes with the faults, and with enough progress for them to matter. */
+  /// Mixes an operator's mistakes with the faults, and with enough progress for them to matter.
   @Provide
   Arbitrary<List<Action>> mistakes() {
     Arbitrary<Kind> mistakes =

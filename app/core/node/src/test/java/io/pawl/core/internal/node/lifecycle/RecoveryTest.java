@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the simulation cannot show, because its damaged logs never look intact. */
+/// What the simulation cannot show, because its damaged logs never look intact.
 final class RecoveryTest {
 
   private static final Lifecycle.Settings SETTINGS =

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
-/** Each test scripts the responses of one address. The time is up before the last one. */
+/// Each test scripts the responses of one address. The time is up before the last one.
 final class RollCallTest {
   private static final Response DOWN =
       new RollCall.Unknown("cannot connect", /* isRunning= */ false);

@@ -12,14 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The files of one simulated member. */
+/// The files of one simulated member.
 final class SimulatedLog {
-  /**
-   * A log entry. Each one repeats the configuration, and all the writes up to it.
-   *
-   * @param oldMembers not empty during joint consensus
-   * @param writes a bit for each
-   */
+  /// A log entry. Each one repeats the configuration, and all the writes up to it.
+  ///
+  /// @param oldMembers not empty during joint consensus
+  /// @param writes a bit for each
   record Entry(long term, List<Member> members, List<Member> oldMembers, BigInteger writes) {
     Entry plus(long newTerm, int write) {
       return new Entry(newTerm, members, oldMembers, writes.setBit(write));
@@ -45,10 +43,10 @@ final class SimulatedLog {
   long term;
   boolean isIntact = true;
 
-  /** Where a replay stops, at damage that a summary cannot see. */
+  /// Where a replay stops, at damage that a summary cannot see.
   int authenticEntries = Integer.MAX_VALUE;
 
-  /** What the next start finds. */
+  /// What the next start finds.
   Optional<Sentinel> damage = Optional.empty();
 
   Entry last() {
@@ -63,7 +61,7 @@ final class SimulatedLog {
     return new LogSummary(end(), last().members(), last().oldMembers(), isIntact);
   }
 
-  /** Keeps the first entries only. */
+  /// Keeps the first entries only.
   void truncate(int size) {
     entries = Lists.newArrayList(Iterables.limit(entries, size));
     isIntact = false;

@@ -17,25 +17,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The operator of a {@link Simulation}, who makes mistakes and acts on what the nodes say. */
+/// The operator of a [Simulation], who makes mistakes and acts on what the nodes say.
 final class SimulatedOperator {
   static final String NEEDLESS_REMOVAL =
       "the nodes that ask for the removal of a member whose data they hold";
 
-  /** The operator keeps the latest cluster, and `pawl recover` names its newest log. */
+  /// The operator keeps the latest cluster, and `pawl recover` names its newest log.
   private static final Comparator<MemberStatus> BEST_TO_RECOVER =
       Comparator.comparingLong((MemberStatus it) -> it.cluster().low())
           .thenComparing(it -> it.log().last(), LogPosition.BY_RECENCY)
           .thenComparing(it -> it.log().role().hasCompleteLog());
 
-  /** Whether some data was destroyed, or is on a disk that its node no longer uses. */
+  /// Whether some data was destroyed, or is on a disk that its node no longer uses.
   boolean hasLostData;
 
   private final Simulation simulation;
   private final List<SimulatedNode> nodes;
   private final SimulatedRaft raft;
 
-  /** The ID in the deployment's configuration. */
+  /// The ID in the deployment's configuration.
   private ExpectedDatabase intended = SimulatedNode.ANY_DATABASE;
 
   SimulatedOperator(Simulation simulation, List<SimulatedNode> nodes, SimulatedRaft raft) {
@@ -44,21 +44,21 @@ final class SimulatedOperator {
     this.raft = raft;
   }
 
-  /** Restarts every node with an ID. */
+  /// Restarts every node with an ID.
   void configureAll(DatabaseId id) {
     intended = new ExpectedDatabase(Optional.of(id));
     nodes.forEach(node -> node.expected = intended);
     nodes.forEach(SimulatedNode::restart);
   }
 
-  /** Adopts the ID of a node's database, but leaves the other nodes with the old one for now. */
+  /// Adopts the ID of a node's database, but leaves the other nodes with the old one for now.
   void configureOnly(SimulatedNode node) {
     intended = new ExpectedDatabase(node.lifecycle().cluster().map(ClusterId::database));
     node.expected = intended;
     node.restart();
   }
 
-  /** Does nothing in a deployment that uses no ID. */
+  /// Does nothing in a deployment that uses no ID.
   private void announce(DatabaseId id) {
     if (intended.id().isPresent()) {
       configureAll(id);
@@ -87,10 +87,8 @@ final class SimulatedOperator {
     node.restart();
   }
 
-  /**
-   * Does one of the things that a node's messages mention, without heeding any condition that they
-   * attach to it.
-   */
+  /// Does one of the things that a node's messages mention, without heeding any condition that they
+  /// attach to it.
   void followAnyAdvice(SimulatedNode node, int choice) {
     String messages = messagesOf(node);
     List<Runnable> steps =
@@ -129,7 +127,7 @@ final class SimulatedOperator {
         simulation.adviceFor(node));
   }
 
-  /** The backup is older than every write, so restoring it is much like creating a database. */
+  /// The backup is older than every write, so restoring it is much like creating a database.
   private void restore(SimulatedNode node) {
     node.createIfEmpty().ifPresent(this::announce);
   }
@@ -140,7 +138,7 @@ final class SimulatedOperator {
     hasLostData = true;
   }
 
-  /** Leaves a node alone that runs another database than the deployment's. */
+  /// Leaves a node alone that runs another database than the deployment's.
   void forceRecovery(SimulatedNode node) {
     if (!node.isIdle() || !node.expected.equals(intended)) {
       return;
@@ -154,7 +152,7 @@ final class SimulatedOperator {
         .ifPresent(this::announce);
   }
 
-  /** Gives every node its volume, its KEK and the right configuration. */
+  /// Gives every node its volume, its KEK and the right configuration.
   void correctMistakes() {
     for (SimulatedNode node : nodes) {
       node.hasKek = true;
@@ -168,9 +166,7 @@ final class SimulatedOperator {
     }
   }
 
-  /**
-   * Takes the next step that the nodes and the documentation advise, once all faults have ended.
-   */
+  /// Takes the next step that the nodes and the documentation advise, once all faults have ended.
   void followAdvice() {
     List<SimulatedNode> refused = nodes.stream().filter(it -> !it.isUp()).toList();
     if (!refused.isEmpty()) {

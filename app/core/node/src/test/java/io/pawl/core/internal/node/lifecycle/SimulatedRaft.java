@@ -16,29 +16,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Raft with joint consensus, in which an election or a round of replication is one step. It checks
- * that every leader that commits has all the writes that were acknowledged before by any node with
- * the same configured database ID. Two clusters that both serve under one ID break that as soon as
- * each has committed a write. Nodes without an ID count as having the same one.
- *
- * <p>The methods take the nodes that the candidate or the leader can reach.
- */
+/// Raft with joint consensus, in which an election or a round of replication is one step. It checks
+/// that every leader that commits has all the writes that were acknowledged before by any node with
+/// the same configured database ID. Two clusters that both serve under one ID break that as soon as
+/// each has committed a write. Nodes without an ID count as having the same one.
+///
+/// The methods take the nodes that the candidate or the leader can reach.
 final class SimulatedRaft {
   static final String SPLIT = "acknowledged writes";
 
   private final Map<ExpectedDatabase, BigInteger> acknowledged = new HashMap<>();
   private int writes;
 
-  /** Returns a bit for each write that was acknowledged, under whichever ID. */
+  /// Returns a bit for each write that was acknowledged, under whichever ID.
   BigInteger acknowledged() {
     return acknowledged.values().stream().reduce(BigInteger.ZERO, BigInteger::or);
   }
 
-  /**
-   * Forgets what nodes without an ID have acknowledged, when an operator accepts its loss. Under an
-   * ID, no loss is acceptable.
-   */
+  /// Forgets what nodes without an ID have acknowledged, when an operator accepts its loss. Under
+  /// an ID, no loss is acceptable.
   void acceptLoss() {
     acknowledged.remove(SimulatedNode.ANY_DATABASE);
   }
@@ -60,7 +56,7 @@ final class SimulatedRaft {
     candidate.isLeader = candidate.log().last().isQuorum(voters);
   }
 
-  /** Appends a write, and returns whether a quorum has stored it. */
+  /// Appends a write, and returns whether a quorum has stored it.
   boolean write(SimulatedNode leader, List<SimulatedNode> reachable) {
     if (!leader.isLeader) {
       return false;
@@ -98,10 +94,8 @@ final class SimulatedRaft {
             .isQuorum(followersOf(leader, reachable).stream().map(SimulatedNode::member).toList());
   }
 
-  /**
-   * Adds a member in place of its predecessor, if it has one. Returns the refusal until it is a
-   * member.
-   */
+  /// Adds a member in place of its predecessor, if it has one. Returns the refusal until it is a
+  /// member.
   Optional<Sentinel> join(
       SimulatedNode leader, List<SimulatedNode> reachable, SimulatedNode node, boolean wasMember) {
     Member member = node.member();
@@ -139,7 +133,7 @@ final class SimulatedRaft {
     }
   }
 
-  /** Commits the latest configuration, which takes a second entry after joint consensus. */
+  /// Commits the latest configuration, which takes a second entry after joint consensus.
   private boolean commitConfiguration(SimulatedNode leader, List<SimulatedNode> reachable) {
     if (!write(leader, reachable)) {
       return false;
@@ -158,7 +152,7 @@ final class SimulatedRaft {
         .toList();
   }
 
-  /** The running members of a node's latest configuration, including itself. */
+  /// The running members of a node's latest configuration, including itself.
   private static List<SimulatedNode> peersOf(SimulatedNode node, List<SimulatedNode> nodes) {
     Entry configuration = node.log().last();
     return Stream.concat(Stream.of(node), nodes.stream().filter(it -> !it.equals(node)))

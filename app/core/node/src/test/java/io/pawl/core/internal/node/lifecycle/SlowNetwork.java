@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** The network of a roll call, on which some nodes respond only in the last round. */
+/// The network of a roll call, on which some nodes respond only in the last round.
 final class SlowNetwork implements RollCall.Network {
   private final List<SimulatedNode> nodes;
   private final Predicate<SimulatedNode> isSlow;

@@ -24,11 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Each member is written as {@code STATE[:TERM:INDEX]}. It is up, down, up without usable keys, up
- * and remembering a dead leader, copied, damaged, in a foreign cluster, or in a cluster that was
- * recovered from that position.
- */
+/// Each member is written as `STATE[:TERM:INDEX]`. It is up, down, up without usable keys, up and
+/// remembering a dead leader, copied, damaged, in a foreign cluster, or in a cluster that was
+/// recovered from that position.
 final class SurveyTest {
   private static final ClusterId CLUSTER = new ClusterId(1, 2);
 
@@ -48,7 +46,7 @@ final class SurveyTest {
     assertThat(Survey.runningMajority(statuses(members)).isPresent()).isEqualTo(isRefused);
   }
 
-  /** The recovery starts from the first member. */
+  /// The recovery starts from the first member.
   @ParameterizedTest
   @CsvSource({
     "copied,",

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-/** The thresholds of the warnings, and what a node logs about them. */
+/// The thresholds of the warnings, and what a node logs about them.
 final class NodeWarningsTest {
   private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
   private static final DiskSpace ROOMY = new DiskSpace(200, 100);
@@ -67,7 +67,7 @@ final class NodeWarningsTest {
     assertWarns(observe(START, Optional.of(certificate), Optional.empty(), ROOMY), text);
   }
 
-  /** The interval is an hour. Times are relative to the node's start. */
+  /// The interval is an hour. Times are relative to the node's start.
   @ParameterizedTest
   @CsvSource({
     "PT2H,    ,      ''",

@@ -12,7 +12,7 @@ import io.pawl.ports.peers.MemberStatus;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates the status of a member without problems. */
+/// Creates the status of a member without problems.
 final class TestStatuses {
   private TestStatuses() {}
 

@@ -33,7 +33,7 @@ final class BackupSpoolTest {
     assertThatThrownBy(() -> spool.read(id, 0)).hasMessageContaining("has expired");
   }
 
-  /** Otherwise, the KEK could end up wherever the operator keeps backups. */
+  /// Otherwise, the KEK could end up wherever the operator keeps backups.
   @Test
   void a_backup_is_not_read_through_a_symlink(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("backup");

@@ -6,7 +6,7 @@ import io.pawl.domain.fault.RequestError;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** Gives every request the same response. */
+/// Gives every request the same response.
 record FixedHandler(Supplier<Record> response) implements PeerListener.Handler {
   @Override
   public Record respond(PeerListener.Request request) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Both ends log why a handshake fails, although not for each of a peer's attempts. */
+/// Both ends log why a handshake fails, although not for each of a peer's attempts.
 final class HandshakeWarningsTest {
   private final Logger logger = (Logger) LoggerFactory.getLogger(getClass().getPackageName());
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class PeerClientTest {
-  /** A peer's response can contain such an address. */
+  /// A peer's response can contain such an address.
   @Test
   void a_member_with_an_invalid_address_counts_as_unreachable() {
     PeerClient peers = new PeerClient(new HttpPeerTransport(null));
@@ -37,7 +37,7 @@ final class PeerClientTest {
     assertThat(peers.digest(member, 1)).isCompletedExceptionally();
   }
 
-  /** A peer could otherwise make this member send a request of the peer's choice. */
+  /// A peer could otherwise make this member send a request of the peer's choice.
   @ParameterizedTest
   @ValueSource(strings = {"/v1/snapshot#", "/v1/snapshot?ignored=", "?force=true#"})
   void no_request_is_sent_to_an_address_with_a_path_or_a_query(String suffix) throws IOException {

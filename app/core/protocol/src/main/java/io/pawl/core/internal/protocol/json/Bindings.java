@@ -16,22 +16,20 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the binding of a record, and of every type that the record can contain. */
+/// Builds the binding of a record, and of every type that the record can contain.
 final class Bindings {
   private final Dialect dialect;
 
-  /** Includes the records that are still being bound, so that a recursive type is bound once. */
+  /// Includes the records that are still being bound, so that a recursive type is bound once.
   private final Map<Class<?>, RecordBinding> records = new HashMap<>();
 
   private Bindings(Dialect dialect) {
     this.dialect = dialect;
   }
 
-  /**
-   * Returns a thread-safe binding.
-   *
-   * @throws IllegalArgumentException if the type, or that of any component, is unsupported
-   */
+  /// Returns a thread-safe binding.
+  ///
+  /// @throws IllegalArgumentException if the type, or that of any component, is unsupported
   static DocumentBinding of(Class<?> type, Dialect dialect) {
     return new Bindings(dialect)
         .ofObject(type)
@@ -41,7 +39,7 @@ final class Bindings {
                     .formatted(type.getTypeName())));
   }
 
-  /** Returns empty unless the type is a record, or a sealed interface that the dialect allows. */
+  /// Returns empty unless the type is a record, or a sealed interface that the dialect allows.
   private Optional<DocumentBinding> ofObject(Class<?> type) {
     if (type.isRecord()) {
       return Optional.of(ofRecord(type));
@@ -89,7 +87,7 @@ final class Bindings {
         : ScalarBinding.of(plain).orElseThrow(() -> unsupported(type, owner));
   }
 
-  /** Refuses arrays, because a map compares them by identity. */
+  /// Refuses arrays, because a map compares them by identity.
   private ScalarBinding ofKey(Type type, Component owner) {
     if (type != byte[].class && ofType(type, owner) instanceof ScalarBinding scalar) {
       return scalar;
@@ -154,7 +152,7 @@ final class Bindings {
     }
   }
 
-  /** The builders keep the order of the entries, and reject duplicate keys. */
+  /// The builders keep the order of the entries, and reject duplicate keys.
   private record MapBinding(ScalarBinding keys, Binding values) implements Binding {
     @Override
     public Object toJson(@Nullable Object value, int depth) {

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol.json;
 
-/**
- * What differs between messages and stored rows: how strict a binding is, and whether its errors
- * address the sender of a request or the programmer of an application. The exceptions pass through
- * the enclosing records, so none may be an {@link IllegalArgumentException}.
- */
+/// What differs between messages and stored rows: how strict a binding is, and whether its errors
+/// address the sender of a request or the programmer of an application. The exceptions pass through
+/// the enclosing records, so none may be an [IllegalArgumentException].
 interface Dialect {
-  /** Whether a component of type {@code Object} may hold any JSON. */
+  /// Whether a component of type `Object` may hold any JSON.
   boolean allowsUntypedValues();
 
-  /** Whether a sealed interface of records can take the place of a record. */
+  /// Whether a sealed interface of records can take the place of a record.
   boolean allowsSealedInterfaces();
 
   RuntimeException notAnObject(JsonRecord expected);
@@ -21,6 +19,6 @@ interface Dialect {
 
   RuntimeException rejectedByConstructor(JsonRecord target, Throwable thrown);
 
-  /** Throws, unless the field may be ignored. Its name is input, and may be secret. */
+  /// Throws, unless the field may be ignored. Its name is input, and may be secret.
   void onUnknownField(JsonRecord target);
 }

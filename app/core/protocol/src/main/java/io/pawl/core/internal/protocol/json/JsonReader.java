@@ -20,26 +20,24 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 
-/**
- * Parses a document into maps, lists and scalars. Jackson's exceptions quote the input, so they
- * never leave this class, not even as a cause.
- */
+/// Parses a document into maps, lists and scalars. Jackson's exceptions quote the input, so they
+/// never leave this class, not even as a cause.
 final class JsonReader {
   static final int MAX_DEPTH = 32;
   private static final int MAX_DIGITS = 64;
   private static final int MAX_LENGTH = 4 << 20;
 
-  /** Bounds the size of the tree, which can take 25 times the memory of the document. */
+  /// Bounds the size of the tree, which can take 25 times the memory of the document.
   static final int MAX_TOKENS = 250_000;
 
-  /** Limits exponents, because converting {@code 1e99999999} to an integer would take minutes. */
+  /// Limits exponents, because converting `1e99999999` to an integer would take minutes.
   private static final int MAX_SCALE = 1000;
 
   private static final JsonFactory UNTRUSTED =
       factory(
           StreamReadConstraints.builder().maxDocumentLength(MAX_LENGTH).maxTokenCount(MAX_TOKENS));
 
-  /** A listing grows with the state of the cluster, so the size of a response is not limited. */
+  /// A listing grows with the state of the cluster, so the size of a response is not limited.
   private static final JsonFactory RESPONSES = factory(StreamReadConstraints.builder());
 
   private final JsonParser parser;
@@ -127,7 +125,7 @@ final class JsonReader {
     return Collections.unmodifiableList(elements);
   }
 
-  /** Reads a string. Rejects unpaired surrogates, which UTF-8 would turn into question marks. */
+  /// Reads a string. Rejects unpaired surrogates, which UTF-8 would turn into question marks.
   private String string() {
     String string = parser.getString();
     try {

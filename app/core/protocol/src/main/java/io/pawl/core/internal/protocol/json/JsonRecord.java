@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the instances of one record class apart, and puts them together, using reflection. */
+/// Takes the instances of one record class apart, and puts them together, using reflection.
 public final class JsonRecord {
   private static final ClassValue<JsonRecord> CACHE =
       new ClassValue<>() {
@@ -27,20 +27,16 @@ public final class JsonRecord {
         }
       };
 
-  /**
-   * A run of capitals starts one word, so {@code ownerID} and {@code ownerId} are the same field.
-   */
+  /// A run of capitals starts one word, so `ownerID` and `ownerId` are the same field.
   private static final Pattern WORD_START = Pattern.compile("(?<=[^A-Z])(?=[A-Z])");
 
   private final List<Component> components;
   private final Constructor<?> constructor;
 
-  /**
-   * A component of the record.
-   *
-   * @param field its name in JSON
-   * @param storage the private field that holds its value
-   */
+  /// A component of the record.
+  ///
+  /// @param field its name in JSON
+  /// @param storage the private field that holds its value
   public record Component(String field, Type type, Method accessor, Field storage) {
     private static Component of(RecordComponent component) {
       component.getAccessor().setAccessible(true);
@@ -71,7 +67,7 @@ public final class JsonRecord {
       }
     }
 
-    /** Returns what the private field holds, which an overridden accessor cannot disguise. */
+    /// Returns what the private field holds, which an overridden accessor cannot disguise.
     public @Nullable Object heldBy(Object instance) {
       try {
         return storage.get(instance);
@@ -81,7 +77,7 @@ public final class JsonRecord {
       }
     }
 
-    /** Its name in Java, such as {@code Card.expiresAt}. */
+    /// Its name in Java, such as `Card.expiresAt`.
     @Override
     public String toString() {
       return accessor.getDeclaringClass().getSimpleName() + "." + accessor.getName();
@@ -113,7 +109,7 @@ public final class JsonRecord {
     return components.stream().map(Component::field).toList();
   }
 
-  /** Returns the values of an instance by their names in JSON, without the empty optionals. */
+  /// Returns the values of an instance by their names in JSON, without the empty optionals.
   Map<String, @Nullable Object> fields(Record instance) {
     Map<String, @Nullable Object> values = new LinkedHashMap<>();
     for (Component component : components) {

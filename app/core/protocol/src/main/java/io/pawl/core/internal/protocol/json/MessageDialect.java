@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol.json;
 
-/** Reports mismatches to the other side of a connection, which knows only the names in JSON. */
+/// Reports mismatches to the other side of a connection, which knows only the names in JSON.
 enum MessageDialect implements Dialect {
-  /** Rejects unknown fields, so that a misspelled condition is not ignored. */
+  /// Rejects unknown fields, so that a misspelled condition is not ignored.
   REQUEST,
-  /** Ignores unknown fields, which a newer server may add. */
+  /// Ignores unknown fields, which a newer server may add.
   RESPONSE;
 
   @Override
@@ -13,7 +13,7 @@ enum MessageDialect implements Dialect {
     return true;
   }
 
-  /** {@link Json#write} sees only a message's values, so it would not name their cases. */
+  /// [Json#write] sees only a message's values, so it would not name their cases.
   @Override
   public boolean allowsSealedInterfaces() {
     return false;

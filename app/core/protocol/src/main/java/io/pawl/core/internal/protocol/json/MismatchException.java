@@ -4,10 +4,8 @@ package io.pawl.core.internal.protocol.json;
 import com.google.common.base.Throwables;
 import com.google.errorprone.annotations.FormatMethod;
 
-/**
- * Says why an application's record or its bytes were rejected. It has no cause, and never quotes a
- * value.
- */
+/// Says why an application's record or its bytes were rejected. It has no cause, and never quotes a
+/// value.
 public final class MismatchException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -16,7 +14,7 @@ public final class MismatchException extends RuntimeException {
     super(format.formatted(arguments));
   }
 
-  /** Withholds the constructor's message, in which the application may have quoted a value. */
+  /// Withholds the constructor's message, in which the application may have quoted a value.
   public static MismatchException rejectedByConstructor(JsonRecord target, Throwable thrown) {
     Throwables.throwIfInstanceOf(thrown, VirtualMachineError.class);
     MismatchException mismatch =

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Binds a record to an object, with a field for each component that is not an empty optional. */
+/// Binds a record to an object, with a field for each component that is not an empty optional.
 final class RecordBinding implements DocumentBinding {
   private final JsonRecord type;
   private final Dialect dialect;
   private final Map<String, Field> fields = new LinkedHashMap<>();
 
-  /** For an optional component, the binding is that of its content. */
+  /// For an optional component, the binding is that of its content.
   private record Field(Component component, Binding binding, boolean isOptional) {}
 
   RecordBinding(JsonRecord type, Dialect dialect) {
@@ -24,10 +24,8 @@ final class RecordBinding implements DocumentBinding {
     this.dialect = dialect;
   }
 
-  /**
-   * Adds the next component, before this binding is used. The constructor cannot do that, because a
-   * record may contain its own type.
-   */
+  /// Adds the next component, before this binding is used. The constructor cannot do that, because
+  /// a record may contain its own type.
   void add(Component component, Binding binding, boolean isOptional) {
     checkArgument(
         fields.put(component.field(), new Field(component, binding, isOptional)) == null,

@@ -5,25 +5,21 @@ import io.pawl.domain.fault.Fault;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Stores an application's records as JSON. Rows outlive releases, so nothing in them is ever
- * ignored. An old release that ignored an unknown field could overlook a revocation, and would drop
- * the field at its next write. Thread-safe.
- */
+/// Stores an application's records as JSON. Rows outlive releases, so nothing in them is ever
+/// ignored. An old release that ignored an unknown field could overlook a revocation, and would
+/// drop the field at its next write. Thread-safe.
 public final class RecordFormat<T> {
   private final Class<T> type;
   private final DocumentBinding binding;
 
-  /**
-   * @throws IllegalArgumentException unless the type is a record or a sealed interface of records,
-   *     and all components have supported types
-   */
+  /// @throws IllegalArgumentException unless the type is a record or a sealed interface of records,
+  ///   and all components have supported types
   public RecordFormat(Class<T> type) {
     this.type = type;
     this.binding = Bindings.of(type, new RowDialect());
   }
 
-  /** Refuses a value that would be read back as another one. */
+  /// Refuses a value that would be read back as another one.
   public byte[] encode(T value) {
     Object json = binding.toJson(value, /* depth= */ 0);
     RoundTrip.requireFaithful((Record) value, (Record) binding.fromDocument(json));
@@ -43,7 +39,7 @@ public final class RecordFormat<T> {
   }
 
   private static final class RowDialect implements Dialect {
-    /** An untyped value would not come back as the type that it was put as. */
+    /// An untyped value would not come back as the type that it was put as.
     @Override
     public boolean allowsUntypedValues() {
       return false;

@@ -12,33 +12,26 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks that a record is read back as it was put.
- *
- * <p>A record is stored through its accessors, and read through its constructor. Both are
- * application code, and can change a value: an accessor may mask a card number, and a constructor
- * may hash a password. Asking the record would not reveal that, because its accessors return the
- * same mask for the original and for the copy, and its {@code equals} may be overridden too.
- *
- * <p>This class therefore compares the <em>state</em> of the two: a tree of what their private
- * fields hold.
- */
+/// Checks that a record is read back as it was put.
+///
+/// A record is stored through its accessors, and read through its constructor. Both are application
+/// code, and can change a value: an accessor may mask a card number, and a constructor may hash a
+/// password. Asking the record would not reveal that, because its accessors return the same mask
+/// for the original and for the copy, and its `equals` may be overridden too.
+///
+/// This class therefore compares the *state* of the two: a tree of what their private fields hold.
 final class RoundTrip {
   private RoundTrip() {}
 
-  /**
-   * @throws MismatchException with the name of a component that differs
-   */
+  /// @throws MismatchException with the name of a component that differs
   static void requireFaithful(Record put, Record readBack) {
     for (Component component : JsonRecord.of(put.getClass()).components()) {
       requireSame(stateOf(component, put), stateOf(component, readBack), component);
     }
   }
 
-  /**
-   * Descends into the branch that differs, so that the error names the innermost component. If no
-   * branch differs, the difference lies in this component itself.
-   */
+  /// Descends into the branch that differs, so that the error names the innermost component. If no
+  /// branch differs, the difference lies in this component itself.
   private static void requireSame(
       @Nullable Object put, @Nullable Object readBack, Component component) {
     if (Objects.equals(put, readBack)) {
@@ -60,10 +53,8 @@ final class RoundTrip {
     return stateOf(held == null ? component.valueIn(instance) : held);
   }
 
-  /**
-   * Returns a leaf, or a map from labels to the states of a value's parts. A set is a leaf, because
-   * its elements have no labels.
-   */
+  /// Returns a leaf, or a map from labels to the states of a value's parts. A set is a leaf,
+  /// because its elements have no labels.
   private static @Nullable Object stateOf(@Nullable Object value) {
     return switch (value) {
       case null -> null;

@@ -31,29 +31,29 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Binds a type whose values have a text form, and can therefore also be the keys of a map. */
+/// Binds a type whose values have a text form, and can therefore also be the keys of a map.
 record ScalarBinding(Token token, Function<Object, String> printer, Function<String, ?> parser)
     implements Binding {
-  /** JSON has no number for the first three, and many parsers drop the sign of a zero. */
+  /// JSON has no number for the first three, and many parsers drop the sign of a zero.
   private static final Set<String> SPECIAL_FLOATS = Set.of("NaN", "Infinity", "-Infinity", "-0.0");
 
-  /** The time to parse a number grows with the square of its length. */
+  /// The time to parse a number grows with the square of its length.
   private static final int MAX_NUMBER_LENGTH = 10_000;
 
-  /** How the text appears in JSON. */
+  /// How the text appears in JSON.
   enum Token {
     STRING,
     BOOLEAN,
     NUMBER
   }
 
-  /** Returns empty if the type is not a supported scalar. */
+  /// Returns empty if the type is not a supported scalar.
   static Optional<ScalarBinding> of(Class<?> type) {
     return Optional.ofNullable(
         type.isEnum() ? ofEnum(type) : named(Primitives.unwrap(type).getTypeName()));
   }
 
-  /** A switch, because a map would make every short-lived client load all of these classes. */
+  /// A switch, because a map would make every short-lived client load all of these classes.
   private static @Nullable ScalarBinding named(String type) {
     return switch (type) {
       case "boolean" ->
@@ -91,7 +91,7 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
     return new ScalarBinding(Token.NUMBER, Object::toString, parser);
   }
 
-  /** Rejects a number that the type would round, because the next write would make that final. */
+  /// Rejects a number that the type would round, because the next write would make that final.
   private static ScalarBinding floatingPoint(Function<String, ?> parser) {
     return number(text -> {
       Object number = parser.apply(text);
@@ -103,7 +103,7 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
     });
   }
 
-  /** Binds a number to a string, because many parsers would round it. */
+  /// Binds a number to a string, because many parsers would round it.
   private static ScalarBinding longNumber(Function<String, ?> parser) {
     return string(text -> {
       checkArgument(text.length() <= MAX_NUMBER_LENGTH, "Number too long.");
@@ -151,7 +151,7 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
     return text.charAt(0);
   }
 
-  /** Rejects an unpaired surrogate, which UTF-8 would turn into a question mark. */
+  /// Rejects an unpaired surrogate, which UTF-8 would turn into a question mark.
   String print(@Nullable Object value) {
     String text = printer.apply(Binding.expect(Object.class, value));
     var _ = Utf8.encodedLength(text);

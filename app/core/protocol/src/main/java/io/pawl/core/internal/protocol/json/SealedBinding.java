@@ -11,29 +11,25 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Binds a sealed interface of records. Each record is a <em>case</em>, and is stored as usual, with
- * one more field for its simple name:
- *
- * <pre>{@code
- * {"@type":"Card","number":"4111"}
- * }</pre>
- *
- * <p>Only that name identifies a case, so a release can reorder the cases, or regroup them under
- * nested interfaces. No Java component can be called {@code @type}, so a case is never mistaken for
- * a plain record, or a plain record for a case. A stored name is only looked up among the cases,
- * and never loads a class.
- */
+/// Binds a sealed interface of records. Each record is a *case*, and is stored as usual, with one
+/// more field for its simple name:
+///
+/// ```java
+/// {"@type":"Card","number":"4111"}
+/// ```
+///
+/// Only that name identifies a case, so a release can reorder the cases, or regroup them under
+/// nested interfaces. No Java component can be called `@type`, so a case is never mistaken for a
+/// plain record, or a plain record for a case. A stored name is only looked up among the cases, and
+/// never loads a class.
 final class SealedBinding implements DocumentBinding {
   private static final String TYPE_FIELD = "@type";
 
   private final Class<?> type;
   private final Map<String, RecordBinding> cases;
 
-  /**
-   * @throws IllegalArgumentException if the interface permits anything but records and sealed
-   *     interfaces of records, or if two records have the same name
-   */
+  /// @throws IllegalArgumentException if the interface permits anything but records and sealed
+  ///   interfaces of records, or if two records have the same name
   SealedBinding(Class<?> type, Function<Class<?>, RecordBinding> bindRecord) {
     Map<String, Class<?>> records = new HashMap<>();
     collectCases(type, records);
@@ -55,7 +51,7 @@ final class SealedBinding implements DocumentBinding {
     }
   }
 
-  /** A record that implements several of the nested interfaces is added once for each of them. */
+  /// A record that implements several of the nested interfaces is added once for each of them.
   private static void addCase(Class<?> sealed, Class<?> permitted, Map<String, Class<?>> records) {
     checkArgument(
         permitted.isRecord(),
@@ -98,7 +94,7 @@ final class SealedBinding implements DocumentBinding {
     return caseNamed(name).fromJson(Maps.filterKeys(object, field -> !TYPE_FIELD.equals(field)));
   }
 
-  /** Does not quote an unknown name, which is part of a row. */
+  /// Does not quote an unknown name, which is part of a row.
   private RecordBinding caseNamed(String name) {
     RecordBinding binding = cases.get(name);
     if (binding == null) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * JSON binding for the client, the server and the records of applications. Start with {@link
- * io.pawl.core.internal.protocol.json.Json}.
- */
+/// JSON binding for the client, the server and the records of applications. Start with
+/// [io.pawl.core.internal.protocol.json.Json].
 @NullMarked
 package io.pawl.core.internal.protocol.json;
 

@@ -15,14 +15,14 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 
-/** Finds out why TLS handshakes fail. */
+/// Finds out why TLS handshakes fail.
 public final class Handshakes {
-  /** Holds a whole flight of messages, each of which the JDK limits to 32 KiB. */
+  /// Holds a whole flight of messages, each of which the JDK limits to 32 KiB.
   private static final int BUFFER_BYTES = 128 << 10;
 
   private Handshakes() {}
 
-  /** Returns why a handshake was refused, or empty for other failures, such as a disconnection. */
+  /// Returns why a handshake was refused, or empty for other failures, such as a disconnection.
   public static Optional<String> refusal(Throwable failure) {
     List<Throwable> causes = Throwables.getCausalChain(failure);
     if (causes.stream().anyMatch(e -> e instanceof EOFException || e instanceof SocketException)) {
@@ -34,12 +34,10 @@ public final class Handshakes {
         .map(reason -> CharMatcher.is('.').trimTrailingFrom(String.valueOf(reason.getMessage())));
   }
 
-  /**
-   * Runs a mutual handshake in memory, with the same identity at both ends. This applies exactly
-   * the rules that a peer does: for the chain, the key usages and the host name.
-   *
-   * @return why it failed, or empty if it succeeded
-   */
+  /// Runs a mutual handshake in memory, with the same identity at both ends. This applies exactly
+  /// the rules that a peer does: for the chain, the key usages and the host name.
+  ///
+  /// @return why it failed, or empty if it succeeded
   static Optional<String> withItself(TlsIdentity identity, String host) {
     SSLContext tls = new Credentials(identity).context();
     SSLEngine client = tls.createSSLEngine(host, /* peerPort= */ -1);
@@ -64,7 +62,7 @@ public final class Handshakes {
     }
   }
 
-  /** Takes one step of a handshake. Returns false if it is over, or waits for the other end. */
+  /// Takes one step of a handshake. Returns false if it is over, or waits for the other end.
   private static boolean advance(SSLEngine engine, ByteBuffer in, ByteBuffer out)
       throws SSLException {
     return switch (engine.getHandshakeStatus()) {

@@ -11,13 +11,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 
-/**
- * Checks that a node's private key file is not world-readable. Its group may read it, because that
- * is how Kubernetes and systemd pass a key to a service. A symbolic link is judged by its target.
- *
- * <p>A readable key prevents a start, but is only a warning on a running node. Rejecting a renewed
- * key would not make it secret again, and would let the certificate in use expire. Thread-safe.
- */
+/// Checks that a node's private key file is not world-readable. Its group may read it, because that
+/// is how Kubernetes and systemd pass a key to a service. A symbolic link is judged by its target.
+///
+/// A readable key prevents a start, but is only a warning on a running node. Rejecting a renewed
+/// key would not make it secret again, and would let the certificate in use expire. Thread-safe.
 final class KeyFilePermissions {
   private static final System.Logger LOG = System.getLogger(KeyFilePermissions.class.getName());
   private static final String WARNING =
@@ -27,15 +25,13 @@ final class KeyFilePermissions {
   private final Path key;
   private volatile Optional<String> problem = Optional.empty();
 
-  /**
-   * @throws Fault {@code CERTIFICATE_UNUSABLE} if the key is world-readable
-   */
+  /// @throws Fault `CERTIFICATE_UNUSABLE` if the key is world-readable
   KeyFilePermissions(Path key) {
     this.key = key;
     Fault.throwIfPresent(findProblem().map(it -> CERTIFICATE_UNUSABLE.fault("%s", it)));
   }
 
-  /** Checks the file again, and logs a problem when it first appears. */
+  /// Checks the file again, and logs a problem when it first appears.
   synchronized void refresh() {
     Optional<String> latest = findProblem();
     if (!latest.equals(problem)) {
@@ -44,7 +40,7 @@ final class KeyFilePermissions {
     }
   }
 
-  /** Returns the result of the latest check. It names no file, so anyone may see it. */
+  /// Returns the result of the latest check. It names no file, so anyone may see it.
   Optional<String> warning() {
     return problem.map(it -> WARNING);
   }

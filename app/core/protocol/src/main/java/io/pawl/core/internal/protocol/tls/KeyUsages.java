@@ -5,17 +5,15 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** Tells an operator's certificate from a member's, which has the same CA. */
+/// Tells an operator's certificate from a member's, which has the same CA.
 public final class KeyUsages {
   private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
   private static final String ANY_USAGE = "2.5.29.37.0";
 
   private KeyUsages() {}
 
-  /**
-   * Returns whether a certificate's extended key usage allows server authentication, as a member's
-   * must. A certificate without that extension allows every usage.
-   */
+  /// Returns whether a certificate's extended key usage allows server authentication, as a member's
+  /// must. A certificate without that extension allows every usage.
   public static boolean allowsServer(X509Certificate certificate) {
     try {
       List<String> usages = certificate.getExtendedKeyUsage();

@@ -13,12 +13,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.X509TrustManager;
 
-/**
- * Whether the peer of one connection is still trusted. TLS checks that only in the handshake, so
- * the connection would otherwise outlive the removal of its CA. Thread-safe.
- */
+/// Whether the peer of one connection is still trusted. TLS checks that only in the handshake, so
+/// the connection would otherwise outlive the removal of its CA. Thread-safe.
 final class PeerTrust {
-  /** The JDK's name for the key exchange of TLS 1.3, which needs only a signature. */
+  /// The JDK's name for the key exchange of TLS 1.3, which needs only a signature.
   private static final String ANY_KEY_EXCHANGE = "UNKNOWN";
 
   private final Supplier<TlsIdentity> loaded;
@@ -29,10 +27,8 @@ final class PeerTrust {
     this.verifier = loaded.get();
   }
 
-  /**
-   * Verifies the peer's certificate again if the CAs have changed. It reads no file, so it is cheap
-   * enough for every record.
-   */
+  /// Verifies the peer's certificate again if the CAs have changed. It reads no file, so it is
+  /// cheap enough for every record.
   void check(SSLEngine engine) throws SSLException {
     TlsIdentity latest = loaded.get();
     if (latest.trust().equals(verifier.trust())) {
@@ -47,7 +43,7 @@ final class PeerTrust {
     }
   }
 
-  /** The peer's certificates, or empty if it has not sent any. */
+  /// The peer's certificates, or empty if it has not sent any.
   static Optional<X509Certificate[]> chainOf(SSLSession session) {
     try {
       Certificate[] chain = session.getPeerCertificates();

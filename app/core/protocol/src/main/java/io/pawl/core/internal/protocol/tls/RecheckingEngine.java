@@ -11,11 +11,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 
-/**
- * An engine that neither sends nor receives once its peer {@linkplain PeerTrust is no longer
- * trusted}. Ratis and the JDK's HTTP client do not expose their connections, so only the engine can
- * end them.
- */
+/// An engine that neither sends nor receives once its peer [is no longer trusted][PeerTrust]. Ratis
+/// and the JDK's HTTP client do not expose their connections, so only the engine can end them.
 final class RecheckingEngine extends SSLEngine {
   private final SSLEngine delegate;
   private final PeerTrust trust;
@@ -44,7 +41,7 @@ final class RecheckingEngine extends SSLEngine {
     return delegate.unwrap(source, targets, offset, length);
   }
 
-  /** After a failure, the engine sends nothing but its closing alert. */
+  /// After a failure, the engine sends nothing but its closing alert.
   private void checkTrust() throws SSLException {
     try {
       trust.check(delegate);

@@ -8,10 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/**
- * Keeps the latest usable content of TLS files. While the files are unusable, for example halfway
- * through a renewal, the previous content stays in use. Thread-safe.
- */
+/// Keeps the latest usable content of TLS files. While the files are unusable, for example halfway
+/// through a renewal, the previous content stays in use. Thread-safe.
 final class Reloader<T> {
   private static final System.Logger LOG = System.getLogger(Reloader.class.getName());
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -23,9 +21,7 @@ final class Reloader<T> {
   private String rejection = "";
   private long lastCheckNanos = System.nanoTime();
 
-  /**
-   * @param reader reads the files, given the content in use. It rejects them with a {@link Fault}
-   */
+  /// @param reader reads the files, given the content in use. It rejects them with a [Fault]
   Reloader(TlsFiles files, Function<Optional<T>, T> reader) {
     this.files = files;
     this.reader = reader;
@@ -33,7 +29,7 @@ final class Reloader<T> {
     this.content = reader.apply(Optional.empty());
   }
 
-  /** Reloads the files if they have changed, checking at most once per second. */
+  /// Reloads the files if they have changed, checking at most once per second.
   synchronized T current() {
     if (System.nanoTime() - lastCheckNanos >= INTERVAL_NANOS) {
       reload();
@@ -42,17 +38,17 @@ final class Reloader<T> {
     return content;
   }
 
-  /** The content as of the latest check. It never blocks. */
+  /// The content as of the latest check. It never blocks.
   T loaded() {
     return content;
   }
 
-  /** Whether the latest check rejected the files. */
+  /// Whether the latest check rejected the files.
   synchronized boolean isStale() {
     return !rejection.isEmpty();
   }
 
-  /** Also retries rejected files, because their validity depends on the time. */
+  /// Also retries rejected files, because their validity depends on the time.
   private void reload() {
     try {
       HashCode latest = TlsIdentity.fingerprint(files);

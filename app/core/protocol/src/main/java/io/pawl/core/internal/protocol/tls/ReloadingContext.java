@@ -20,16 +20,14 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An {@link SSLContext} that uses the latest {@link Credentials} for each new connection. A reload
- * discards the session cache, so that no session is resumed with the old certificates.
- *
- * <p>Allows TLS 1.3, and TLS 1.2 with forward secrecy.
- */
+/// An [SSLContext] that uses the latest [Credentials] for each new connection. A reload discards
+/// the session cache, so that no session is resumed with the old certificates.
+///
+/// Allows TLS 1.3, and TLS 1.2 with forward secrecy.
 final class ReloadingContext extends SSLContextSpi {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
-  /** Resumption skips certificate validation, so sessions must be short-lived. */
+  /// Resumption skips certificate validation, so sessions must be short-lived.
   private static final int SESSION_TIMEOUT_SECONDS = 300;
 
   private final Credentials credentials;
@@ -57,7 +55,7 @@ final class ReloadingContext extends SSLContextSpi {
     return last;
   }
 
-  /** Returns a context without a client certificate. */
+  /// Returns a context without a client certificate.
   static SSLContext trusting(List<X509Certificate> authorities) {
     return createContext(null, new TrustedCas(authorities, TrustedCas.Admitted.ANY_PATH));
   }
@@ -114,7 +112,7 @@ final class ReloadingContext extends SSLContextSpi {
     return parameters;
   }
 
-  /** Accepts all TLS 1.3 cipher suites, and the TLS 1.2 suites that HTTP/2 permits. */
+  /// Accepts all TLS 1.3 cipher suites, and the TLS 1.2 suites that HTTP/2 permits.
   private static boolean isStrong(String suite) {
     return suite.startsWith("TLS_AES_")
         || suite.startsWith("TLS_CHACHA20_")

@@ -18,16 +18,14 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/**
- * A trust manager that verifies hostnames strictly. A server's certificate must be valid for server
- * authentication and list the host as a subject alternative name, which keeps clients from
- * impersonating servers. The common name identifies a member or an operator, and is never matched
- * against the host.
- */
+/// A trust manager that verifies hostnames strictly. A server's certificate must be valid for
+/// server authentication and list the host as a subject alternative name, which keeps clients from
+/// impersonating servers. The common name identifies a member or an operator, and is never matched
+/// against the host.
 final class StrictTrustManager extends X509ExtendedTrustManager {
   private static final String ENGINES_ONLY = "Only SSLEngine connections are supported.";
 
-  /** See {@link X509Certificate#getSubjectAlternativeNames}. */
+  /// See [X509Certificate#getSubjectAlternativeNames].
   private static final Integer DNS_NAME = 2;
 
   private final TrustedCas trust;
@@ -36,7 +34,7 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
     this.trust = trust;
   }
 
-  /** Returns a trust manager that checks only the path from a peer's certificate to its CA. */
+  /// Returns a trust manager that checks only the path from a peer's certificate to its CA.
   static X509ExtendedTrustManager pathValidator(TrustedCas trust, X509Certificate leaf)
       throws CertificateException {
     trust.checkAdmitted(leaf);
@@ -53,7 +51,7 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
     }
   }
 
-  /** Uses JKS because PKCS#12 encryption is slow, and pointless for an in-memory store. */
+  /// Uses JKS because PKCS#12 encryption is slow, and pointless for an in-memory store.
   static KeyStore emptyStore() throws GeneralSecurityException {
     try {
       KeyStore store = KeyStore.getInstance("JKS");
@@ -100,7 +98,7 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
     void run() throws CertificateException;
   }
 
-  /** Runs a certificate path check, and replaces the JDK's message with an actionable one. */
+  /// Runs a certificate path check, and replaces the JDK's message with an actionable one.
   private static void checkPath(Check check) throws CertificateException {
     try {
       check.run();

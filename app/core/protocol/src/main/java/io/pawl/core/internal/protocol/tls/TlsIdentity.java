@@ -39,11 +39,11 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
-/** An immutable snapshot of the TLS files: certificate chain, private key and trusted CAs. */
+/// An immutable snapshot of the TLS files: certificate chain, private key and trusted CAs.
 record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust) {
   private static final byte[] PROBE = "pawl".getBytes(StandardCharsets.US_ASCII);
 
-  /** Does not match encrypted keys, which have PEM headers or a different label. */
+  /// Does not match encrypted keys, which have PEM headers or a different label.
   private static final Pattern KEY =
       Pattern.compile("-----BEGIN (RSA |EC )?PRIVATE KEY-----([\\w+/=\\s]+)-----END");
 
@@ -51,7 +51,7 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
   private static final int OCTET_STRING = 0x04;
   private static final byte[] VERSION = {2, 1, 0};
 
-  /** Reads and validates the files. A failure names the offending file and the reason. */
+  /// Reads and validates the files. A failure names the offending file and the reason.
   static TlsIdentity read(TlsFiles files, TrustedCas.Admitted admitted) {
     List<X509Certificate> chain = certificates(files.certificate());
     X509Certificate leaf = chain.get(0);
@@ -68,22 +68,22 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
     return new TlsIdentity(chain, key, new TrustedCas(certificates(files.ca()), admitted));
   }
 
-  /** Returns the certificates of all trusted CAs. */
+  /// Returns the certificates of all trusted CAs.
   List<X509Certificate> authorities() {
     return trust.all();
   }
 
-  /** The name of the member or operator. */
+  /// The name of the member or operator.
   NodeName name() {
     return commonName(chain.get(0)).orElseThrow();
   }
 
-  /** Returns a copy that admits other peers of the same CAs. */
+  /// Returns a copy that admits other peers of the same CAs.
   TlsIdentity admitting(TrustedCas.Admitted peers) {
     return new TlsIdentity(chain, key, new TrustedCas(trust.all(), peers));
   }
 
-  /** Returns a hash of the contents of all files, for detecting changes. */
+  /// Returns a hash of the contents of all files, for detecting changes.
   static HashCode fingerprint(TlsFiles files) {
     Hasher hasher = Hashing.sha256().newHasher();
     for (Path file : List.of(files.certificate(), files.key(), files.ca())) {
@@ -145,10 +145,8 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
     }
   }
 
-  /**
-   * Converts a PKCS#1 or SEC 1 key, as written by OpenSSL, cert-manager and Vault, to PKCS#8. These
-   * formats have no algorithm identifier, so it is copied from the certificate's public key.
-   */
+  /// Converts a PKCS#1 or SEC 1 key, as written by OpenSSL, cert-manager and Vault, to PKCS#8.
+  /// These formats have no algorithm identifier, so it is copied from the certificate's public key.
   private static byte[] pkcs8(byte[] key, PublicKey publicKey) {
     // SEQUENCE { SEQUENCE { algorithm }, BIT STRING }. The inner sequence is under 128 bytes long.
     byte[] info = publicKey.getEncoded();
@@ -188,7 +186,7 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
     }
   }
 
-  /** Returns the certificate's common name, or empty unless it has exactly one. */
+  /// Returns the certificate's common name, or empty unless it has exactly one.
   static Optional<NodeName> commonName(X509Certificate certificate) {
     try {
       List<Object> names = new ArrayList<>();
@@ -207,7 +205,7 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
     }
   }
 
-  /** Returns the earliest expiry time among the chain and the CA that issued it. */
+  /// Returns the earliest expiry time among the chain and the CA that issued it.
   Instant expiry() {
     Optional<Instant> ca = issuers().map(TlsIdentity::notAfter).max(Comparator.naturalOrder());
     return Stream.concat(chain.stream().map(TlsIdentity::notAfter), ca.stream())
@@ -215,7 +213,7 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
         .orElseThrow();
   }
 
-  /** Returns why the chain or the CA that issued it is not valid at a time, if it is not. */
+  /// Returns why the chain or the CA that issued it is not valid at a time, if it is not.
   Optional<String> problemAt(Instant now) {
     Optional<String> own = firstViolation(chain.stream(), now);
     if (own.isPresent() || issuers().anyMatch(ca -> violation(ca, now).isEmpty())) {
@@ -225,7 +223,7 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
         .map(reason -> "The certificate of this member's CA " + reason);
   }
 
-  /** The issuing CA's certificates. During a renewal, there may be both an old and a new one. */
+  /// The issuing CA's certificates. During a renewal, there may be both an old and a new one.
   private Stream<X509Certificate> issuers() {
     X500Principal issuer = chain.getLast().getIssuerX500Principal();
     return authorities().stream().filter(ca -> ca.getSubjectX500Principal().equals(issuer));

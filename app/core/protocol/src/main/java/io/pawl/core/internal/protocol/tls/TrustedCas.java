@@ -9,29 +9,25 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/**
- * The CAs that a peer's certificate may come from, and which of their certificates count.
- *
- * <p>A member's certificate must be signed directly by one of the CAs. Otherwise, every subordinate
- * CA could issue member certificates, and a node cannot know which subordinate CAs exist.
- *
- * <p>A member's certificate must also allow server authentication. A client-only certificate from
- * the same CA identifies an operator.
- */
+/// The CAs that a peer's certificate may come from, and which of their certificates count.
+///
+/// A member's certificate must be signed directly by one of the CAs. Otherwise, every subordinate
+/// CA could issue member certificates, and a node cannot know which subordinate CAs exist.
+///
+/// A member's certificate must also allow server authentication. A client-only certificate from the
+/// same CA identifies an operator.
 record TrustedCas(List<X509Certificate> all, Admitted admitted) {
-  /** Whose certificates are trusted. */
+  /// Whose certificates are trusted.
   enum Admitted {
-    /** Anyone with a path to one of the CAs. This is how a client verifies a server. */
+    /// Anyone with a path to one of the CAs. This is how a client verifies a server.
     ANY_PATH,
     MEMBERS,
     MEMBERS_AND_OPERATORS
   }
 
-  /**
-   * Checks what path validation does not: that a certificate is of a kind that is admitted.
-   *
-   * @throws CertificateException if it is not
-   */
+  /// Checks what path validation does not: that a certificate is of a kind that is admitted.
+  ///
+  /// @throws CertificateException if it is not
   void checkAdmitted(X509Certificate leaf) throws CertificateException {
     if (admitted == Admitted.ANY_PATH) {
       return;
@@ -66,7 +62,7 @@ record TrustedCas(List<X509Certificate> all, Admitted admitted) {
         .anyMatch(ca -> isSignedBy(leaf, ca.getPublicKey()));
   }
 
-  /** Unlike path validation, this also recognizes an expired certificate. */
+  /// Unlike path validation, this also recognizes an expired certificate.
   private static boolean isSignedBy(X509Certificate certificate, PublicKey key) {
     try {
       certificate.verify(key);

@@ -149,7 +149,7 @@ class JsonTest {
     assertThat(Json.write(Json.read(number))).isEqualTo(number);
   }
 
-  /** An overlong NUL, an encoded surrogate, a truncated sequence, and a document in UTF-16. */
+  /// An overlong NUL, an encoded surrogate, a truncated sequence, and a document in UTF-16.
   @ParameterizedTest
   @ValueSource(strings = {"7b22c080223a317d", "7b22eda080223a317d", "7b22e282223a317d", "007b007d"})
   void only_valid_utf8_is_accepted(String hex) {

@@ -60,7 +60,7 @@ class CredentialsTest {
     }
   }
 
-  /** Extracts the PKCS#1 or SEC 1 key from the octet string at the end of a PKCS#8 key. */
+  /// Extracts the PKCS#1 or SEC 1 key from the octet string at the end of a PKCS#8 key.
   private static byte[] unwrapPkcs8(byte[] pkcs8) {
     int algorithm = Bytes.indexOf(pkcs8, new byte[] {2, 1, 0, 0x30}) + 3;
     int octets = algorithm + 2 + pkcs8[algorithm + 1];
@@ -213,7 +213,7 @@ class CredentialsTest {
     assertThat(credentials.expiry()).isAfter(Instant.now());
   }
 
-  /** Responds to each request with the common name in the client's certificate. */
+  /// Responds to each request with the common name in the client's certificate.
   private static final class Server implements AutoCloseable {
     private final HttpsServer http;
 

@@ -33,11 +33,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.security.auth.x500.X500Principal;
 
-/**
- * A CA that writes PEM files like those that operators get from other tools. By default, its
- * certificates have no extended key usage, so only a subject alternative name distinguishes a
- * server from a client.
- */
+/// A CA that writes PEM files like those that operators get from other tools. By default, its
+/// certificates have no extended key usage, so only a subject alternative name distinguishes a
+/// server from a client.
 public final class TestCa {
   static final Duration YEAR = Duration.ofDays(365);
 
@@ -72,43 +70,41 @@ public final class TestCa {
     reissue(YEAR);
   }
 
-  /**
-   * Replaces the CA's own certificate, keeping its key.
-   *
-   * @param validity the remaining lifetime; negative for an expired certificate
-   */
+  /// Replaces the CA's own certificate, keeping its key.
+  ///
+  /// @param validity the remaining lifetime; negative for an expired certificate
   public void reissue(Duration validity) {
     write(file, "CERTIFICATE", signed(name, keys.getPublic(), validity, IS_CA));
   }
 
-  /** Returns a CA whose certificate is signed by this one. */
+  /// Returns a CA whose certificate is signed by this one.
   public TestCa intermediate(String commonName, Duration validity) {
     TestCa child = new TestCa(directory, commonName);
     write(child.file, "CERTIFICATE", signed(child.name, child.keys.getPublic(), validity, IS_CA));
     return child;
   }
 
-  /** Returns the file with the CA's own certificate. */
+  /// Returns the file with the CA's own certificate.
   public Path file() {
     return file;
   }
 
-  /** Returns the same certificate and key, for a client that trusts only this CA. */
+  /// Returns the same certificate and key, for a client that trusts only this CA.
   public TlsFiles trustedBy(TlsFiles client) {
     return new TlsFiles(client.certificate(), client.key(), file);
   }
 
-  /** Issues a client certificate. */
+  /// Issues a client certificate.
   public TlsFiles issue(String commonName) {
     return issue("CN=" + commonName, keys("EC", 256), YEAR);
   }
 
-  /** Issues a client certificate with the given lifetime. */
+  /// Issues a client certificate with the given lifetime.
   public TlsFiles issue(String commonName, Duration validity) {
     return issue("CN=" + commonName, keys("EC", 256), validity);
   }
 
-  /** Issues a client-only certificate, without overwriting that of a member with the same name. */
+  /// Issues a client-only certificate, without overwriting that of a member with the same name.
   public TlsFiles issueForOperator(String commonName) {
     return issue(
         "OU=operators,CN=" + commonName,
@@ -117,7 +113,7 @@ public final class TestCa {
         Bytes.concat(IS_NOT_CA, CLIENT_AUTH_ONLY));
   }
 
-  /** Issues a server certificate for 127.0.0.1. */
+  /// Issues a server certificate for 127.0.0.1.
   public TlsFiles issueForServer(String commonName) {
     return issueForServer(commonName, keys("EC", 256));
   }
@@ -126,13 +122,13 @@ public final class TestCa {
     return issueForNames(commonName, subjectKey, LOOPBACK);
   }
 
-  /** Issues a server certificate for 127.0.0.1 and a host name, which is also its common name. */
+  /// Issues a server certificate for 127.0.0.1 and a host name, which is also its common name.
   public TlsFiles issueForHost(String host) {
     byte[] dnsName = der(0x82, host.getBytes(StandardCharsets.US_ASCII));
     return issueForNames(host, keys("EC", 256), Bytes.concat(LOOPBACK, dnsName));
   }
 
-  /** Like {@link #issueForServer}, but the certificate cannot authenticate a client. */
+  /// Like [#issueForServer], but the certificate cannot authenticate a client.
   TlsFiles issueForServerOnly(String commonName) {
     return issueForNames(commonName, keys("EC", 256), LOOPBACK, SERVER_AUTH_ONLY);
   }
@@ -149,11 +145,9 @@ public final class TestCa {
             der(SEQUENCE, SUBJECT_ALT_NAME, der(OCTET_STRING, der(SEQUENCE, names)))));
   }
 
-  /**
-   * Issues a client certificate, overwriting any earlier one for the same subject.
-   *
-   * @param validity the remaining lifetime; negative for an expired certificate
-   */
+  /// Issues a client certificate, overwriting any earlier one for the same subject.
+  ///
+  /// @param validity the remaining lifetime; negative for an expired certificate
   TlsFiles issue(String subject, KeyPair subjectKey, Duration validity) {
     return issue(subject, subjectKey, validity, IS_NOT_CA);
   }
@@ -170,13 +164,13 @@ public final class TestCa {
     return files;
   }
 
-  /** Like {@link #keys}, but returns the same pair for each kind, which is much faster. */
+  /// Like [#keys], but returns the same pair for each kind, which is much faster.
   public static KeyPair sharedKeys(String algorithm, int bits) {
     return SHARED_KEYS.computeIfAbsent(
         algorithm + bits, kind -> kind.equals("RSA2048") ? fixedRsaKeys() : keys(algorithm, bits));
   }
 
-  /** Uses two known primes, because a search for random ones takes seconds. */
+  /// Uses two known primes, because a search for random ones takes seconds.
   private static KeyPair fixedRsaKeys() {
     BigInteger p = BigInteger.valueOf(12).shiftLeft(1020).add(BigInteger.valueOf(1037));
     BigInteger q = BigInteger.valueOf(14).shiftLeft(1020).add(BigInteger.valueOf(309));
@@ -205,7 +199,7 @@ public final class TestCa {
     }
   }
 
-  /** Builds and signs a certificate as specified in RFC 5280, section 4.1. */
+  /// Builds and signs a certificate as specified in RFC 5280, section 4.1.
   private byte[] signed(
       X500Principal subject, PublicKey subjectKey, Duration validity, byte[] extensions) {
     Instant now = Instant.now();
@@ -243,7 +237,7 @@ public final class TestCa {
     return HexFormat.of().parseHex(der);
   }
 
-  /** Replaces the file atomically, as cert-manager does. */
+  /// Replaces the file atomically, as cert-manager does.
   static void write(Path file, String label, byte[] der) {
     Path next = file.resolveSibling(file.getFileName() + ".new");
     try {

@@ -3,10 +3,8 @@ package io.pawl.core.internal.replica.call;
 
 import io.pawl.core.internal.replica.transaction.Run;
 
-/**
- * Carries an exception of the application through a call, so that it cannot be mistaken for one of
- * Pawl's, and no future unwraps it.
- */
+/// Carries an exception of the application through a call, so that it cannot be mistaken for one of
+/// Pawl's, and no future unwraps it.
 public final class ApplicationException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -17,12 +15,12 @@ public final class ApplicationException extends RuntimeException {
     this.thrown = thrown;
   }
 
-  /** Returns the exception that a call's failure carries, or else that failure itself. */
+  /// Returns the exception that a call's failure carries, or else that failure itself.
   public static Throwable unwrap(Throwable failure) {
     return failure instanceof ApplicationException own ? own.thrown : failure;
   }
 
-  /** Returns a function that throws only this class. */
+  /// Returns a function that throws only this class.
   static <T> Run.Function<T> wrapping(Run.Function<T> function) {
     return run -> {
       try {

@@ -7,21 +7,19 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 
-/**
- * The threads on which an application's code runs. The pools are separate, so that code which
- * blocks in one delays nothing in the others.
- *
- * @param functions runs the functions of transactions and reads
- * @param callbacks completes the application's futures, even after its node has stopped
- * @param watches runs the functions and the listeners of watches, even after its node has stopped
- * @param caller runs a blocking call's function on its caller's thread
- */
+/// The threads on which an application's code runs. The pools are separate, so that code which
+/// blocks in one delays nothing in the others.
+///
+/// @param functions runs the functions of transactions and reads
+/// @param callbacks completes the application's futures, even after its node has stopped
+/// @param watches runs the functions and the listeners of watches, even after its node has stopped
+/// @param caller runs a blocking call's function on its caller's thread
 public record ApplicationExecutors(
     Executor functions, Executor callbacks, Executor watches, Caller caller) {
 
-  /** The event loop in which a {@link BlockedCaller} waits. A simulation has its own. */
+  /// The event loop in which a [BlockedCaller] waits. A simulation has its own.
   public interface Caller {
-    /** Runs the tasks on the calling thread, which keeps its interrupt flag. */
+    /// Runs the tasks on the calling thread, which keeps its interrupt flag.
     Caller BLOCKS =
         new Caller() {
           @Override
@@ -45,12 +43,10 @@ public record ApplicationExecutors(
           }
         };
 
-    /**
-     * Starts a call, and returns its future once that has completed.
-     *
-     * @param call must complete its future in a task of the executor that it receives
-     * @param onInterrupt must make the call end soon
-     */
+    /// Starts a call, and returns its future once that has completed.
+    ///
+    /// @param call must complete its future in a task of the executor that it receives
+    /// @param onInterrupt must make the call end soon
     <T> CompletableFuture<T> await(
         Function<Executor, CompletableFuture<T>> call, Runnable onInterrupt);
   }

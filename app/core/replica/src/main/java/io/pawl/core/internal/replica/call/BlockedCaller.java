@@ -12,31 +12,27 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/**
- * An application's thread, for the duration of one blocking operation. Thread-safe.
- *
- * <p>Inside Pawl, every call is a chain of futures. A blocking operation starts the same chain, but
- * offers its own thread as the executor for all of the application's code. That thread runs a small
- * event loop, {@link ApplicationExecutors.Caller}, until the last future has completed. It takes no
- * other part in the call, so an interrupt cannot reach the log or a connection.
- *
- * <p>An interrupt <em>cancels</em> the operation, which fails its {@link Call} as a timeout would.
- * The call knows whether a commit is under way, and so whether its outcome is unknown. There are
- * three places at which an interrupt is noticed:
- *
- * <ul>
- *   <li>Before a call starts, so that a thread which is already interrupted changes nothing.
- *   <li>In the event loop, while the thread waits.
- *   <li>In the function, at each read or write, and once more when it returns.
- * </ul>
- */
+/// An application's thread, for the duration of one blocking operation. Thread-safe.
+///
+/// Inside Pawl, every call is a chain of futures. A blocking operation starts the same chain, but
+/// offers its own thread as the executor for all of the application's code. That thread runs a
+/// small event loop, [ApplicationExecutors.Caller], until the last future has completed. It takes
+/// no other part in the call, so an interrupt cannot reach the log or a connection.
+///
+/// An interrupt *cancels* the operation, which fails its [Call] as a timeout would. The call knows
+/// whether a commit is under way, and so whether its outcome is unknown. There are three places at
+/// which an interrupt is noticed:
+///
+/// - Before a call starts, so that a thread which is already interrupted changes nothing.
+/// - In the event loop, while the thread waits.
+/// - In the function, at each read or write, and once more when it returns.
 final class BlockedCaller {
   private static final String DETAIL = "The calling thread was interrupted.";
 
   private final Thread thread = Thread.currentThread();
   private final Executor executor;
 
-  /** Completes with the failure that an interrupt causes. */
+  /// Completes with the failure that an interrupt causes.
   private final CompletableFuture<Throwable> cancellation;
 
   private BlockedCaller(Executor executor, CompletableFuture<Throwable> cancellation) {
@@ -44,12 +40,10 @@ final class BlockedCaller {
     this.cancellation = cancellation;
   }
 
-  /**
-   * Starts an operation, and runs its tasks until it has ended.
-   *
-   * @throws Exception what a {@linkplain #guard guarded} function has thrown, or else the failure
-   *     of the operation. A {@link Fault} gets this thread's stack
-   */
+  /// Starts an operation, and runs its tasks until it has ended.
+  ///
+  /// @throws Exception what a [guarded][#guard] function has thrown, or else the failure of the
+  ///   operation. A [Fault] gets this thread's stack
   static <T> T await(
       ApplicationExecutors.Caller eventLoop,
       Function<BlockedCaller, CompletableFuture<T>> operation)
@@ -77,28 +71,26 @@ final class BlockedCaller {
     };
   }
 
-  /** Runs tasks on this caller's thread. Any task that is left when the operation ends is lost. */
+  /// Runs tasks on this caller's thread. Any task that is left when the operation ends is lost.
   Executor executor() {
     return executor;
   }
 
-  /** Makes an interrupt fail a call, which is about to start. */
+  /// Makes an interrupt fail a call, which is about to start.
   void cancelOnInterrupt(Call<?> call) {
     checkInterrupt();
     cancellation.thenAccept(call::fail);
   }
 
-  /** Cancels the operation if this is the caller's thread, and its flag is set. */
+  /// Cancels the operation if this is the caller's thread, and its flag is set.
   void checkInterrupt() {
     if (Thread.currentThread().equals(thread) && thread.isInterrupted()) {
       cancellation.complete(interrupted());
     }
   }
 
-  /**
-   * Returns a function whose exceptions reach the caller as they are, and which cancels the
-   * operation if it was interrupted.
-   */
+  /// Returns a function whose exceptions reach the caller as they are, and which cancels the
+  /// operation if it was interrupted.
   <T> Run.Function<T> guard(Run.Function<T> function) {
     Run.Function<T> wrapped = ApplicationException.wrapping(function);
     return run -> {

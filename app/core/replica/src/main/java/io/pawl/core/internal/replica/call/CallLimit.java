@@ -9,16 +9,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * Limits the calls in progress on a node. A call counts until it has ended, and until its function
- * and callbacks have left Pawl's threads, so this also limits the threads that they can block.
- * Thread-safe.
- *
- * <p>An asynchronous call beyond the limit is refused, because nothing else would bound a queue of
- * them. A blocking call waits for its turn instead: each one takes a thread of the application.
- */
+/// Limits the calls in progress on a node. A call counts until it has ended, and until its function
+/// and callbacks have left Pawl's threads, so this also limits the threads that they can block.
+/// Thread-safe.
+///
+/// An asynchronous call beyond the limit is refused, because nothing else would bound a queue of
+/// them. A blocking call waits for its turn instead: each one takes a thread of the application.
 final class CallLimit {
-  /** Bound while a thread runs a task that holds a slot. */
+  /// Bound while a thread runs a task that holds a slot.
   private static final ScopedValue<Slot> HELD = ScopedValue.newInstance();
 
   private final int limit;
@@ -26,7 +24,7 @@ final class CallLimit {
   @GuardedBy("this")
   private int taken;
 
-  /** In the order of their arrival. Empty unless the limit has been reached. */
+  /// In the order of their arrival. Empty unless the limit has been reached.
   @GuardedBy("this")
   private final SequencedSet<Slot> waiting = new LinkedHashSet<>();
 
@@ -34,7 +32,7 @@ final class CallLimit {
     this.limit = limit;
   }
 
-  /** Returns empty at the limit. Otherwise, the caller must release the slot when its call ends. */
+  /// Returns empty at the limit. Otherwise, the caller must release the slot when its call ends.
   synchronized Optional<Slot> tryAcquire() {
     return taken < limit ? Optional.of(take()) : Optional.empty();
   }
@@ -44,12 +42,10 @@ final class CallLimit {
     return new Slot(CompletableFuture.completedFuture(null));
   }
 
-  /**
-   * Returns a slot that may have to wait. The caller must release it, even if it still waits.
-   *
-   * <p>A callback that makes a blocking call may exceed the limit. It already holds a slot, so if
-   * all callbacks waited for a second one, none would ever become free.
-   */
+  /// Returns a slot that may have to wait. The caller must release it, even if it still waits.
+  ///
+  /// A callback that makes a blocking call may exceed the limit. It already holds a slot, so if all
+  /// callbacks waited for a second one, none would ever become free.
   synchronized Slot enqueue() {
     if (taken < limit || HELD.isBound()) {
       return take();
@@ -59,7 +55,7 @@ final class CallLimit {
     return slot;
   }
 
-  /** Ends a slot's wait or frees its place, and returns the slot that gets that place. */
+  /// Ends a slot's wait or frees its place, and returns the slot that gets that place.
   private synchronized Optional<Slot> giveUp(Slot slot) {
     if (waiting.remove(slot)) {
       return Optional.empty();
@@ -75,9 +71,9 @@ final class CallLimit {
     taken++;
   }
 
-  /** One call's place within the limit. */
+  /// One call's place within the limit.
   final class Slot {
-    /** The call itself, and each of its tasks that is queued or running. */
+    /// The call itself, and each of its tasks that is queued or running.
     private final AtomicInteger holders = new AtomicInteger(1);
 
     private final CompletableFuture<Void> turn;
@@ -86,16 +82,14 @@ final class CallLimit {
       this.turn = turn;
     }
 
-    /** Completes once the call may start, on a thread that must not block. */
+    /// Completes once the call may start, on a thread that must not block.
     CompletableFuture<Void> turn() {
       return turn;
     }
 
-    /**
-     * Returns an executor whose tasks hold this slot until they return.
-     *
-     * @param threads throws only if it does not run the task
-     */
+    /// Returns an executor whose tasks hold this slot until they return.
+    ///
+    /// @param threads throws only if it does not run the task
     Executor heldOn(Executor threads) {
       return task -> {
         hold();
@@ -116,10 +110,8 @@ final class CallLimit {
       }
     }
 
-    /**
-     * Adds a holder. If a task is submitted just after its call has released the slot, the slot
-     * counts toward the limit again.
-     */
+    /// Adds a holder. If a task is submitted just after its call has released the slot, the slot
+    /// counts toward the limit again.
     private void hold() {
       if (holders.getAndIncrement() == 0) {
         takeAgain();

@@ -4,52 +4,48 @@ package io.pawl.core.internal.replica.call;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Lets a simulation follow what an application does. A node has no observer. */
+/// Lets a simulation follow what an application does. A node has no observer.
 public interface CallObserver {
   CallObserver NONE = new CallObserver() {};
 
-  /**
-   * Reports a call of any kind on its caller's thread, before its first attempt.
-   *
-   * @return the executor that is to complete the application's future
-   */
+  /// Reports a call of any kind on its caller's thread, before its first attempt.
+  ///
+  /// @return the executor that is to complete the application's future
   default Executor onStart(Executor callbacks) {
     return callbacks;
   }
 
-  /**
-   * Follows {@link #onStart} if the call is a transaction or a read.
-   *
-   * @param outcome completes before the application learns of it
-   */
+  /// Follows [#onStart] if the call is a transaction or a read.
+  ///
+  /// @param outcome completes before the application learns of it
   default Runs onCall(CallMode mode, CompletableFuture<?> outcome) {
     return Runs.UNOBSERVED;
   }
 
-  /** Reports a new watch, and returns the listener that it is to use. */
+  /// Reports a new watch, and returns the listener that it is to use.
   default <T> RunningWatch.Listener<T> onWatch(RunningWatch.Listener<T> listener) {
     return listener;
   }
 
-  /** Reports an exception that ends a watch, apart from the stop of the node. */
+  /// Reports an exception that ends a watch, apart from the stop of the node.
   default void onWatchFailure(Throwable failure) {}
 
-  /** Follows the runs of one call's function. */
+  /// Follows the runs of one call's function.
   interface Runs {
     Runs UNOBSERVED = new Runs() {};
 
     default void onRun() {}
 
-    /** Whether to discard the run that has just ended for no reason, and run again at once. */
+    /// Whether to discard the run that has just ended for no reason, and run again at once.
     default boolean forcesRerun() {
       return false;
     }
 
-    /** Reports why the last run will not commit. A run whose attempt fails is not reported. */
+    /// Reports why the last run will not commit. A run whose attempt fails is not reported.
     default void onDiscard(Discard reason) {}
   }
 
-  /** Why a run is discarded. */
+  /// Why a run is discarded.
   enum Discard {
     CONFLICT,
     ROWS_CLAIMED,

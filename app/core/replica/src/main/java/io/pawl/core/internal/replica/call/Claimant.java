@@ -15,11 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** One transaction's part in taking turns. Thread-safe. */
+/// One transaction's part in taking turns. Thread-safe.
 final class Claimant {
   private final WaitingLine line;
 
-  /** The place in the line, and then the claim that it has led to. Null once that has ended. */
+  /// The place in the line, and then the claim that it has led to. Null once that has ended.
   private final AtomicReference<@Nullable CompletableFuture<OpenClaim>> place =
       new AtomicReference<>();
 
@@ -34,7 +34,7 @@ final class Claimant {
     lastRun = duration;
   }
 
-  /** The id that the transaction's commit must carry to end its turn. */
+  /// The id that the transaction's commit must carry to end its turn.
   Optional<Long> claimId() {
     return claimId;
   }
@@ -43,11 +43,9 @@ final class Claimant {
     place.set(null);
   }
 
-  /**
-   * Returns the keys with which to queue up, if an earlier claim holds these changes back. They may
-   * be narrowed, but are never widened. Otherwise, large transactions on different rows could keep
-   * each other queueing.
-   */
+  /// Returns the keys with which to queue up, if an earlier claim holds these changes back. They
+  /// may be narrowed, but are never widened. Otherwise, large transactions on different rows could
+  /// keep each other queueing.
   Optional<WantedKeys> keysIfHeldBack(Changes changes, Replica replica) {
     ClaimQueue queue = replica.transactions().claims();
     if (queue.isEmpty()) {
@@ -61,10 +59,8 @@ final class Claimant {
             new WantedKeys(reads.narrowed(ahead.writes()), writes.narrowed(ahead.reads())));
   }
 
-  /**
-   * Gives up any earlier turn, and waits for one on these keys. Fails with {@code
-   * TRANSACTION_CONFLICT} if the call should back off instead.
-   */
+  /// Gives up any earlier turn, and waits for one on these keys. Fails with `TRANSACTION_CONFLICT`
+  /// if the call should back off instead.
   CompletableFuture<Void> awaitTurn(WantedKeys keys, Call<?> call, Replica replica) {
     release();
     if (!canClaim(replica)) {
@@ -101,7 +97,7 @@ final class Claimant {
     return lastRun.compareTo(ClaimQueue.MAX_TURN) < 0 && replica.transactions().claims().hasRoom();
   }
 
-  /** Leaves the line, or ends a turn that no commit has ended. */
+  /// Leaves the line, or ends a turn that no commit has ended.
   void release() {
     claimId = Optional.empty();
     CompletableFuture<OpenClaim> granted = place.getAndSet(null);

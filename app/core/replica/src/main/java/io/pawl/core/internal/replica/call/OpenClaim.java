@@ -20,10 +20,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 
-/**
- * A {@link Claim} that this node has proposed, and must end with a commit or a release. A claim
- * changes no row, so it leaves no call in doubt. Thread-safe.
- */
+/// A [Claim] that this node has proposed, and must end with a commit or a release. A claim changes
+/// no row, so it leaves no call in doubt. Thread-safe.
 final class OpenClaim {
   private final Replica replica;
   private final Scheduler scheduler;
@@ -44,11 +42,10 @@ final class OpenClaim {
     this.turn = turn;
   }
 
-  /**
-   * Proposes a new claim in the background.
-   *
-   * @param scheduler that of the calls. The replica's own can be blocked by the KEK or by a rewrite
-   */
+  /// Proposes a new claim in the background.
+  ///
+  /// @param scheduler that of the calls. The replica's own can be blocked by the KEK or by a
+  ///   rewrite
   static OpenClaim propose(WantedKeys keys, Duration turn, Replica replica, Scheduler scheduler) {
     Claim claim =
         new Claim(
@@ -103,24 +100,20 @@ final class OpenClaim {
     return claim.id();
   }
 
-  /**
-   * Completes once the turn has begun, on a thread that must not block. Fails if the claim may not
-   * have reached the queue.
-   */
+  /// Completes once the turn has begun, on a thread that must not block. Fails if the claim may not
+  /// have reached the queue.
   CompletableFuture<Void> turn() {
     return turn;
   }
 
-  /**
-   * Ends the claim without a write, so that others need not wait until its turn runs out. The
-   * release waits for the claim's response, because it could otherwise overtake the claim.
-   */
+  /// Ends the claim without a write, so that others need not wait until its turn runs out. The
+  /// release waits for the claim's response, because it could otherwise overtake the claim.
   void release() {
     response.handle(
         (result, thrown) -> proposeInBackground(Commit.releasing(id()), replica, scheduler));
   }
 
-  /** What a transaction without a claim fails with, so that it backs off and starts over. */
+  /// What a transaction without a claim fails with, so that it backs off and starts over.
   static Fault notGranted() {
     return CoreError.TRANSACTION_CONFLICT.fault("Another transaction has used the same rows.");
   }

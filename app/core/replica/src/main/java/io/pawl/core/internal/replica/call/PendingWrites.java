@@ -8,14 +8,12 @@ import io.pawl.domain.commit.Read;
 import io.pawl.domain.wire.Bytes;
 import java.util.List;
 
-/**
- * Counts how many of a node's transactions are committing a write to each row. Thread-safe.
- *
- * <p>A transaction normally learns of contention by losing, and claims a turn after its third loss.
- * In a burst, thousands would read a row before the first commit has changed it, and each would
- * send three commits that must fail. This count shows the contention in advance, so that they can
- * queue up at once.
- */
+/// Counts how many of a node's transactions are committing a write to each row. Thread-safe.
+///
+/// A transaction normally learns of contention by losing, and claims a turn after its third loss.
+/// In a burst, thousands would read a row before the first commit has changed it, and each would
+/// send three commits that must fail. This count shows the contention in advance, so that they can
+/// queue up at once.
 final class PendingWrites {
   private final Multiset<Bytes> keys = ConcurrentHashMultiset.create();
 
@@ -23,14 +21,14 @@ final class PendingWrites {
     return new Share();
   }
 
-  /** The writes of one transaction. */
+  /// The writes of one transaction.
   final class Share {
     private List<Bytes> own = List.of();
     private boolean isClosed;
 
     private Share() {}
 
-    /** Whether a run has looked up a row that so many others are writing that it should queue. */
+    /// Whether a run has looked up a row that so many others are writing that it should queue.
     boolean isOutnumbered(Changes changes) {
       return changes.reads().stream()
           .anyMatch(read ->
@@ -51,7 +49,7 @@ final class PendingWrites {
       own = List.of();
     }
 
-    /** Releases the share for good, because a call can end just before its commit starts. */
+    /// Releases the share for good, because a call can end just before its commit starts.
     synchronized void close() {
       isClosed = true;
       release();

@@ -15,14 +15,12 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/**
- * One watch. It is a loop: read, tell the listener, wait for a change, and read again. Each step
- * starts only when the previous one has ended, so results arrive in order, and a slow listener
- * skips states instead of queueing them. Thread-safe.
- *
- * <p>Every read is an ordinary call with a read barrier. The watch therefore needs no code of its
- * own for elections, repairs and snapshots, and never goes back to an earlier state.
- */
+/// One watch. It is a loop: read, tell the listener, wait for a change, and read again. Each step
+/// starts only when the previous one has ended, so results arrive in order, and a slow listener
+/// skips states instead of queueing them. Thread-safe.
+///
+/// Every read is an ordinary call with a read barrier. The watch therefore needs no code of its own
+/// for elections, repairs and snapshots, and never goes back to an earlier state.
 public final class RunningWatch<T> {
   private final Run.Function<T> function;
   private final Listener<T> listener;
@@ -30,25 +28,25 @@ public final class RunningWatch<T> {
   private final Watches watches;
   private final Executor threads;
 
-  /** Completes once the watch has ended, with the reason unless it was closed. */
+  /// Completes once the watch has ended, with the reason unless it was closed.
   private final CompletableFuture<Optional<Throwable>> end = new CompletableFuture<>();
 
-  /** Completes once the application has closed the watch, even after a failure. */
+  /// Completes once the application has closed the watch, even after a failure.
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-  /** What the loop is waiting for. Failing this future ends the wait. */
+  /// What the loop is waiting for. Failing this future ends the wait.
   private volatile CompletableFuture<?> awaited = completedFuture(null);
 
-  /** Completes once the result of the latest read is outdated. */
+  /// Completes once the result of the latest read is outdated.
   private volatile CompletableFuture<Void> trigger = completedFuture(null);
 
-  /** Completes once the latest run of the function has returned, even if its call has ended. */
+  /// Completes once the latest run of the function has returned, even if its call has ended.
   private volatile CompletableFuture<Void> functionReturned = completedFuture(null);
 
-  /** Whether the listener has been told that its last result may be outdated. */
+  /// Whether the listener has been told that its last result may be outdated.
   private volatile boolean isStale;
 
-  /** Receives a watch's results and outages, one at a time, and finally any failure. */
+  /// Receives a watch's results and outages, one at a time, and finally any failure.
   public interface Listener<T> {
     void onResult(T result) throws Exception;
 
@@ -57,7 +55,7 @@ public final class RunningWatch<T> {
     void onFailure(Throwable cause) throws Exception;
   }
 
-  /** A step of the loop. Unless it throws, it ends by awaiting what the next step needs. */
+  /// A step of the loop. Unless it throws, it ends by awaiting what the next step needs.
   private interface Step<R> {
     void run(R value) throws Throwable;
   }
@@ -80,10 +78,8 @@ public final class RunningWatch<T> {
     await(completedFuture(true), threads, started -> read());
   }
 
-  /**
-   * The listener follows the function on its thread. If one change wakes thousands of watches,
-   * their results would otherwise all be in memory at once.
-   */
+  /// The listener follows the function on its thread. If one change wakes thousands of watches,
+  /// their results would otherwise all be in memory at once.
   private void read() {
     CompletableFuture<Void> change = new CompletableFuture<>();
     trigger = change;
@@ -131,7 +127,7 @@ public final class RunningWatch<T> {
         || fault.sentinel() == CoreError.READ_EXPIRED;
   }
 
-  /** Continues the loop once a future has completed. */
+  /// Continues the loop once a future has completed.
   private <R> void await(CompletableFuture<R> future, Executor executor, Step<R> next) {
     awaited = future;
     if (end.isDone()) {
@@ -169,12 +165,12 @@ public final class RunningWatch<T> {
     }
   }
 
-  /** Has no effect while the watch is calling its listener. */
+  /// Has no effect while the watch is calling its listener.
   void markStale(Throwable reason) {
     awaited.completeExceptionally(reason);
   }
 
-  /** Returns false if the watch had already ended. */
+  /// Returns false if the watch had already ended.
   @CanIgnoreReturnValue
   boolean end(Throwable failure) {
     return end.complete(Optional.of(failure));
@@ -191,17 +187,15 @@ public final class RunningWatch<T> {
     trigger.cancel(false);
   }
 
-  /** Why the watch has ended. Empty while it is open, and if it was closed. */
+  /// Why the watch has ended. Empty while it is open, and if it was closed.
   public Optional<Throwable> failure() {
     return end.getNow(Optional.empty());
   }
 
-  /**
-   * Lets a task's follow-up run on the same thread, straight after the task. In the pool's queue,
-   * it would wait behind all other tasks, and so would the memory that it holds. Thread-safe.
-   */
+  /// Lets a task's follow-up run on the same thread, straight after the task. In the pool's queue,
+  /// it would wait behind all other tasks, and so would the memory that it holds. Thread-safe.
   private static final class FollowUps {
-    /** Set while this thread runs a task. */
+    /// Set while this thread runs a task.
     private static final ThreadLocal<Queue<Runnable>> DEFERRED = new ThreadLocal<>();
 
     private final Executor pool;
@@ -210,7 +204,7 @@ public final class RunningWatch<T> {
       this.pool = pool;
     }
 
-    /** Queues a task, which is then followed by whatever it has passed to {@link #follow}. */
+    /// Queues a task, which is then followed by whatever it has passed to [#follow].
     void execute(Runnable task) {
       pool.execute(() -> {
         Queue<Runnable> followUps = new ArrayDeque<>();
@@ -224,7 +218,7 @@ public final class RunningWatch<T> {
       });
     }
 
-    /** Runs a step after this thread's task, or in the pool if this thread has no such task. */
+    /// Runs a step after this thread's task, or in the pool if this thread has no such task.
     void follow(Runnable step) {
       Queue<Runnable> followUps = DEFERRED.get();
       if (followUps == null) {

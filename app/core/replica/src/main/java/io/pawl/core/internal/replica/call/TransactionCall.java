@@ -32,62 +32,58 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One transaction or read, from its first step to its last. Thread-safe.
- *
- * <p>Pawl uses optimistic concurrency control. A function <em>runs</em> on this member's own rows,
- * without locks, and its reads and writes are only recorded. They then enter the log as one commit,
- * which every member accepts only if the rows that were read are unchanged. If they have changed,
- * the function runs again.
- *
- * <pre>
- *      +--> 1. barrier    Wait until this member has applied every acknowledged write.
- *      |         |
- *      |         v
- *      |    2. run -----------> no writes: return the function's result
- *      |         |
- *      |         v
- *      |    3. seal       Encrypt the reads and writes with a registered nonce.   &lt;--+
- *      |         |                                                                   |
- *      |         v                                                                   |
- *      +--- 4. propose ------------ no leader, no response, or a rotated key --------+
- *   conflict     |
- *                v
- *            committed: return the function's result
- * </pre>
- *
- * <p>Both ways back fail the current <em>attempt</em>, and {@link #attemptUntilDone} starts the
- * next one after a backoff. That is the retry loop. An attempt uses {@link #runAgain} instead if it
- * has a better thing to wait for than a backoff, such as its turn. Two rules make both safe:
- *
- * <ul>
- *   <li><b>The function runs again only once its last run can no longer commit.</b> Until then,
- *       that run stays {@link #pending}, and each attempt proposes it under the same request ID.
- *       The state machine applies an ID at most once.
- *   <li><b>No outcome that rests on stale rows reaches the caller.</b> A first attempt usually
- *       skips the barrier, so its run is <em>unconfirmed</em>. A commit confirms it, because the
- *       members check every read. Any other outcome must wait for a barrier after all.
- * </ul>
- *
- * <p>The {@link Call} has the deadline and the backoff, and it alone knows whether a proposal may
- * have taken effect. A first reading can skip {@link #claimant} and {@link #pendingWrites}, which
- * let the transactions of a contended row take turns, {@link #memory}, which limits the heap that
- * they hold, and {@link #observer}, which only a simulation uses.
- *
- * <h2>Threads</h2>
- *
- * <p>Each step returns a future for the rest of its attempt, so no thread waits, and a simulation
- * can run this class. One step runs at a time. The function runs on one of the application's
- * threads, which for a blocking call is the caller's. Sealing and proposing move to one of Pawl's
- * threads, because the application may interrupt its own, and the log must not be interrupted. The
- * response is handled on the log's thread, and a retry begins on the timer's. {@link Calls} passes
- * the outcome to the application on another of its threads.
- */
+/// One transaction or read, from its first step to its last. Thread-safe.
+///
+/// Pawl uses optimistic concurrency control. A function *runs* on this member's own rows, without
+/// locks, and its reads and writes are only recorded. They then enter the log as one commit, which
+/// every member accepts only if the rows that were read are unchanged. If they have changed, the
+/// function runs again.
+///
+/// ```
+///      +--> 1. barrier    Wait until this member has applied every acknowledged write.
+///      |         |
+///      |         v
+///      |    2. run -----------> no writes: return the function's result
+///      |         |
+///      |         v
+///      |    3. seal       Encrypt the reads and writes with a registered nonce.   <--+
+///      |         |                                                                   |
+///      |         v                                                                   |
+///      +--- 4. propose ------------ no leader, no response, or a rotated key --------+
+///   conflict     |
+///                v
+///            committed: return the function's result
+/// ```
+///
+/// Both ways back fail the current *attempt*, and [#attemptUntilDone] starts the next one after a
+/// backoff. That is the retry loop. An attempt uses [#runAgain] instead if it has a better thing to
+/// wait for than a backoff, such as its turn. Two rules make both safe:
+///
+/// - **The function runs again only once its last run can no longer commit.** Until then, that run
+///   stays [#pending], and each attempt proposes it under the same request ID. The state machine
+///   applies an ID at most once.
+/// - **No outcome that rests on stale rows reaches the caller.** A first attempt usually skips the
+///   barrier, so its run is *unconfirmed*. A commit confirms it, because the members check every
+///   read. Any other outcome must wait for a barrier after all.
+///
+/// The [Call] has the deadline and the backoff, and it alone knows whether a proposal may have
+/// taken effect. A first reading can skip [#claimant] and [#pendingWrites], which let the
+/// transactions of a contended row take turns, [#memory], which limits the heap that they hold, and
+/// [#observer], which only a simulation uses.
+///
+/// ## Threads
+///
+/// Each step returns a future for the rest of its attempt, so no thread waits, and a simulation can
+/// run this class. One step runs at a time. The function runs on one of the application's threads,
+/// which for a blocking call is the caller's. Sealing and proposing move to one of Pawl's threads,
+/// because the application may interrupt its own, and the log must not be interrupted. The response
+/// is handled on the log's thread, and a retry begins on the timer's. [Calls] passes the outcome to
+/// the application on another of its threads.
 final class TransactionCall<T> {
-  /** For fewer conflicts, a short backoff is cheaper than a claim, which takes a log entry. */
+  /// For fewer conflicts, a short backoff is cheaper than a claim, which takes a log entry.
   static final int CONFLICTS_PER_CLAIM = 3;
 
-  /** A key may be rotated and retired while this member prepares to encrypt under it. */
+  /// A key may be rotated and retired while this member prepares to encrypt under it.
   private static final Set<Sentinel> RETRIED_IF_WRITING =
       Set.of(CoreError.TRANSACTION_CONFLICT, CoreError.READ_EXPIRED, CoreError.KEY_UNKNOWN);
 
@@ -102,23 +98,21 @@ final class TransactionCall<T> {
   private final TransactionCounts counts;
   private final CallObserver.Runs observer;
 
-  /** The run that is being committed. Null until the function has written, and after a conflict. */
+  /// The run that is being committed. Null until the function has written, and after a conflict.
   private volatile @Nullable PendingRun<T> pending;
 
   private volatile boolean hasPassedBarrier;
   private final AtomicInteger conflicts = new AtomicInteger();
 
-  /** What the transactions of one node share. */
+  /// What the transactions of one node share.
   record Shared(
       WaitingLine line,
       PendingWrites pendingWrites,
       TransactionMemory memory,
       TransactionCounts counts) {}
 
-  /**
-   * @param call must follow {@link #policy}
-   * @param checkInterrupt runs before each read and write of the function, and may end the call
-   */
+  /// @param call must follow [#policy]
+  /// @param checkInterrupt runs before each read and write of the function, and may end the call
   TransactionCall(
       Call<T> call,
       CallMode mode,
@@ -201,10 +195,8 @@ final class TransactionCall<T> {
 
   // Step 2: the function.
 
-  /**
-   * Examines the run's outcome on the function's thread too. If the function has thrown, a future
-   * calls the exception's {@code toString}, which is application code and may block.
-   */
+  /// Examines the run's outcome on the function's thread too. If the function has thrown, a future
+  /// calls the exception's `toString`, which is application code and may block.
   private CompletableFuture<T> run(Replica replica) {
     call.requireNotEnded();
     call.describeWait("The function is still running.");
@@ -270,7 +262,7 @@ final class TransactionCall<T> {
     return call.hasEnded();
   }
 
-  /** Delivers the result of an unconfirmed run without writes, unless it has read a stale row. */
+  /// Delivers the result of an unconfirmed run without writes, unless it has read a stale row.
   private CompletableFuture<T> confirm(
       Replica replica, CompletableFuture<T> result, CompletableFuture<Void> readRowsChanged) {
     memory.startWait();
@@ -327,7 +319,7 @@ final class TransactionCall<T> {
         && refused.sentinel() == CoreError.TRANSACTION_CONFLICT;
   }
 
-  /** The function's own exception is final, even if it looks like one that Pawl retries. */
+  /// The function's own exception is final, even if it looks like one that Pawl retries.
   private CompletableFuture<T> outcomeOf(CompletableFuture<T> result) {
     return result.whenComplete(
         (value, thrown) -> Optional.ofNullable(thrown).ifPresent(call::fail));
@@ -335,7 +327,7 @@ final class TransactionCall<T> {
 
   // What follows a run that has not committed.
 
-  /** Fails the attempt, so that the loop backs off and runs the function again. */
+  /// Fails the attempt, so that the loop backs off and runs the function again.
   private CompletableFuture<T> afterConflict(Replica replica, Changes changes) {
     counts.countConflict();
     if (conflicts.incrementAndGet() % CONFLICTS_PER_CLAIM == 0) {
@@ -346,26 +338,20 @@ final class TransactionCall<T> {
         CoreError.TRANSACTION_CONFLICT.fault("Another transaction has changed the same rows."));
   }
 
-  /**
-   * Claims the contended rows, and runs again once the others must let this transaction go first.
-   */
+  /// Claims the contended rows, and runs again once the others must let this transaction go first.
   private CompletableFuture<T> runInTurn(Replica replica, Discard reason, WantedKeys keys) {
     return runAgain(replica, reason, () -> claimant.awaitTurn(keys, call, replica));
   }
 
-  /**
-   * Discards the last run, waits for something, and runs the function again in the same attempt.
-   */
+  /// Discards the last run, waits for something, and runs the function again in the same attempt.
   private CompletableFuture<T> runAgain(
       Replica replica, Discard reason, Supplier<CompletableFuture<Void>> wait) {
     discardRun(reason);
     return wait.get().thenCompose(waited -> run(replica));
   }
 
-  /**
-   * Handles any failure of a run or its commit, other than a conflict. The run stays pending if the
-   * loop will retry, or if an earlier attempt may have committed it.
-   */
+  /// Handles any failure of a run or its commit, other than a conflict. The run stays pending if
+  /// the loop will retry, or if an earlier attempt may have committed it.
   private CompletableFuture<T> afterRefusal(Replica replica, Fault refusal, boolean isConfirmed) {
     if (isConfirmed || call.isRetryable(refusal) || call.isInDoubt()) {
       return failedFuture(refusal);
@@ -374,9 +360,7 @@ final class TransactionCall<T> {
     return runAgain(replica, Discard.ROWS_MAY_BE_STALE, () -> barrier(replica));
   }
 
-  /**
-   * Runs the function again in a recovered cluster, unless it may have committed in the old one.
-   */
+  /// Runs the function again in a recovered cluster, unless it may have committed in the old one.
   private CompletableFuture<T> afterRecovery(Replica replica) {
     if (call.isInDoubt()) {
       throw CoreError.REQUEST_FORGOTTEN.fault("The cluster was recovered during the commit.");
@@ -391,7 +375,7 @@ final class TransactionCall<T> {
     memory.release();
   }
 
-  /** Runs when the call ends, which can happen during any step. */
+  /// Runs when the call ends, which can happen during any step.
   private void releaseAll() {
     pending = null;
     pendingWrites.close();
@@ -399,10 +383,8 @@ final class TransactionCall<T> {
     claimant.release();
   }
 
-  /**
-   * Steps use this instead of capturing the run, so that its writes can be garbage collected as
-   * soon as the call ends.
-   */
+  /// Steps use this instead of capturing the run, so that its writes can be garbage collected as
+  /// soon as the call ends.
   private PendingRun<T> pendingRun() {
     PendingRun<T> run = pending;
     if (run == null) {
@@ -411,12 +393,10 @@ final class TransactionCall<T> {
     return run;
   }
 
-  /**
-   * A run that is being committed, with the value that its caller then gets.
-   *
-   * <p>All attempts to commit it use one request ID, however often they are refused. A refused
-   * ciphertext may have been seen on the network, and must not take effect beside a later one.
-   */
+  /// A run that is being committed, with the value that its caller then gets.
+  ///
+  /// All attempts to commit it use one request ID, however often they are refused. A refused
+  /// ciphertext may have been seen on the network, and must not take effect beside a later one.
   private static final class PendingRun<T> {
     private final CompletableFuture<T> result;
     private final Changes changes;
@@ -434,15 +414,13 @@ final class TransactionCall<T> {
       this.id = replica.consensus().newRequestId();
     }
 
-    /**
-     * Whether the versions that the run read have a meaning in a cluster. A version is a revision,
-     * and a cluster that was recovered may use the same revision for another write.
-     */
+    /// Whether the versions that the run read have a meaning in a cluster. A version is a revision,
+    /// and a cluster that was recovered may use the same revision for another write.
     boolean canCommitIn(ClusterId target) {
       return cluster.equals(target);
     }
 
-    /** Encrypts again only after a rotation, so that retries add little to an overloaded node. */
+    /// Encrypts again only after a rotation, so that retries add little to an overloaded node.
     synchronized Proposal seal(Sealer sealer, Optional<Long> claim) {
       if (sealed == null || !sealer.key().equals(key)) {
         sealed = SealedCommand.seal(id, changes.toCommit(claim), sealer);

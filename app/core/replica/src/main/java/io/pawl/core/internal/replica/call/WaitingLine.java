@@ -15,70 +15,59 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/**
- * A node's transactions that wait for a turn. They wait here, where they cost the log and the other
- * members nothing, and only the first few have a claim in the cluster's {@link ClaimQueue}.
- *
- * <p>The line has a <em>lane</em> for each contended row, so that one row does not hold up another.
- *
- * <pre>
- *               first                       newest
- * lane of a:    [claim] [claim] [claim] [ ] [ ] [ ]
- * lane of b:    [claim] [claim]
- * </pre>
- *
- * <ol>
- *   <li>A transaction joins a lane if it conflicts with the lane's keys and with its first waiter.
- *       Otherwise, it opens a lane with its own keys. Each waiter narrows its lane's keys to those
- *       of the conflict, so all waiters of a lane contend for one row, whichever other rows they
- *       use.
- *   <li>A lane makes claims for its first waiters, up to its share of the node's claims.
- *   <li>A claim's turn goes to the waiter for which the claim was made. If that waiter has left, or
- *       is too late to use a turn, the turn goes to the lane's newest waiter.
- * </ol>
- *
- * <p>The last rule is known as adaptive LIFO. A lane that keeps up serves its waiters in the order
- * of their arrival. An overloaded one would then give each turn to a call that is about to time
- * out, and commit nothing. It serves the calls with the most time left instead.
- *
- * <p>Thread-safe. Changes run one at a time on a sequential executor, and not under a lock, because
- * they complete futures whose callbacks can take the claim queue's lock or reenter this class.
- */
+/// A node's transactions that wait for a turn. They wait here, where they cost the log and the
+/// other members nothing, and only the first few have a claim in the cluster's [ClaimQueue].
+///
+/// The line has a *lane* for each contended row, so that one row does not hold up another.
+///
+/// ```
+///               first                       newest
+/// lane of a:    [claim] [claim] [claim] [ ] [ ] [ ]
+/// lane of b:    [claim] [claim]
+/// ```
+///
+/// 1. A transaction joins a lane if it conflicts with the lane's keys and with its first waiter.
+///    Otherwise, it opens a lane with its own keys. Each waiter narrows its lane's keys to those of
+///    the conflict, so all waiters of a lane contend for one row, whichever other rows they use.
+/// 2. A lane makes claims for its first waiters, up to its share of the node's claims.
+/// 3. A claim's turn goes to the waiter for which the claim was made. If that waiter has left, or
+///    is too late to use a turn, the turn goes to the lane's newest waiter.
+///
+/// The last rule is known as adaptive LIFO. A lane that keeps up serves its waiters in the order of
+/// their arrival. An overloaded one would then give each turn to a call that is about to time out,
+/// and commit nothing. It serves the calls with the most time left instead.
+///
+/// Thread-safe. Changes run one at a time on a sequential executor, and not under a lock, because
+/// they complete futures whose callbacks can take the claim queue's lock or reenter this class.
 final class WaitingLine {
-  /**
-   * The lanes divide these claims among them, so that one crowded node leaves room in the claim
-   * queue for the others. Each lane may make at least one.
-   */
+  /// The lanes divide these claims among them, so that one crowded node leaves room in the claim
+  /// queue for the others. Each lane may make at least one.
   static final int CLAIMS_PER_NODE = ClaimQueue.MAX_CLAIMS / 5;
 
-  /**
-   * A node's share of a row's turns grows with its claims, up to this number. More would be fairer
-   * to a crowded node, but a newcomer on another node would wait longer.
-   */
+  /// A node's share of a row's turns grows with its claims, up to this number. More would be fairer
+  /// to a crowded node, but a newcomer on another node would wait longer.
   static final int CLAIMS_PER_ROW = 16;
 
-  /** At this length, the line is full. That leaves half of the node's calls to other rows. */
+  /// At this length, the line is full. That leaves half of the node's calls to other rows.
   static final int FULL_LENGTH = Calls.MAX_CALLS / 2;
 
-  /** Even a full line admits a waiter to a shorter lane, since other rows must have filled it. */
+  /// Even a full line admits a waiter to a shorter lane, since other rows must have filled it.
   static final int RESERVED_PER_ROW = 100;
 
   private final Scheduler clock;
   private final Executor inOrder =
       MoreExecutors.newSequentialExecutor(MoreExecutors.directExecutor());
 
-  /** The lanes that have waiters, in the order of their opening. */
+  /// The lanes that have waiters, in the order of their opening.
   private final Set<Lane> lanes = new LinkedHashSet<>();
 
-  /** The number of waiters in all lanes. */
+  /// The number of waiters in all lanes.
   private int length;
 
-  /**
-   * A transaction's request for a turn.
-   *
-   * @param lateAtNanos from this time on, the transaction may be too late to use a turn
-   * @param newClaim proposes a claim on the keys, without blocking
-   */
+  /// A transaction's request for a turn.
+  ///
+  /// @param lateAtNanos from this time on, the transaction may be too late to use a turn
+  /// @param newClaim proposes a claim on the keys, without blocking
   record Request(WantedKeys keys, long lateAtNanos, Supplier<OpenClaim> newClaim) {}
 
   private static final class Waiter {
@@ -94,10 +83,8 @@ final class WaitingLine {
     this.clock = clock;
   }
 
-  /**
-   * Waits for a claim whose {@linkplain OpenClaim#turn turn} has begun or failed. The caller must
-   * end that claim. Canceling the future leaves the line. It fails only with {@code OVERLOADED}.
-   */
+  /// Waits for a claim whose [turn][OpenClaim#turn] has begun or failed. The caller must end that
+  /// claim. Canceling the future leaves the line. It fails only with `OVERLOADED`.
   CompletableFuture<OpenClaim> enter(Request request) {
     Waiter waiter = new Waiter(request);
     inOrder.execute(() -> admit(waiter));
@@ -117,7 +104,7 @@ final class WaitingLine {
     waiter.turn.whenComplete((_, _) -> inOrder.execute(() -> lane.leave(waiter)));
   }
 
-  /** Returns the lane for a waiter with these keys, and narrows it. */
+  /// Returns the lane for a waiter with these keys, and narrows it.
   private Lane laneFor(WantedKeys keys) {
     for (Lane lane : lanes) {
       Optional<WantedKeys> contended = lane.keys.contendedWith(keys);
@@ -131,14 +118,12 @@ final class WaitingLine {
     return new Lane(keys);
   }
 
-  /** The waiters of one contended row, and the claims that were made for them. */
+  /// The waiters of one contended row, and the claims that were made for them.
   private final class Lane {
     private final SequencedSet<Waiter> waiters = new LinkedHashSet<>();
 
-    /**
-     * The claims whose turns have yet to begin, by the waiter for which each was made. A claim
-     * outlasts a waiter that leaves, so that a call that times out costs the log nothing.
-     */
+    /// The claims whose turns have yet to begin, by the waiter for which each was made. A claim
+    /// outlasts a waiter that leaves, so that a call that times out costs the log nothing.
     private final Map<Waiter, OpenClaim> claims = new LinkedHashMap<>();
 
     private WantedKeys keys;
@@ -154,7 +139,7 @@ final class WaitingLine {
       makeClaims();
     }
 
-    /** Does nothing if the waiter has left already. The last one to leave closes the lane. */
+    /// Does nothing if the waiter has left already. The last one to leave closes the lane.
     void leave(Waiter waiter) {
       if (!waiters.remove(waiter)) {
         return;
@@ -169,11 +154,9 @@ final class WaitingLine {
       }
     }
 
-    /**
-     * Makes claims until there is one for each waiter, or the lane has its share. A lane with more
-     * waiters than that makes its claims in batches, which share a log entry. It makes the next
-     * batch once a single claim is left.
-     */
+    /// Makes claims until there is one for each waiter, or the lane has its share. A lane with more
+    /// waiters than that makes its claims in batches, which share a log entry. It makes the next
+    /// batch once a single claim is left.
     private void makeClaims() {
       int share = Math.clamp(CLAIMS_PER_NODE / lanes.size(), 1, CLAIMS_PER_ROW);
       if (waiters.size() > share && claims.size() > 1) {

@@ -23,21 +23,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node's open watches. Thread-safe.
- *
- * <p>A partitioned member applies no changes, so its watches would silently fall behind. While any
- * watch is open, this class therefore checks that the member can catch up. One check serves all.
- */
+/// A node's open watches. Thread-safe.
+///
+/// A partitioned member applies no changes, so its watches would silently fall behind. While any
+/// watch is open, this class therefore checks that the member can catch up. One check serves all.
 public final class Watches {
-  /** The most open watches on a node. The process can afford a blocked thread for each. */
+  /// The most open watches on a node. The process can afford a blocked thread for each.
   public static final int MAX_WATCHES = 10_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(Watches.class);
 
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
 
-  /** Long enough for an election, which should not make a watch stale. */
+  /// Long enough for an election, which should not make a watch stale.
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
   private final Reads reads;
@@ -48,11 +46,11 @@ public final class Watches {
   @GuardedBy("this")
   private final Set<RunningWatch<?>> open = new LinkedHashSet<>();
 
-  /** What each stale watch waits for. */
+  /// What each stale watch waits for.
   @GuardedBy("this")
   private final Map<RunningWatch<?>, CompletableFuture<Void>> recoveries = new LinkedHashMap<>();
 
-  /** The causes of the failed watches that the application has not closed yet. */
+  /// The causes of the failed watches that the application has not closed yet.
   @GuardedBy("this")
   private final Multiset<String> failures = TreeMultiset.create();
 
@@ -62,12 +60,12 @@ public final class Watches {
   @GuardedBy("this")
   private Optional<Fault> abortReason = Optional.empty();
 
-  /** The calls that watches make. They do not count toward the node's limit on calls. */
+  /// The calls that watches make. They do not count toward the node's limit on calls.
   interface Reads {
-    /** Runs a function that only reads, once the member has applied every acknowledged write. */
+    /// Runs a function that only reads, once the member has applied every acknowledged write.
     <T> CompletableFuture<T> read(Run.Function<T> function, Executor threads);
 
-    /** Fails unless the member can catch up in time. Uses none of the application's threads. */
+    /// Fails unless the member can catch up in time. Uses none of the application's threads.
     CompletableFuture<?> probe(Duration timeout);
   }
 
@@ -78,11 +76,9 @@ public final class Watches {
     this.failureObserver = failureObserver;
   }
 
-  /**
-   * Starts a watch.
-   *
-   * @throws Fault if the node has stopped, or has too many watches
-   */
+  /// Starts a watch.
+  ///
+  /// @throws Fault if the node has stopped, or has too many watches
   <T> RunningWatch<T> open(Run.Function<T> function, RunningWatch.Listener<T> listener) {
     RunningWatch<T> watch = new RunningWatch<>(function, listener, reads, this, threads);
     add(watch);
@@ -108,7 +104,7 @@ public final class Watches {
     recoveries.remove(watch);
   }
 
-  /** Completes after the next successful check. */
+  /// Completes after the next successful check.
   synchronized CompletableFuture<Void> recoveryOf(RunningWatch<?> watch) {
     CompletableFuture<Void> recovery = new CompletableFuture<>();
     if (open.contains(watch)) {
@@ -156,7 +152,7 @@ public final class Watches {
     failureObserver.accept(failure);
   }
 
-  /** Lists a watch's failure among the {@link #failures} until that watch is closed. */
+  /// Lists a watch's failure among the [#failures] until that watch is closed.
   synchronized void rememberFailure(Throwable failure, CompletableFuture<Void> closed) {
     String cause = nameOf(failure);
     failures.add(cause);
@@ -171,12 +167,12 @@ public final class Watches {
     return List.copyOf(failures.elementSet());
   }
 
-  /** Leaves out the message, because that of an application's exception may contain a secret. */
+  /// Leaves out the message, because that of an application's exception may contain a secret.
   private static String nameOf(Throwable failure) {
     return failure instanceof Fault fault ? fault.sentinel().name() : failure.getClass().getName();
   }
 
-  /** Ends all watches, and refuses new ones. */
+  /// Ends all watches, and refuses new ones.
   void abort(Fault reason) {
     synchronized (this) {
       abortReason = Optional.of(reason);

@@ -29,12 +29,10 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * The cluster as one member sees it, by asking the others directly.
- *
- * @param self this member's current status
- * @param digests this member's {@link KeyedDigest} after a log entry, if it still knows it
- */
+/// The cluster as one member sees it, by asking the others directly.
+///
+/// @param self this member's current status
+/// @param digests this member's [KeyedDigest] after a log entry, if it still knows it
 public record ClusterView(
     LogMembership membership,
     LogMaintenance maintenance,
@@ -42,7 +40,7 @@ public record ClusterView(
     Supplier<MemberStatus> self,
     LongFunction<Optional<Long>> digests) {
 
-  /** Asks every member for its status. Never fails. */
+  /// Asks every member for its status. Never fails.
   public CompletableFuture<List<Report>> memberStatuses() {
     MemberStatus own = self.get();
     return all(
@@ -54,13 +52,11 @@ public record ClusterView(
                 .thenApply(status -> new Report(member, status)));
   }
 
-  /**
-   * Sends a request to every member in parallel, and returns their names.
-   *
-   * @param request completes with a sentence that describes the member's objection, if it has one
-   * @param sentinel the error to fail with if any member objects, fails or is unreachable. The
-   *     fault names those members
-   */
+  /// Sends a request to every member in parallel, and returns their names.
+  ///
+  /// @param request completes with a sentence that describes the member's objection, if it has one
+  /// @param sentinel the error to fail with if any member objects, fails or is unreachable. The
+  ///   fault names those members
   public CompletableFuture<List<String>> requireOfAll(
       Sentinel sentinel, Function<Member, CompletableFuture<Optional<String>>> request) {
     return memberStatuses()
@@ -91,13 +87,13 @@ public record ClusterView(
                 : unreachable);
   }
 
-  /** Fails with {@code MEMBERS_NOT_READY} unless every member responds. */
+  /// Fails with `MEMBERS_NOT_READY` unless every member responds.
   public CompletableFuture<?> requireAllReachable() {
     return requireOfAll(
         ClusterError.MEMBERS_NOT_READY, member -> completedFuture(Optional.empty()));
   }
 
-  /** If this member is the leader, transfers leadership to one that is ready. Never fails. */
+  /// If this member is the leader, transfers leadership to one that is ready. Never fails.
   public CompletableFuture<?> transferLeadership() {
     if (!membership.leader().map(Member::id).equals(Optional.of(self.get().member().id()))) {
       return completedFuture(null);
@@ -120,25 +116,23 @@ public record ClusterView(
     return status.notReadyReason().isEmpty();
   }
 
-  /** Makes every member {@linkplain Peers#compact compact} its files. Returns their names. */
+  /// Makes every member [compact][Peers#compact] its files. Returns their names.
   public CompletableFuture<List<String>> compactAll() {
     return requireOfAll(
         ClusterError.COMPACTION_INCOMPLETE,
         member -> peers.compact(member).thenApply(done -> Optional.empty()));
   }
 
-  /** Compacts this member's log, and returns its name. Blocks, and must follow a read barrier. */
+  /// Compacts this member's log, and returns its name. Blocks, and must follow a read barrier.
   public String compactLocally(String id) {
     Member member = requireSelf(id);
     maintenance.compact();
     return member.node();
   }
 
-  /**
-   * Responds to a node's request to {@linkplain LogMembership#join join}.
-   *
-   * @param claimed the cluster that the node believes it belongs to
-   */
+  /// Responds to a node's request to [join][LogMembership#join].
+  ///
+  /// @param claimed the cluster that the node believes it belongs to
   public CompletableFuture<Long> join(Applicant applicant, String claimed) {
     ClusterId cluster = self.get().cluster();
     if (!claimed.equals(cluster.toString())) {
@@ -148,7 +142,7 @@ public record ClusterView(
     return membership.join(applicant);
   }
 
-  /** Takes one step of a {@linkplain LogMembership#remove removal}. */
+  /// Takes one step of a [removal][LogMembership#remove].
   public CompletableFuture<Void> remove(String id) {
     checkArgument(
         membership.members().stream().noneMatch(member -> member.node().equals(id)),
@@ -157,17 +151,15 @@ public record ClusterView(
     return membership.remove(id);
   }
 
-  /**
-   * Returns this member, if it is the one that a request is meant for. A request can reach the
-   * wrong member, because a new member may have taken over an old one's address.
-   */
+  /// Returns this member, if it is the one that a request is meant for. A request can reach the
+  /// wrong member, because a new member may have taken over an old one's address.
   public Member requireSelf(String id) {
     Member member = self.get().member();
     checkArgument(member.id().equals(id), "The request is meant for a different member.");
     return member;
   }
 
-  /** Queries the members in parallel, and returns the responses in the same order. */
+  /// Queries the members in parallel, and returns the responses in the same order.
   static <M, T> CompletableFuture<List<T>> all(
       List<M> members, Function<M, CompletableFuture<T>> query) {
     CompletableFuture<ImmutableList.Builder<T>> all = completedFuture(ImmutableList.builder());

@@ -16,7 +16,7 @@ import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.system.Entropy;
 import java.util.concurrent.CompletableFuture;
 
-/** The part of a replica that agrees with the other members on the order of commands. */
+/// The part of a replica that agrees with the other members on the order of commands.
 public final class Consensus {
   private final RunningLog log;
   private final State state;
@@ -24,9 +24,7 @@ public final class Consensus {
   private final ClusterView cluster;
   private final Entropy entropy;
 
-  /**
-   * @param state what this member has applied
-   */
+  /// @param state what this member has applied
   public Consensus(
       RunningLog log, State state, Freshness freshness, ClusterView cluster, Entropy entropy) {
     this.log = log;
@@ -36,12 +34,10 @@ public final class Consensus {
     this.entropy = entropy;
   }
 
-  /**
-   * Makes one attempt to append a proposal. A command that needs a higher cluster version never
-   * leaves this member, because an older release could not decode it.
-   *
-   * @param proposal a commit or a claim must have been {@linkplain SealedCommand#seal sealed}
-   */
+  /// Makes one attempt to append a proposal. A command that needs a higher cluster version never
+  /// leaves this member, because an older release could not decode it.
+  ///
+  /// @param proposal a commit or a claim must have been [sealed][SealedCommand#seal]
   public CompletableFuture<Result> propose(Proposal proposal) {
     checkArgument(!(proposal.command() instanceof Confidential), "The command must be sealed.");
     return StateMachine.refusalIfTooNew(state, proposal.command())
@@ -49,7 +45,7 @@ public final class Consensus {
         .orElseGet(() -> log.propose(proposal));
   }
 
-  /** Like {@link #propose}, under a new request id. */
+  /// Like [#propose], under a new request id.
   public CompletableFuture<Result> proposeOwn(Command command) {
     return propose(new Proposal(newRequestId(), command));
   }
@@ -58,7 +54,7 @@ public final class Consensus {
     return entropy.requestId(state.revision());
   }
 
-  /** See {@link Freshness#catchUp}. */
+  /// See [Freshness#catchUp].
   public CompletableFuture<Void> catchUp() {
     return freshness.catchUp();
   }

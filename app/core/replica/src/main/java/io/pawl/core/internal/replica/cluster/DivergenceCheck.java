@@ -12,30 +12,26 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/**
- * Finds out whether this member's state differs from that of the others. Thread-safe.
- *
- * <p>Each member keeps a <em>digest</em>, a keyed hash that stands for its state after a log entry.
- * All members apply the same entries, so their digests can only differ through a fault, such as a
- * flipped bit in memory.
- */
+/// Finds out whether this member's state differs from that of the others. Thread-safe.
+///
+/// Each member keeps a *digest*, a keyed hash that stands for its state after a log entry. All
+/// members apply the same entries, so their digests can only differ through a fault, such as a
+/// flipped bit in memory.
 public final class DivergenceCheck {
   private final ClusterView cluster;
 
-  /** The last entry after which every member had the same digest as this one. */
+  /// The last entry after which every member had the same digest as this one.
   private volatile long agreedIndex = -1;
 
   public DivergenceCheck(ClusterView cluster) {
     this.cluster = cluster;
   }
 
-  /**
-   * Asks every member for its digest, unless all have already agreed on this entry. That spares an
-   * idle cluster the requests.
-   *
-   * @return why this member must halt: it differs from a majority, or every member responded and no
-   *     majority agrees. An unreachable member never causes a halt
-   */
+  /// Asks every member for its digest, unless all have already agreed on this entry. That spares an
+  /// idle cluster the requests.
+  ///
+  /// @return why this member must halt: it differs from a majority, or every member responded and
+  ///   no majority agrees. An unreachable member never causes a halt
   public CompletableFuture<Optional<Fault>> compareAfter(long index) {
     if (index == agreedIndex) {
       return completedFuture(Optional.empty());

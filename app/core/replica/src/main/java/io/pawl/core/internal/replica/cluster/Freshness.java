@@ -12,10 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.LongSupplier;
 
-/**
- * What a member knows about how current its state is, and so whether a call can do without a read
- * barrier. Thread-safe.
- */
+/// What a member knows about how current its state is, and so whether a call can do without a read
+/// barrier. Thread-safe.
 public final class Freshness {
   private static final Duration RECENT = Duration.ofSeconds(1);
 
@@ -24,10 +22,10 @@ public final class Freshness {
   private final Scheduler scheduler;
   private final LongAccumulator acknowledgedRevision = new LongAccumulator(Math::max, 0);
 
-  /** When a read barrier that has passed was started. */
+  /// When a read barrier that has passed was started.
   private volatile OptionalLong caughtUpAtNanos = OptionalLong.empty();
 
-  /** Before its last restart or repair, this node has applied no change beyond this index. */
+  /// Before its last restart or repair, this node has applied no change beyond this index.
   @GuardedBy("this")
   private long previouslyAppliedBound = Long.MAX_VALUE;
 
@@ -39,10 +37,7 @@ public final class Freshness {
     this.scheduler = scheduler;
   }
 
-  /**
-   * Completes once this member has applied every acknowledged write, or fails with {@code
-   * NO_LEADER}.
-   */
+  /// Completes once this member has applied every acknowledged write, or fails with `NO_LEADER`.
   public CompletableFuture<Void> catchUp() {
     long start = scheduler.nanos();
     return log.readBarrier()
@@ -55,15 +50,13 @@ public final class Freshness {
         });
   }
 
-  /** Records one of this member's commits. A follower learns of it before it can apply it. */
+  /// Records one of this member's commits. A follower learns of it before it can apply it.
   public void recordAcknowledged(long revision) {
     acknowledgedRevision.accumulate(revision);
   }
 
-  /**
-   * Whether this member has caught up within the last second, and has applied its own commits. No
-   * safety depends on this.
-   */
+  /// Whether this member has caught up within the last second, and has applied its own commits. No
+  /// safety depends on this.
   public boolean isProbablyCurrent() {
     OptionalLong start = caughtUpAtNanos;
     return start.isPresent()
@@ -71,22 +64,18 @@ public final class Freshness {
         && appliedRevision.getAsLong() >= acknowledgedRevision.get();
   }
 
-  /**
-   * Whether the state is at least as new as any that this node has had before. After a crash or a
-   * repair, the store is behind until the log has been applied again.
-   */
+  /// Whether the state is at least as new as any that this node has had before. After a crash or a
+  /// repair, the store is behind until the log has been applied again.
   public boolean canServeStaleReads() {
     return canServeStaleReads;
   }
 
-  /**
-   * Finds out without a quorum whether stale reads can be served. Call this periodically, on a
-   * thread that may block.
-   *
-   * <p>A member applies only entries that are durable in its log, so the log's last change bounds
-   * what it has applied before. A member that has lost its log joins again, and the entry that adds
-   * it is later than any that it has applied.
-   */
+  /// Finds out without a quorum whether stale reads can be served. Call this periodically, on a
+  /// thread that may block.
+  ///
+  /// A member applies only entries that are durable in its log, so the log's last change bounds
+  /// what it has applied before. A member that has lost its log joins again, and the entry that
+  /// adds it is later than any that it has applied.
   public synchronized void observeLog() {
     if (!canServeStaleReads && log.status().role() != MemberRole.JOINING) {
       previouslyAppliedBound = Math.min(previouslyAppliedBound, log.lastChangeIndex());

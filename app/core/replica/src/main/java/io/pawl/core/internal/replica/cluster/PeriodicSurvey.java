@@ -10,21 +10,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Keeps a member informed about all members, at the cost of one request to each per survey. Surveys
- * may overlap, so that a member that never responds does not make them less frequent. Thread-safe.
- */
+/// Keeps a member informed about all members, at the cost of one request to each per survey.
+/// Surveys may overlap, so that a member that never responds does not make them less frequent.
+/// Thread-safe.
 public final class PeriodicSurvey implements Runnable {
-  /** How often to call {@link #run}. */
+  /// How often to call [#run].
   public static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /**
-   * How often a follower surveys while any member is unhealthy. The leader then surveys in every
-   * interval, because its admission control depends on the results.
-   */
+  /// How often a follower surveys while any member is unhealthy. The leader then surveys in every
+  /// interval, because its admission control depends on the results.
   private static final int INTERVALS_PER_FOLLOWER_SURVEY = 2;
 
-  /** How often to survey while all members are healthy, except on a leader that takes writes. */
+  /// How often to survey while all members are healthy, except on a leader that takes writes.
   private static final int INTERVALS_PER_ROUTINE_SURVEY = 4;
 
   private final Supplier<CompletableFuture<List<Report>>> survey;
@@ -36,10 +33,8 @@ public final class PeriodicSurvey implements Runnable {
   private long lastDelivered = -1;
   private volatile List<Report> latest = List.of();
 
-  /**
-   * @param listener receives one survey at a time, and never an older one after a newer one. It
-   *     must not block
-   */
+  /// @param listener receives one survey at a time, and never an older one after a newer one. It
+  ///   must not block
   public PeriodicSurvey(
       Supplier<CompletableFuture<List<Report>>> survey,
       Supplier<ReplicatedLog.Status> log,
@@ -49,7 +44,7 @@ public final class PeriodicSurvey implements Runnable {
     this.listener = listener;
   }
 
-  /** Starts a survey if one is due, without waiting for it. */
+  /// Starts a survey if one is due, without waiting for it.
   @Override
   public void run() {
     long interval = nextInterval();
@@ -58,7 +53,7 @@ public final class PeriodicSurvey implements Runnable {
     }
   }
 
-  /** Returns the most recent survey, which is empty until the first one has completed. */
+  /// Returns the most recent survey, which is empty until the first one has completed.
   public List<Report> latest() {
     return latest;
   }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Operations that involve every member, such as surveys, compactions and upgrades. */
+/// Operations that involve every member, such as surveys, compactions and upgrades.
 @NullMarked
 package io.pawl.core.internal.replica.cluster;
 

@@ -9,13 +9,13 @@ import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns whatever a request has thrown into a fault. */
+/// Turns whatever a request has thrown into a fault.
 public final class Failures {
   private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 
   private Failures() {}
 
-  /** The fault that a client is told about. Anything unexpected is logged as a bug. */
+  /// The fault that a client is told about. Anything unexpected is logged as a bug.
   public static Fault faultOf(Throwable thrown) {
     Throwable cause = Threads.causeOf(thrown);
     if (cause instanceof Fault fault) {
@@ -36,7 +36,7 @@ public final class Failures {
     return CoreError.INTERNAL_ERROR.fault("Unexpected %s.", cause.getClass().getSimpleName());
   }
 
-  /** Whether some work has failed only because its member or its node is stopping. */
+  /// Whether some work has failed only because its member or its node is stopping.
   public static boolean isDueToShutdown(Throwable thrown) {
     Throwable cause = Threads.causeOf(thrown);
     return cause instanceof RejectedExecutionException

@@ -10,27 +10,23 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Work that a {@link LeaderLoop} runs. A job derives what is left to do from the replicated state,
- * so a new leader simply plans again. Its commands must be harmless if they are late or if two
- * leaders propose them.
- */
+/// Work that a [LeaderLoop] runs. A job derives what is left to do from the replicated state, so a
+/// new leader simply plans again. Its commands must be harmless if they are late or if two leaders
+/// propose them.
 public interface Job {
 
-  /** Returns the steps that are due, lazily. Both planning and starting a step may block. */
+  /// Returns the steps that are due, lazily. Both planning and starting a step may block.
   Stream<Step> plan(State state, long now);
 
-  /**
-   * Returns a plan that proposes the supplier's commands until the supplier returns empty. Each
-   * command is proposed after the previous one has succeeded.
-   */
+  /// Returns a plan that proposes the supplier's commands until the supplier returns empty. Each
+  /// command is proposed after the previous one has succeeded.
   static Stream<Step> proposeEach(Supplier<Optional<? extends Command>> next) {
     return Stream.generate(next)
         .takeWhile(Optional::isPresent)
         .map(command -> propose -> propose.apply(command.orElseThrow()).thenApply(Result::orThrow));
   }
 
-  /** A bounded amount of work. If it fails, the rest of the plan is abandoned. */
+  /// A bounded amount of work. If it fails, the rest of the plan is abandoned.
   interface Step {
     CompletableFuture<?> run(Function<Command, CompletableFuture<Result>> propose);
   }

@@ -9,23 +9,19 @@ import java.util.Queue;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/**
- * Drops the results that no retry needs any longer. To determine their age, it records when this
- * process saw each revision, on a monotonic clock. An election or a restart can therefore delay the
- * expiry, but never cause an early one.
- */
+/// Drops the results that no retry needs any longer. To determine their age, it records when this
+/// process saw each revision, on a monotonic clock. An election or a restart can therefore delay
+/// the expiry, but never cause an early one.
 public final class ResultExpiry implements Job {
-  /**
-   * How long results are kept. This outlasts the retries of a call with the default timeout. A
-   * later retry is refused, and its outcome stays unknown.
-   */
+  /// How long results are kept. This outlasts the retries of a call with the default timeout. A
+  /// later retry is refused, and its outcome stays unknown.
   public static final Duration RETENTION = Duration.ofMinutes(1);
 
   private record Observation(long revision, long nanos) {}
 
   private final LongSupplier nanos;
 
-  /** The observations within the retention time, oldest first. */
+  /// The observations within the retention time, oldest first.
   private final Queue<Observation> recent = new ArrayDeque<>();
 
   private long expiredBefore;
@@ -40,10 +36,8 @@ public final class ResultExpiry implements Job {
     return Job.proposeEach(() -> ExpireResults.next(state, before));
   }
 
-  /**
-   * Records the current revision, and returns the latest one that was observed at least {@link
-   * #RETENTION} ago, or 0 if there is none.
-   */
+  /// Records the current revision, and returns the latest one that was observed at least
+  /// [#RETENTION] ago, or 0 if there is none.
   private synchronized long observe(long revision) {
     long now = nanos.getAsLong();
     recent.add(new Observation(revision, now));

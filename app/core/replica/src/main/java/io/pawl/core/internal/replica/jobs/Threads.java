@@ -5,9 +5,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
-/** Where the steps of an asynchronous call run. */
+/// Where the steps of an asynchronous call run.
 public interface Threads {
-  /** For a caller that may block. Each step runs on the thread that finished the previous one. */
+  /// For a caller that may block. Each step runs on the thread that finished the previous one.
   Threads DIRECT =
       new Threads() {
         @Override
@@ -21,13 +21,13 @@ public interface Threads {
         }
       };
 
-  /** Runs a task that may block, for example on a disk or a KEK. */
+  /// Runs a task that may block, for example on a disk or a KEK.
   <T> CompletableFuture<T> blocking(Supplier<T> task);
 
-  /** Returns to the caller's threads once the future completes. */
+  /// Returns to the caller's threads once the future completes.
   <T> CompletableFuture<T> resume(CompletableFuture<T> future);
 
-  /** The exception with which a step has failed, without the wrapper that a future adds. */
+  /// The exception with which a step has failed, without the wrapper that a future adds.
   static Throwable causeOf(Throwable thrown) {
     return thrown instanceof CompletionException && thrown.getCause() != null
         ? causeOf(thrown.getCause())

@@ -11,34 +11,30 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The one rule for the disk space that an erasure may use on a member. It works only while it has
- * room for the application's writes, its next snapshot, and a copy of its store. An erasure makes
- * such a copy, and an engine's own compaction may make one at any time.
- */
+/// The one rule for the disk space that an erasure may use on a member. It works only while it has
+/// room for the application's writes, its next snapshot, and a copy of its store. An erasure makes
+/// such a copy, and an engine's own compaction may make one at any time.
 public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
   static DiskBudget of(MemberStatus status) {
     return new DiskBudget(status.member().node(), status.disk(), status.nextSnapshotBytes());
   }
 
-  /** Returns the budgets of the members that have responded to a survey. */
+  /// Returns the budgets of the members that have responded to a survey.
   static Stream<DiskBudget> ofAll(List<Report> survey) {
     return survey.stream().flatMap(report -> report.status().stream()).map(DiskBudget::of);
   }
 
-  /** The space that background work may take. It is negative if that work must pause. */
+  /// The space that background work may take. It is negative if that work must pause.
   public long spareBytes() {
     return spareAfterSnapshot() - storeBytesFor(nextSnapshotBytes);
   }
 
-  /**
-   * Estimates a new store's size. It exceeds the snapshot's, by the padding and the engine's own.
-   */
+  /// Estimates a new store's size. It exceeds the snapshot's, by the padding and the engine's own.
   public static long storeBytesFor(long snapshotBytes) {
     return snapshotBytes * 3 / 2;
   }
 
-  /** Whether a snapshot fits. It may then free enough of the log for the work to continue. */
+  /// Whether a snapshot fits. It may then free enough of the log for the work to continue.
   public boolean fitsSnapshot() {
     return spareAfterSnapshot() >= 0;
   }
@@ -47,14 +43,14 @@ public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
     return disk.free() - disk.margin() - nextSnapshotBytes;
   }
 
-  /** Throws {@code DISK_SPACE_LOW} unless background work may run. */
+  /// Throws `DISK_SPACE_LOW` unless background work may run.
   public void require() {
     if (spareBytes() < 0) {
       throw shortage();
     }
   }
 
-  /** Like {@link #require}, for a compaction, and for a copy that has already begun. */
+  /// Like [#require], for a compaction, and for a copy that has already begun.
   public void requireRoomForSnapshot() {
     if (!fitsSnapshot()) {
       throw shortage();
@@ -65,13 +61,13 @@ public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
     return StoreError.DISK_SPACE_LOW.fault(describeShortage());
   }
 
-  /** Says how much space lets the work resume. */
+  /// Says how much space lets the work resume.
   public String describeShortage() {
     return "The work on old keys is paused, because %s needs at least %s MiB more free disk space."
         .formatted(node, mebibytes(-spareBytes()));
   }
 
-  /** Rounds up, so that a warning does not change with every write. */
+  /// Rounds up, so that a warning does not change with every write.
   private static long mebibytes(long bytes) {
     return LongMath.divide(bytes, 1 << 20, RoundingMode.CEILING);
   }

@@ -13,27 +13,24 @@ import io.pawl.ports.kek.Kek;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Matches a node's KEKs with a key ring. During a replacement, a node has a new and an old KEK, and
- * the ring decides which of them wraps keys. Methods may block on a KEK.
- *
- * <p>The order of the node's settings must not decide that. If the two were swapped, a replacement
- * would appear to succeed, and the operator would delete the only KEK that opens the data.
- *
- * @param cluster the cluster that the ring belongs to
- */
+/// Matches a node's KEKs with a key ring. During a replacement, a node has a new and an old KEK,
+/// and the ring decides which of them wraps keys. Methods may block on a KEK.
+///
+/// The order of the node's settings must not decide that. If the two were swapped, a replacement
+/// would appear to succeed, and the operator would delete the only KEK that opens the data.
+///
+/// @param cluster the cluster that the ring belongs to
 public record KekChoice(Kek configured, ClusterId cluster) {
 
-  /** Whether the node has a new and an old KEK. The same key in two places counts as one. */
+  /// Whether the node has a new and an old KEK. The same key in two places counts as one.
   public static boolean isReplacing(Kek configured) {
     return configured.all().stream().map(Kek::id).distinct().count() > 1;
   }
 
-  /**
-   * Refuses to start a new database with two KEKs, because no record could show them to be swapped.
-   *
-   * @throws Fault {@code KEKS_SWAPPED}
-   */
+  /// Refuses to start a new database with two KEKs, because no record could show them to be
+  /// swapped.
+  ///
+  /// @throws Fault `KEKS_SWAPPED`
   public static void requireSingle(Kek configured) {
     if (isReplacing(configured)) {
       throw KekError.KEKS_SWAPPED.fault(
@@ -49,17 +46,15 @@ public record KekChoice(Kek configured, ClusterId cluster) {
     return configured.all().get(0);
   }
 
-  /** The KEK that is being replaced, or the only one. */
+  /// The KEK that is being replaced, or the only one.
   Kek oldKek() {
     List<Kek> all = configured.all();
     return all.getLast();
   }
 
-  /**
-   * Returns the KEK that wraps the ring, and must therefore wrap every new key.
-   *
-   * @throws Fault {@code KEK_MISMATCH} if this node lacks it
-   */
+  /// Returns the KEK that wraps the ring, and must therefore wrap every new key.
+  ///
+  /// @throws Fault `KEK_MISMATCH` if this node lacks it
   public Kek wrapping(KeyRing ring) {
     // Without a matching id, try the KEKs. The id of a key service changes with its URL.
     return configured.all().stream()
@@ -81,10 +76,8 @@ public record KekChoice(Kek configured, ClusterId cluster) {
     return kek.canUnwrap(KeyBinding.of(key, cluster), key.wrapped());
   }
 
-  /**
-   * Refuses a new KEK that is the old key under another id, as when two URLs lead to one key
-   * service. Releasing the old KEK would invite its deletion.
-   */
+  /// Refuses a new KEK that is the old key under another id, as when two URLs lead to one key
+  /// service. Releasing the old KEK would invite its deletion.
   void requireDistinct(KeyRing ring) {
     if (unwrapsAll(newKek(), ring)) {
       throw ClusterError.MEMBERS_NOT_READY.fault(
@@ -93,16 +86,14 @@ public record KekChoice(Kek configured, ClusterId cluster) {
     }
   }
 
-  /** Whether the node has a new KEK that does not wrap the ring yet. */
+  /// Whether the node has a new KEK that does not wrap the ring yet.
   boolean awaitsRewrap(KeyRing ring) {
     return isReplacing(configured) && !wrapping(ring).id().equals(newKek().id());
   }
 
-  /**
-   * Checks that two KEKs describe a replacement that is either yet to happen, or has happened.
-   *
-   * @throws Fault {@code KEKS_SWAPPED}
-   */
+  /// Checks that two KEKs describe a replacement that is either yet to happen, or has happened.
+  ///
+  /// @throws Fault `KEKS_SWAPPED`
   public void requireOrder(KeyRing ring) {
     if (!isReplacing(configured)) {
       return;

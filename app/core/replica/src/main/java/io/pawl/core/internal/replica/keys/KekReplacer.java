@@ -16,28 +16,24 @@ import io.pawl.ports.peers.Report;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * Replaces the KEK, and with it every data key:
- *
- * <ol>
- *   <li><b>Rewrap</b> the key ring with the new KEK. From then on, the state machine refuses a key
- *       that was wrapped with the old one.
- *   <li><b>{@linkplain Rekey Rekey},</b> beginning at a revision after the rewrap. The keys that
- *       remain were therefore never wrapped with the old KEK. The rekey's erasure also removes the
- *       old keys from the members' files, in both of their wrapped forms.
- *   <li><b>Release</b> the old KEK, which tells the operator that the replacement has finished.
- * </ol>
- *
- * <p>The ring does not record when it was rewrapped, so it cannot show which of its keys the old
- * KEK has wrapped. A repeated replacement therefore skips only the rewrap, and always rekeys. For
- * the same reason, no other erasure releases a KEK.
- *
- * <p>Between the rewrap and the erasure, the new KEK wraps the old keys. A copy of a file from that
- * interval therefore lets the new KEK decrypt earlier files. Avoiding that would take either a
- * second rekey before the rewrap, or a ring that needs two KEKs at once.
- *
- * @param propose appends a command on this member's own behalf
- */
+/// Replaces the KEK, and with it every data key:
+///
+/// 1. **Rewrap** the key ring with the new KEK. From then on, the state machine refuses a key that
+///    was wrapped with the old one.
+/// 2. **[Rekey][Rekey],** beginning at a revision after the rewrap. The keys that remain were
+///    therefore never wrapped with the old KEK. The rekey's erasure also removes the old keys from
+///    the members' files, in both of their wrapped forms.
+/// 3. **Release** the old KEK, which tells the operator that the replacement has finished.
+///
+/// The ring does not record when it was rewrapped, so it cannot show which of its keys the old KEK
+/// has wrapped. A repeated replacement therefore skips only the rewrap, and always rekeys. For the
+/// same reason, no other erasure releases a KEK.
+///
+/// Between the rewrap and the erasure, the new KEK wraps the old keys. A copy of a file from that
+/// interval therefore lets the new KEK decrypt earlier files. Avoiding that would take either a
+/// second rekey before the rewrap, or a ring that needs two KEKs at once.
+///
+/// @param propose appends a command on this member's own behalf
 public record KekReplacer(
     KeyGenerator generator,
     ClusterView cluster,
@@ -45,7 +41,7 @@ public record KekReplacer(
     Function<Command, CompletableFuture<Result>> propose)
     implements KeyProcedure {
 
-  /** Rewraps the ring, unless an earlier attempt did, and begins the rekey. */
+  /// Rewraps the ring, unless an earlier attempt did, and begins the rekey.
   @Override
   public CompletableFuture<Rekey.Progress> begin(Proposer request) {
     return request
@@ -55,7 +51,7 @@ public record KekReplacer(
         .thenApply(rewrapped -> Rekey.beginningAt(request.state()));
   }
 
-  /** Takes the rekey's next step, and releases the old KEK after the last one. */
+  /// Takes the rekey's next step, and releases the old KEK after the last one.
   @Override
   public CompletableFuture<Rekey.Progress> step(long since, Proposer request) {
     // Read this first, so that the release is refused if the KEK changes during the erasure.
@@ -87,7 +83,7 @@ public record KekReplacer(
     }
   }
 
-  /** Throws unless this member's KEKs describe a replacement. May block on a KEK. */
+  /// Throws unless this member's KEKs describe a replacement. May block on a KEK.
   private boolean needsRewrap(KeyRing ring) {
     KekChoice keks = generator.keys().kekChoice();
     keks.requireOrder(ring);
@@ -101,10 +97,8 @@ public record KekReplacer(
     return keks.awaitsRewrap(ring);
   }
 
-  /**
-   * Completes once this member has applied the rewrap. Checks the disks first, because a rekey that
-   * waits for space would leave the old keys under the new KEK for that long.
-   */
+  /// Completes once this member has applied the rewrap. Checks the disks first, because a rekey
+  /// that waits for space would leave the old keys under the new KEK for that long.
   private CompletableFuture<Void> rewrap(Proposer request) {
     return rekey
         .erasure()
@@ -115,10 +109,8 @@ public record KekReplacer(
         .thenCompose(committed -> request.barrier());
   }
 
-  /**
-   * Does not propose through the request. An earlier attempt of this step may have used up the
-   * request's ID on a retirement, and the release would then pass for a duplicate.
-   */
+  /// Does not propose through the request. An earlier attempt of this step may have used up the
+  /// request's ID on a retirement, and the release would then pass for a duplicate.
   private CompletableFuture<?> release(KekHistory history) {
     return history.unreleased() == 0
         ? completedFuture(null)

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a member's keys in step with the key ring. Thread-safe. */
+/// Keeps a member's keys in step with the key ring. Thread-safe.
 public final class KeyMaintenance {
-  /** How often to call {@link #run}. */
+  /// How often to call [#run].
   public static final Duration INTERVAL = Duration.ofMillis(100);
 
   private static final Logger LOG = LoggerFactory.getLogger(KeyMaintenance.class);
@@ -50,10 +50,8 @@ public final class KeyMaintenance {
     this.consensus = consensus;
   }
 
-  /**
-   * Proposes the initial keys if this member leads a new cluster, and from then on {@linkplain
-   * #adoptLatestKeys adopts the latest ones}.
-   */
+  /// Proposes the initial keys if this member leads a new cluster, and from then on [adopts the
+  /// latest ones][#adoptLatestKeys].
   public void run() {
     running.run(() ->
         Threads.DIRECT
@@ -70,7 +68,7 @@ public final class KeyMaintenance {
     return completedFuture(null);
   }
 
-  /** Logs only the first of consecutive failures. */
+  /// Logs only the first of consecutive failures.
   private void logUnlessRoutine(@Nullable Throwable failure) {
     boolean isRoutine =
         failure == null
@@ -82,9 +80,7 @@ public final class KeyMaintenance {
     isFailing = !isRoutine;
   }
 
-  /**
-   * Unwraps the keys that were added, and destroys those that were retired. May block on the KEK.
-   */
+  /// Unwraps the keys that were added, and destroys those that were retired. May block on the KEK.
   public void adoptLatestKeys() {
     Optional<KeyRing> ring = KeyRing.storedIn(stored);
     if (ring.isPresent()) {
@@ -95,10 +91,8 @@ public final class KeyMaintenance {
     }
   }
 
-  /**
-   * Zeroes the retired keys. Other keys that are missing from the ring are kept, because they may
-   * belong to entries that have yet to be applied.
-   */
+  /// Zeroes the retired keys. Other keys that are missing from the ring are kept, because they may
+  /// belong to entries that have yet to be applied.
   private void destroyRetiredKeys(KeyRing ring) {
     for (DekId id : keys.keystore().ids()) {
       if (ring.find(id).isEmpty() && KeyTable.isRetired(stored, id)) {

@@ -4,20 +4,16 @@ package io.pawl.core.internal.replica.keys;
 import io.pawl.core.internal.replica.jobs.Proposer;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * A change to the keys that takes several requests. Its caller begins it, and then takes steps
- * until it is {@linkplain Rekey.Stage#DONE done}. Each request may go to a different member, and
- * must follow a read barrier.
- */
+/// A change to the keys that takes several requests. Its caller begins it, and then takes steps
+/// until it is [done][Rekey.Stage#DONE]. Each request may go to a different member, and must follow
+/// a read barrier.
 public sealed interface KeyProcedure permits Rekey, KekReplacer {
-  /** Begins the procedure. Changes nothing unless every member is ready for it. */
+  /// Begins the procedure. Changes nothing unless every member is ready for it.
   CompletableFuture<Rekey.Progress> begin(Proposer request);
 
-  /**
-   * Takes the next step. Repeating a step is harmless.
-   *
-   * @param since the revision that {@link #begin} returned. The step trusts it, as it trusts the
-   *     operator
-   */
+  /// Takes the next step. Repeating a step is harmless.
+  ///
+  /// @param since the revision that [#begin] returned. The step trusts it, as it trusts the
+  ///   operator
   CompletableFuture<Rekey.Progress> step(long since, Proposer request);
 }

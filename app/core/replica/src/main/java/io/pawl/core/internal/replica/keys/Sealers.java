@@ -11,13 +11,11 @@ import io.pawl.domain.rotation.KeyTable;
 import io.pawl.domain.seal.Sealer;
 import java.util.concurrent.CompletableFuture;
 
-/** Provides this member's sealer for the commits and claims that it proposes. Thread-safe. */
+/// Provides this member's sealer for the commits and claims that it proposes. Thread-safe.
 public record Sealers(State state, UnwrappedKeys keys, WriterSessions sessions) {
 
-  /**
-   * Returns the sealer for the active raft key. The first call after a start or a rotation unwraps
-   * that key if necessary, and registers an epoch under it.
-   */
+  /// Returns the sealer for the active raft key. The first call after a start or a rotation unwraps
+  /// that key if necessary, and registers an epoch under it.
   public CompletableFuture<Sealer> active(Threads threads) {
     DekId key = KeyTable.activeRaftKey(state).orElseThrow(UnwrappedKeys::noKeysYet);
     return unwrap(key, threads)

@@ -16,12 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The cluster's keys on this node, unwrapped in memory.
- *
- * <p>A KEK may live in a slow device, so {@link #refresh} must not run on a thread of the network
- * or the log.
- */
+/// The cluster's keys on this node, unwrapped in memory.
+///
+/// A KEK may live in a slow device, so [#refresh] must not run on a thread of the network or the
+/// log.
 public final class UnwrappedKeys implements AutoCloseable {
   private final Kek kek;
   private final Keystore keystore;
@@ -34,7 +32,7 @@ public final class UnwrappedKeys implements AutoCloseable {
     this.keystore = keystore;
   }
 
-  /** The failure of a request that arrives before the first leader has committed the keys. */
+  /// The failure of a request that arrives before the first leader has committed the keys.
   public static Fault noKeysYet() {
     return ClusterError.NODE_NOT_READY.fault("The cluster has no keys yet.");
   }
@@ -43,15 +41,13 @@ public final class UnwrappedKeys implements AutoCloseable {
     return keystore;
   }
 
-  /**
-   * Why this node cannot unwrap every key of the cluster. It must not become the leader until the
-   * problem is resolved.
-   */
+  /// Why this node cannot unwrap every key of the cluster. It must not become the leader until the
+  /// problem is resolved.
   public Optional<Fault> problem() {
     return problem;
   }
 
-  /** Unwraps the keys that are new or were rewrapped. A failure becomes the {@link #problem}. */
+  /// Unwraps the keys that are new or were rewrapped. A failure becomes the [#problem].
   public synchronized void refresh(KeyRing ring) {
     if (ring.keys().equals(unwrapped) && problem.isEmpty()) {
       return;
@@ -78,12 +74,10 @@ public final class UnwrappedKeys implements AutoCloseable {
         : fault;
   }
 
-  /**
-   * Unwraps every key of the ring. After a failure, only {@link #refresh} tries again, so that
-   * requests do not queue up behind a KEK that does not respond.
-   *
-   * @throws Fault if the KEK is unavailable, or is not the one that wrapped them
-   */
+  /// Unwraps every key of the ring. After a failure, only [#refresh] tries again, so that requests
+  /// do not queue up behind a KEK that does not respond.
+  ///
+  /// @throws Fault if the KEK is unavailable, or is not the one that wrapped them
   public void load(KeyRing ring) {
     if (problem.isEmpty()) {
       refresh(ring);
@@ -91,17 +85,15 @@ public final class UnwrappedKeys implements AutoCloseable {
     Fault.throwIfPresent(problem);
   }
 
-  /** Like {@link Kek#unwrap}, but does not need the KEK for a key that is already in memory. */
+  /// Like [Kek#unwrap], but does not need the KEK for a key that is already in memory.
   public Optional<SecretBytes> find(KeyBinding binding, WrappedDek wrapped) {
     return keystore.copyOf(binding).or(() -> kek.unwrap(binding, wrapped));
   }
 
-  /**
-   * Unwraps one key, unless it is in the keystore. A failure becomes the {@link #problem}, until a
-   * ring that contains the key has been unwrapped.
-   *
-   * @throws Fault if the KEK is unavailable, or is not the one that wrapped it
-   */
+  /// Unwraps one key, unless it is in the keystore. A failure becomes the [#problem], until a ring
+  /// that contains the key has been unwrapped.
+  ///
+  /// @throws Fault if the KEK is unavailable, or is not the one that wrapped it
   public void load(RingKey key) {
     if (!keystore.contains(key.id())) {
       try (SecretBytes dek = unwrap(key)) {
@@ -130,7 +122,7 @@ public final class UnwrappedKeys implements AutoCloseable {
     return KeyBinding.of(key, keystore.cluster());
   }
 
-  /** Zeroes the keys in memory. */
+  /// Zeroes the keys in memory.
   @Override
   public void close() {
     keystore.close();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Encrypts under registered epochs, and takes each key from its generation to its retirement. */
+/// Encrypts under registered epochs, and takes each key from its generation to its retirement.
 @NullMarked
 package io.pawl.core.internal.replica.keys;
 

@@ -12,26 +12,21 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
-/**
- * A file that a database can be restored from, and that has been authenticated completely. Every
- * release restores every backup since Pawl 5.1, and presents its rows in the current formats.
- */
+/// A file that a database can be restored from, and that has been authenticated completely. Every
+/// release restores every backup since Pawl 5.1, and presents its rows in the current formats.
 public sealed interface Backup permits SnapshotFile, Release5Backup {
 
-  /** Like {@link #open(Path, Kek, LongConsumer)}, without reports of its progress. */
+  /// Like [#open(Path, Kek, LongConsumer)], without reports of its progress.
   static Backup open(Path file, Kek kek) {
     return open(file, kek, bytes -> {});
   }
 
-  /**
-   * Authenticates a backup of this release or of an earlier one.
-   *
-   * @param kek must stay open for as long as the rows are read
-   * @param progress receives the number of bytes that have been read
-   * @throws Fault {@code SNAPSHOT_MALFORMED}, {@code SNAPSHOT_VERSION_UNKNOWN}, {@code
-   *     KEK_MISMATCH}, {@code RELEASE_TOO_OLD}, {@code CLUSTER_TOO_OLD}, or {@code TABLE_UNKNOWN}
-   *     for a backup of the secret store
-   */
+  /// Authenticates a backup of this release or of an earlier one.
+  ///
+  /// @param kek must stay open for as long as the rows are read
+  /// @param progress receives the number of bytes that have been read
+  /// @throws Fault `SNAPSHOT_MALFORMED`, `SNAPSHOT_VERSION_UNKNOWN`, `KEK_MISMATCH`,
+  ///   `RELEASE_TOO_OLD`, `CLUSTER_TOO_OLD`, or `TABLE_UNKNOWN` for a backup of the secret store
   static Backup open(Path file, Kek kek, LongConsumer progress) {
     Bytes start = SnapshotHeader.readStart(file);
     return Release5Backup.startsWithHeader(start)
@@ -39,22 +34,20 @@ public sealed interface Backup permits SnapshotFile, Release5Backup {
         : SnapshotFile.verify(file, kek::unwrap, progress).requireSupported();
   }
 
-  /** The cluster that took the backup. */
+  /// The cluster that took the backup.
   ClusterId cluster();
 
   KeyRing ring();
 
-  /** Returns those of the configured KEKs that a restore needs. */
+  /// Returns those of the configured KEKs that a restore needs.
   default List<Kek> neededKeks(Kek configured) {
     return List.of(new KekChoice(configured, cluster()).wrapping(ring()));
   }
 
-  /**
-   * Passes every row to the visitor. The rows are authenticated again, because the file may have
-   * changed since it was verified.
-   *
-   * @param progress receives the number of bytes that have been read
-   */
+  /// Passes every row to the visitor. The rows are authenticated again, because the file may have
+  /// changed since it was verified.
+  ///
+  /// @param progress receives the number of bytes that have been read
   void forEachRow(BiConsumer<Bytes, Bytes> visitor, LongConsumer progress);
 
   default void forEachRow(BiConsumer<Bytes, Bytes> visitor) {

@@ -18,24 +18,21 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 
-/**
- * Authenticated encryption of a file of any length, which needs neither a registered nonce nor
- * randomness.
- *
- * <p>A member must be able to write a snapshot when it cannot register: during a restore, or
- * without a quorum. Random nonces would repeat on a machine that was cloned with its memory. This
- * cipher therefore uses Tink's AES-SIV (RFC 5297), whose nonce is a MAC of the associated data and
- * the plaintext, and serves as the tag too. Two chunks share a keystream only if they are
- * identical.
- *
- * <pre>
- * chunk              tag 16 | ciphertext of 65,536 bytes, or of fewer in the last chunk
- * associated data    header | the previous chunk's tag 16, or zeros | is_last u8
- * </pre>
- *
- * <p>The chain of tags keeps a chunk in its place and in its own file, and the flag reveals a file
- * that was cut short. Two files with the same header do show how many leading chunks they share.
- */
+/// Authenticated encryption of a file of any length, which needs neither a registered nonce nor
+/// randomness.
+///
+/// A member must be able to write a snapshot when it cannot register: during a restore, or without
+/// a quorum. Random nonces would repeat on a machine that was cloned with its memory. This cipher
+/// therefore uses Tink's AES-SIV (RFC 5297), whose nonce is a MAC of the associated data and the
+/// plaintext, and serves as the tag too. Two chunks share a keystream only if they are identical.
+///
+/// ```
+/// chunk              tag 16 | ciphertext of 65,536 bytes, or of fewer in the last chunk
+/// associated data    header | the previous chunk's tag 16, or zeros | is_last u8
+/// ```
+///
+/// The chain of tags keeps a chunk in its place and in its own file, and the flag reveals a file
+/// that was cut short. Two files with the same header do show how many leading chunks they share.
 final class FileCipher {
   static final int CHUNK_BYTES = 64 << 10;
   static final int TAG_BYTES = 16;
@@ -52,11 +49,9 @@ final class FileCipher {
     this.header = header;
   }
 
-  /**
-   * Derives a cipher from a storage key.
-   *
-   * @param header the unencrypted start of the file, which every chunk authenticates
-   */
+  /// Derives a cipher from a storage key.
+  ///
+  /// @param header the unencrypted start of the file, which every chunk authenticates
   static FileCipher of(SecretBytes storageKey, Bytes header) {
     byte[] material = storageKey.toArray(SecretAccess.granted());
     try {
@@ -70,21 +65,17 @@ final class FileCipher {
     }
   }
 
-  /**
-   * Returns a stream that encrypts to the given one. Closing it writes the last chunk, which makes
-   * the ciphertext valid even if the caller failed halfway.
-   */
+  /// Returns a stream that encrypts to the given one. Closing it writes the last chunk, which makes
+  /// the ciphertext valid even if the caller failed halfway.
   OutputStream encrypt(OutputStream ciphertext) {
     return new Encrypting(ciphertext);
   }
 
-  /**
-   * Returns a stream that decrypts the given one. Every byte that it returns is authentic, but the
-   * plaintext is known to be complete only once the end of the stream has been read.
-   *
-   * <p>The stream throws {@link IOException} if the ciphertext is not authentic, and propagates any
-   * exception of its source.
-   */
+  /// Returns a stream that decrypts the given one. Every byte that it returns is authentic, but the
+  /// plaintext is known to be complete only once the end of the stream has been read.
+  ///
+  /// The stream throws [IOException] if the ciphertext is not authentic, and propagates any
+  /// exception of its source.
   InputStream decrypt(InputStream ciphertext) {
     return new Decrypting(ciphertext);
   }
@@ -193,7 +184,7 @@ final class FileCipher {
     }
   }
 
-  /** Every JDK provides the algorithms and the parameters are constant, so a failure is a bug. */
+  /// Every JDK provides the algorithms and the parameters are constant, so a failure is a bug.
   private static IllegalStateException bug(GeneralSecurityException failure) {
     return new IllegalStateException("Unexpected failure of the file cipher.", failure);
   }

@@ -7,10 +7,10 @@ import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.kek.Kek;
 import java.util.Optional;
 
-/** Supplies the key of a snapshot, from a member's unwrapped keys or by asking the KEK. */
+/// Supplies the key of a snapshot, from a member's unwrapped keys or by asking the KEK.
 @FunctionalInterface
 public interface KeyUnwrapper {
 
-  /** Has the contract of {@link Kek#unwrap}. */
+  /// Has the contract of [Kek#unwrap].
   Optional<SecretBytes> unwrap(KeyBinding binding, WrappedDek wrapped);
 }

@@ -44,26 +44,24 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
-/**
- * Reads a backup of Pawl 5.1, and converts its rows to the current formats. No other class knows
- * the formats of that release.
- *
- * <p>Pawl 5.1 encrypted the file under its raft key, with Tink's AES-GCM-HKDF streaming AEAD.
- * Inside that, it encrypted each value again, in an {@link Envelope} under one of its storage keys.
- * A backup that was taken during a rotation has values under several.
- *
- * <pre>
- * header     "PAWLSNP1" | version u8 (2 or 3) | cluster_id 16 | dek_id u32 | wrapped_len u32 | wrapped
- *              | only in version 3: kek_id u32
- * value      "!sealed:" table "|" key: an envelope, whose context is this whole key
- * key ring   version u8 (1 or 2) | active_storage u32 | active_raft u32 | count u32
- *              | keys, each: id u32 | purpose u8 | recorded u8 = 1 | created_at_ms u64 | revision u64
- *                  | has_origin u8 | [cluster_id 16] | wrapped_len u32 | wrapped
- *              | only in version 2: kek_id u32 | unreleased u8 | count u8 | former KEKs, each: kek_id u32
- * </pre>
- *
- * <p>A key has an origin if it came from an earlier restore. It is then bound to that cluster.
- */
+/// Reads a backup of Pawl 5.1, and converts its rows to the current formats. No other class knows
+/// the formats of that release.
+///
+/// Pawl 5.1 encrypted the file under its raft key, with Tink's AES-GCM-HKDF streaming AEAD. Inside
+/// that, it encrypted each value again, in an [Envelope] under one of its storage keys. A backup
+/// that was taken during a rotation has values under several.
+///
+/// ```
+/// header     "PAWLSNP1" | version u8 (2 or 3) | cluster_id 16 | dek_id u32 | wrapped_len u32 | wrapped
+///              | only in version 3: kek_id u32
+/// value      "!sealed:" table "|" key: an envelope, whose context is this whole key
+/// key ring   version u8 (1 or 2) | active_storage u32 | active_raft u32 | count u32
+///              | keys, each: id u32 | purpose u8 | recorded u8 = 1 | created_at_ms u64 | revision u64
+///                  | has_origin u8 | [cluster_id 16] | wrapped_len u32 | wrapped
+///              | only in version 2: kek_id u32 | unreleased u8 | count u8 | former KEKs, each: kek_id u32
+/// ```
+///
+/// A key has an origin if it came from an earlier restore. It is then bound to that cluster.
 final class Release5Backup implements Backup {
   private static final int HEADER_WITHOUT_KEK = 2;
   private static final int HEADER_WITH_KEK = 3;
@@ -73,7 +71,7 @@ final class Release5Backup implements Backup {
 
   private static final Bytes VALUES = Bytes.utf8("!sealed:");
 
-  /** The tables whose format has not changed. */
+  /// The tables whose format has not changed.
   private static final List<Bytes> KEPT =
       prefixes(
           "!applied",
@@ -83,7 +81,7 @@ final class Release5Backup implements Backup {
           "!rotation-period",
           "!writers|");
 
-  /** The results of old requests, and the number of values under each key. */
+  /// The results of old requests, and the number of values under each key.
   private static final List<Bytes> DROPPED =
       prefixes("!forgotten", "!result|", "!results-from", "!sealed-total|");
 
@@ -102,13 +100,11 @@ final class Release5Backup implements Backup {
   private record Header(
       Bytes bytes, ClusterId cluster, DekId key, WrappedDek wrapped, Optional<KekId> kek) {}
 
-  /** A key of the ring, and what its wrapped form and its envelopes are bound to. */
+  /// A key of the ring, and what its wrapped form and its envelopes are bound to.
   private record BoundKey(RingKey key, KeyBinding binding) {}
 
-  /**
-   * @param kek empty in a backup from the first seconds at cluster version 6, or if the keys were
-   *     wrapped with two KEKs
-   */
+  /// @param kek empty in a backup from the first seconds at cluster version 6, or if the keys were
+  ///   wrapped with two KEKs
   private record StoredRing(
       DekId activeStorage, DekId activeRaft, List<BoundKey> keys, Optional<KekHistory> kek) {}
 
@@ -125,11 +121,9 @@ final class Release5Backup implements Backup {
         .anyMatch(start::startsWith);
   }
 
-  /**
-   * Authenticates the file. Its values are decrypted only when its rows are read.
-   *
-   * @param start the first bytes of the file, which include its header
-   */
+  /// Authenticates the file. Its values are decrypted only when its rows are read.
+  ///
+  /// @param start the first bytes of the file, which include its header
   static Backup verify(Path file, Bytes start, Kek kek, LongConsumer progress) {
     Header header = SnapshotHeader.parse(file.toString(), start, in -> readHeader(in, start));
     Release5Backup backup = new Release5Backup(file, kek, header);
@@ -213,10 +207,8 @@ final class Release5Backup implements Backup {
     return header.cluster();
   }
 
-  /**
-   * The keys of the result have lost their origins. That is harmless, because a restore retires
-   * them.
-   */
+  /// The keys of the result have lost their origins. That is harmless, because a restore retires
+  /// them.
   @Override
   public KeyRing ring() {
     StoredRing stored = storedRing();
@@ -275,13 +267,11 @@ final class Release5Backup implements Backup {
     return new KekHistory(current, in.list(in.u8("count"), KekId::read), unreleased);
   }
 
-  /**
-   * {@inheritDoc}
-   *
-   * <p>Pawl 5.1 did not record which revision wrote a row, so every row gets that of the backup.
-   *
-   * @throws Fault {@code SNAPSHOT_MALFORMED} if a value does not decrypt
-   */
+  /// {@inheritDoc}
+  ///
+  /// Pawl 5.1 did not record which revision wrote a row, so every row gets that of the backup.
+  ///
+  /// @throws Fault `SNAPSHOT_MALFORMED` if a value does not decrypt
   @Override
   public void forEachRow(BiConsumer<Bytes, Bytes> visitor, LongConsumer progress) {
     visitor.accept(State.CLUSTER_VERSION, ClusterVersion.V7.writeTo(new ByteWriter()).toBytes());
@@ -341,7 +331,7 @@ final class Release5Backup implements Backup {
     return tables.stream().anyMatch(key::startsWith);
   }
 
-  /** Every JDK provides the algorithms and the parameters are constant, so a failure is a bug. */
+  /// Every JDK provides the algorithms and the parameters are constant, so a failure is a bug.
   private static IllegalStateException bug(GeneralSecurityException failure) {
     return new IllegalStateException("Unexpected failure of the streaming cipher.", failure);
   }

@@ -21,20 +21,18 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
-/**
- * The plaintext of a snapshot or a backup.
- *
- * <pre>
- * rows, each: key_len u32 | key | row_len u32 | row
- *   | 0 u32
- * </pre>
- */
+/// The plaintext of a snapshot or a backup.
+///
+/// ```
+/// rows, each: key_len u32 | key | row_len u32 | row
+///   | 0 u32
+/// ```
 final class RowStream {
   private RowStream() {}
 
-  /** Decrypts the part of a file that follows its header. */
+  /// Decrypts the part of a file that follows its header.
   interface Decryption {
-    /** The result throws {@link IOException} if the ciphertext is not authentic. */
+    /// The result throws [IOException] if the ciphertext is not authentic.
     InputStream apply(InputStream ciphertext) throws IOException;
   }
 
@@ -56,13 +54,11 @@ final class RowStream {
     }
   }
 
-  /**
-   * Passes every row of a file to the visitor.
-   *
-   * @param progress receives the number of bytes of the file that have been read
-   * @throws Fault {@code SNAPSHOT_MALFORMED} if the file is not authentic, or {@code
-   *     STORE_UNAVAILABLE} if it cannot be read
-   */
+  /// Passes every row of a file to the visitor.
+  ///
+  /// @param progress receives the number of bytes of the file that have been read
+  /// @throws Fault `SNAPSHOT_MALFORMED` if the file is not authentic, or `STORE_UNAVAILABLE` if it
+  ///   cannot be read
   static void read(
       Path file,
       int headerLength,
@@ -72,12 +68,12 @@ final class RowStream {
     readUntil(file, headerLength, decryption, key -> false, visitor, progress);
   }
 
-  /** Returns the row with a key. The chunks that follow it are neither read nor authenticated. */
+  /// Returns the row with a key. The chunks that follow it are neither read nor authenticated.
   static Optional<Bytes> find(Path file, int headerLength, Decryption decryption, Bytes key) {
     return readUntil(file, headerLength, decryption, key::equals, (other, row) -> {}, bytes -> {});
   }
 
-  /** Returns the first row whose key is wanted, and passes the rows before it to the visitor. */
+  /// Returns the first row whose key is wanted, and passes the rows before it to the visitor.
   private static Optional<Bytes> readUntil(
       Path file,
       int headerLength,
@@ -133,7 +129,7 @@ final class RowStream {
     return Bytes.wrap(bytes);
   }
 
-  /** Keeps the errors of the disk apart from failures of authentication. */
+  /// Keeps the errors of the disk apart from failures of authentication.
   private static final class UncheckedSource extends FilterInputStream {
     UncheckedSource(InputStream source) {
       super(source);

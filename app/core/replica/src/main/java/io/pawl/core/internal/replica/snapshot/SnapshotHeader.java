@@ -24,23 +24,21 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.function.Function;
 
-/**
- * The unencrypted start of a {@link SnapshotFile}. It carries the cluster's active storage key,
- * wrapped as in the snapshot's own key ring, so the file and the KEK are enough to read it. All of
- * it is authenticated, as associated data of the chunks that follow.
- *
- * <pre>
- * "PAWLSNP1" | version u8 = 4 | cluster_id 16 | dek_id u32 | wrapped_len u32 | wrapped | kek_id u32
- * </pre>
- *
- * @param kek the KEK that has wrapped the key
- */
+/// The unencrypted start of a [SnapshotFile]. It carries the cluster's active storage key, wrapped
+/// as in the snapshot's own key ring, so the file and the KEK are enough to read it. All of it is
+/// authenticated, as associated data of the chunks that follow.
+///
+/// ```
+/// "PAWLSNP1" | version u8 = 4 | cluster_id 16 | dek_id u32 | wrapped_len u32 | wrapped | kek_id u32
+/// ```
+///
+/// @param kek the KEK that has wrapped the key
 record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped, KekId kek) {
   static final Bytes MAGIC = Bytes.utf8("PAWLSNP1");
 
   private static final int VERSION = 4;
 
-  /** More than the length of any header. */
+  /// More than the length of any header.
   private static final int READ_AHEAD = 2 * WrappedDek.MAX_LENGTH;
 
   static SnapshotHeader of(ClusterId cluster, KeyRing ring) {
@@ -48,7 +46,7 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped, KekId ke
     return new SnapshotHeader(cluster, storage.id(), storage.wrapped(), ring.currentKek());
   }
 
-  /** Returns the first bytes of a file, which include its header. */
+  /// Returns the first bytes of a file, which include its header.
   static Bytes readStart(Path file) {
     try (InputStream in = SectorReader.open(file)) {
       return Bytes.wrap(in.readNBytes(READ_AHEAD));
@@ -57,12 +55,12 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped, KekId ke
     }
   }
 
-  /** Decodes the header from the first bytes of the file with this name. */
+  /// Decodes the header from the first bytes of the file with this name.
   static SnapshotHeader decode(String file, Bytes start) {
     return parse(file, start, SnapshotHeader::read);
   }
 
-  /** Runs the parser of a header, and ignores the ciphertext that follows. */
+  /// Runs the parser of a header, and ignores the ciphertext that follows.
   static <T> T parse(String file, Bytes start, Function<ByteReader, T> parser) {
     return Decoded.parse(
             start,
@@ -96,7 +94,7 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped, KekId ke
     return kek.writeTo(out).toBytes();
   }
 
-  /** Returns the cipher for the rest of the file. */
+  /// Returns the cipher for the rest of the file.
   FileCipher cipher(String file, KeyUnwrapper keys) {
     try (SecretBytes secret =
         keys.unwrap(new KeyBinding(cluster, key, Purpose.STORAGE), wrapped)

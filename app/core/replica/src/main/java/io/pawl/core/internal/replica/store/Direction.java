@@ -10,10 +10,8 @@ import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.Optional;
 
-/**
- * The order in which a scan visits keys. Every range here includes its lower bound, and excludes
- * its upper bound.
- */
+/// The order in which a scan visits keys. Every range here includes its lower bound, and excludes
+/// its upper bound.
 public enum Direction {
   ASCENDING,
   DESCENDING;
@@ -22,28 +20,28 @@ public enum Direction {
     return this == ASCENDING ? Comparator.naturalOrder() : Comparator.reverseOrder();
   }
 
-  /** Returns the first of these keys that a scan of the range visits. */
+  /// Returns the first of these keys that a scan of the range visits.
   public Optional<Bytes> firstOf(NavigableSet<Bytes> keys, Range<Bytes> range) {
     Bytes nearest =
         this == ASCENDING ? keys.ceiling(range.lowerEndpoint()) : keys.lower(range.upperEndpoint());
     return Optional.ofNullable(nearest).filter(key -> range.contains(key));
   }
 
-  /** Returns the first of these ranges that a scan reaches. */
+  /// Returns the first of these ranges that a scan reaches.
   public Optional<Range<Bytes>> firstOf(RangeSet<Bytes> ranges) {
     Iterable<Range<Bytes>> inOrder =
         this == ASCENDING ? ranges.asRanges() : ranges.asDescendingSetOfRanges();
     return Optional.ofNullable(Iterables.getFirst(inOrder, null));
   }
 
-  /** The part of a range that a scan has covered once it has visited this key. */
+  /// The part of a range that a scan has covered once it has visited this key.
   public Range<Bytes> covered(Bytes key, Range<Bytes> range) {
     return this == ASCENDING
         ? Range.closedOpen(range.lowerEndpoint(), Rows.successor(key))
         : Range.closedOpen(key, range.upperEndpoint());
   }
 
-  /** The part of a range that remains once a scan has visited this key. */
+  /// The part of a range that remains once a scan has visited this key.
   public Range<Bytes> remaining(Bytes key, Range<Bytes> range) {
     return this == ASCENDING
         ? Range.closedOpen(Rows.successor(key), range.upperEndpoint())

@@ -22,32 +22,28 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/**
- * Keeps each generation of a store in a numbered directory. Replacing one small file switches
- * between them, so no engine has to be closed or moved for that.
- *
- * <pre>
- * current     the number of the current generation, in decimal
- * NUMBER/     the engine's files
- * </pre>
- */
+/// Keeps each generation of a store in a numbered directory. Replacing one small file switches
+/// between them, so no engine has to be closed or moved for that.
+///
+/// ```
+/// current     the number of the current generation, in decimal
+/// NUMBER/     the engine's files
+/// ```
 public final class DiskLocation implements StoreLocation {
   private static final String CURRENT = "current";
   private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,17}");
 
-  /** Stands for the current generation while there is none. */
+  /// Stands for the current generation while there is none.
   private static final long NONE = 0;
 
   private final Engine engine;
   private final Supplier<Path> directory;
 
-  /** Not read again while the store is open, so that losing the file cannot get it deleted. */
+  /// Not read again while the store is open, so that losing the file cannot get it deleted.
   private volatile OptionalLong current = OptionalLong.empty();
 
-  /**
-   * @param directory is asked before each use of the files, so that it can refuse once another
-   *     directory has taken its place
-   */
+  /// @param directory is asked before each use of the files, so that it can refuse once another
+  ///   directory has taken its place
   public DiskLocation(Engine engine, Supplier<Path> directory) {
     this.engine = engine;
     this.directory = directory;
@@ -63,11 +59,9 @@ public final class DiskLocation implements StoreLocation {
     return files.map(engine::open);
   }
 
-  /**
-   * Without {@code current}, a generation may be unfinished, but it may also have the only copy of
-   * some rows. A corrupt store is kept until the snapshot and the log have proved to replace it,
-   * which suits both cases.
-   */
+  /// Without `current`, a generation may be unfinished, but it may also have the only copy of some
+  /// rows. A corrupt store is kept until the snapshot and the log have proved to replace it, which
+  /// suits both cases.
   private void requireNoGeneration() {
     Path root = directory.get();
     try {
@@ -86,7 +80,7 @@ public final class DiskLocation implements StoreLocation {
         .toList();
   }
 
-  /** Returns the directory of the current generation, if there is one. */
+  /// Returns the directory of the current generation, if there is one.
   public Optional<Path> currentDirectory() {
     long current = current();
     if (current == NONE) {

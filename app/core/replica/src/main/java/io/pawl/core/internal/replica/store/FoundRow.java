@@ -6,7 +6,7 @@ import io.pawl.core.internal.replica.store.TreePage.Cell;
 import io.pawl.domain.wire.Bytes;
 import java.util.Arrays;
 
-/** A row that a read has found. Its value is copied or loaded only when it is asked for. */
+/// A row that a read has found. Its value is copied or loaded only when it is asked for.
 public final class FoundRow {
   private final Bytes key;
   private final Cell cell;
@@ -30,7 +30,7 @@ public final class FoundRow {
     return cell.valueLength();
   }
 
-  /** Call this while the {@link ReadView} is open. */
+  /// Call this while the [ReadView] is open.
   public Bytes value() {
     return Bytes.wrap(
         cell.isOverflow()

@@ -21,37 +21,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/**
- * Deletes replaced pages from the engine, once no pinned tree has them. Each reader pins a tree,
- * and so does the checkpoint.
- *
- * <p>Page IDs only grow, so a page belongs to an unbroken series of trees: from the first whose
- * {@link PageTree#nextId} exceeds its ID, to the one in which it was replaced. A pin therefore
- * keeps at most one copy of the tree on disk, however long it lasts.
- *
- * <p>Each step of a flush also stores a list of the pages that it replaced, so that they are not
- * forgotten in a crash. The lists are not authenticated, because a forged one can only delete
- * pages, which a read detects.
- *
- * <pre>
- * "replaced:" the nextId u64 of the last tree that had the pages      their IDs, each u64
- * </pre>
- *
- * <p>Any thread may pin and unpin. Only the thread that flushes may call the other methods.
- */
+/// Deletes replaced pages from the engine, once no pinned tree has them. Each reader pins a tree,
+/// and so does the checkpoint.
+///
+/// Page IDs only grow, so a page belongs to an unbroken series of trees: from the first whose
+/// [PageTree#nextId] exceeds its ID, to the one in which it was replaced. A pin therefore keeps at
+/// most one copy of the tree on disk, however long it lasts.
+///
+/// Each step of a flush also stores a list of the pages that it replaced, so that they are not
+/// forgotten in a crash. The lists are not authenticated, because a forged one can only delete
+/// pages, which a read detects.
+///
+/// ```
+/// "replaced:" the nextId u64 of the last tree that had the pages      their IDs, each u64
+/// ```
+///
+/// Any thread may pin and unpin. Only the thread that flushes may call the other methods.
 final class Garbage {
   private static final Bytes LISTS = Bytes.utf8("replaced:");
   private static final Bytes END_OF_LISTS = Bytes.utf8("replaced;");
 
   private final WriterRegistryStore engine;
 
-  /** The {@link PageTree#nextId} of each pinned tree. */
+  /// The [PageTree#nextId] of each pinned tree.
   @GuardedBy("this")
   private final TreeMultiset<Long> pins = TreeMultiset.create();
 
   private final Deque<Replaced> lists = new ArrayDeque<>();
 
-  /** The pages that a tree was the last to have. */
+  /// The pages that a tree was the last to have.
   @SuppressWarnings("ArrayRecordComponent") // Lists are never compared for equality.
   record Replaced(long lastTree, long[] ids) {
     Bytes name() {
@@ -85,13 +83,13 @@ final class Garbage {
     return pins.size();
   }
 
-  /** Returns 0 if there is no such pin. */
+  /// Returns 0 if there is no such pin.
   private synchronized long newestPinUpTo(long tree) {
     Multiset.Entry<Long> pin = pins.headMultiset(tree, BoundType.CLOSED).lastEntry();
     return pin == null ? 0 : requireNonNull(pin.getElement());
   }
 
-  /** Adds a list whose tree no new reader can pin any more. */
+  /// Adds a list whose tree no new reader can pin any more.
   void add(Replaced list) {
     lists.add(list);
   }
@@ -100,7 +98,7 @@ final class Garbage {
     return lists.size();
   }
 
-  /** Deletes what it can of the next few lists, and puts the rest at the end of the queue. */
+  /// Deletes what it can of the next few lists, and puts the rest at the end of the queue.
   void collect(int maxLists) {
     Map<Bytes, Optional<Bytes>> deletions = new HashMap<>();
     for (int i = Math.min(maxLists, lists.size()); i > 0; i--) {
@@ -126,10 +124,8 @@ final class Garbage {
     }
   }
 
-  /**
-   * Deletes every page that a checkpoint does not have, when its store is opened: those that were
-   * replaced before it, and those that an unfinished flush wrote after it.
-   */
+  /// Deletes every page that a checkpoint does not have, when its store is opened: those that were
+  /// replaced before it, and those that an unfinished flush wrote after it.
   void recover(PageTree checkpoint) {
     Bytes firstUndone = nameOf(checkpoint.nextId());
     engine.scanRange(

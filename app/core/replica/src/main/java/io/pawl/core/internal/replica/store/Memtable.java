@@ -9,17 +9,15 @@ import java.util.Iterator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Changes that are not in a page yet, in key order. It is a persistent AVL tree: an update copies
- * the path to its key and shares the rest, so a reader keeps its state by keeping the root.
- *
- * <p>A change is a {@link Cell} in an array of its own. That is compact, and the more changes fit,
- * the fewer times each page is rewritten.
- */
+/// Changes that are not in a page yet, in key order. It is a persistent AVL tree: an update copies
+/// the path to its key and shares the rest, so a reader keeps its state by keeping the root.
+///
+/// A change is a [Cell] in an array of its own. That is compact, and the more changes fit, the
+/// fewer times each page is rewritten.
 final class Memtable {
   static final Memtable EMPTY = new Memtable();
 
-  /** The heap that a change takes besides its cell: a node, and the header of an array. */
+  /// The heap that a change takes besides its cell: a node, and the header of an array.
   private static final int OVERHEAD_BYTES = 60;
 
   private final Memtable left;
@@ -51,7 +49,7 @@ final class Memtable {
     return size == 0;
   }
 
-  /** The number of changed keys. */
+  /// The number of changed keys.
   int size() {
     return size;
   }
@@ -76,11 +74,9 @@ final class Memtable {
     return Optional.empty();
   }
 
-  /**
-   * Returns this memtable with another change, which replaces any earlier one to its key.
-   *
-   * @param added must fill its array
-   */
+  /// Returns this memtable with another change, which replaces any earlier one to its key.
+  ///
+  /// @param added must fill its array
   Memtable with(Cell added) {
     int order = isEmpty() ? 0 : added.compareKeyTo(cell());
     if (order == 0) {
@@ -91,7 +87,7 @@ final class Memtable {
         : balanced(left, change, right.with(added));
   }
 
-  /** Joins two subtrees whose heights differ by at most two, with a single or a double rotation. */
+  /// Joins two subtrees whose heights differ by at most two, with a single or a double rotation.
   private static Memtable balanced(Memtable left, byte[] change, Memtable right) {
     if (left.height > right.height + 1) {
       Memtable inner = left.right;
@@ -114,10 +110,8 @@ final class Memtable {
     return new Memtable(left, change, right);
   }
 
-  /**
-   * Returns the changes after a given one. The result is no taller than this tree, but is not
-   * rebalanced, so nothing may be added to it.
-   */
+  /// Returns the changes after a given one. The result is no taller than this tree, but is not
+  /// rebalanced, so nothing may be added to it.
   Memtable after(Cell last) {
     if (isEmpty()) {
       return this;
@@ -127,7 +121,7 @@ final class Memtable {
         : right.after(last);
   }
 
-  /** Ascends from {@code start} inclusive, or descends from {@code start} exclusive. */
+  /// Ascends from `start` inclusive, or descends from `start` exclusive.
   Iterator<Cell> scan(byte[] start, Direction direction) {
     boolean ascends = direction == Direction.ASCENDING;
     Deque<Memtable> unvisited = new ArrayDeque<>();

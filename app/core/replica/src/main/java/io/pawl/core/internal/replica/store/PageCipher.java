@@ -13,23 +13,21 @@ import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * Encrypts the pages of one store with Tink's AES-SIV (RFC 5297). Thread-safe.
- *
- * <p>Pages cannot use registered nonces, because a member must write them before it can register:
- * after a crash, in a restore, and without a quorum. Their IDs cannot serve as nonces either,
- * because a crash makes them repeat. AES-SIV derives its nonce from the content, and that nonce is
- * also the tag. Two pages therefore share a keystream only if they are identical.
- *
- * <pre>
- * ciphertext         tag 16 | the plaintext, padded with zeros to a multiple of 512 bytes
- * associated data    the key under which the engine stores the ciphertext
- * </pre>
- */
+/// Encrypts the pages of one store with Tink's AES-SIV (RFC 5297). Thread-safe.
+///
+/// Pages cannot use registered nonces, because a member must write them before it can register:
+/// after a crash, in a restore, and without a quorum. Their IDs cannot serve as nonces either,
+/// because a crash makes them repeat. AES-SIV derives its nonce from the content, and that nonce is
+/// also the tag. Two pages therefore share a keystream only if they are identical.
+///
+/// ```
+/// ciphertext         tag 16 | the plaintext, padded with zeros to a multiple of 512 bytes
+/// associated data    the key under which the engine stores the ciphertext
+/// ```
 final class PageCipher {
   static final int TAG_BYTES = 16;
 
-  /** Hides the exact lengths of rows. */
+  /// Hides the exact lengths of rows.
   private static final int PADDING_UNIT = 512;
 
   private static final Bytes KEY_LABEL = Bytes.utf8("pawl.page.v1");
@@ -37,11 +35,9 @@ final class PageCipher {
 
   private final DeterministicAead aead;
 
-  /**
-   * Derives a cipher from a storage key.
-   *
-   * @param header the store's unencrypted header. Nothing decrypts if a byte of it has changed
-   */
+  /// Derives a cipher from a storage key.
+  ///
+  /// @param header the store's unencrypted header. Nothing decrypts if a byte of it has changed
   PageCipher(SecretBytes storageKey, Bytes header) {
     byte[] material = storageKey.toArray(SecretAccess.granted());
     byte[] info = KEY_LABEL.concat(header).toArray();
@@ -64,7 +60,7 @@ final class PageCipher {
     }
   }
 
-  /** Returns the padded plaintext, or empty unless this store encrypted it under this name. */
+  /// Returns the padded plaintext, or empty unless this store encrypted it under this name.
   Optional<byte[]> decrypt(Bytes name, byte[] ciphertext) {
     try {
       return Optional.of(aead.decryptDeterministically(ciphertext, name.toArray()));
@@ -73,7 +69,7 @@ final class PageCipher {
     }
   }
 
-  /** Every JDK provides the algorithms and the parameters are constant, so a failure is a bug. */
+  /// Every JDK provides the algorithms and the parameters are constant, so a failure is a bug.
   private static IllegalStateException bug(GeneralSecurityException failure) {
     return new IllegalStateException("Unexpected failure of the page cipher.", failure);
   }

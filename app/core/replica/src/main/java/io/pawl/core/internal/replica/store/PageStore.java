@@ -29,81 +29,79 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
-/**
- * An ordered map in encrypted pages: a copy-on-write B+ tree behind two memtables.
- *
- * <p>The engine must not see keys or values. Encrypting each row separately would scatter them, and
- * leave no way to scan without an index of all keys in memory. So this store keeps its own tree, as
- * SQLCipher and InnoDB do, and uses the engine only to hold numbered pages of ciphertext. The
- * engine is a {@link WriterRegistryStore}: the storage port is named after its first use.
- *
- * <pre>
- *             commit                     A read takes the first of these three that has its key.
- *               |
- *               v
- *      +-----------------+  freeze  +-----------------+
- *      | active memtable | -------> | frozen memtable |                              in the heap
- *      +-----------------+          +-----------------+
- *  - - - - - - - - - - - - - - - - - - - - - | flush, in steps - - - - - - - - - - - - - - - - -
- *                                            v                                     in the engine
- *         checkpoint                    current tree
- *             |                              |
- *          [page 4]                       [page 7]         A branch holds the ID and the tag of
- *          /   |   \                      /   |   \        each child. This flush has so far
- *         v    v    v                    v    v    v       replaced leaf 1 with leaves 5 and 6,
- *        [1]  [2]  [3]                  [5]  [6]  2, 3     and shares the other two.
- * </pre>
- *
- * <h2>Authentication</h2>
- *
- * <p>The checkpoint is encrypted, and holds the tag of the root. Each branch holds the tags of its
- * children. Every read descends from the root, so it detects a page that is modified, missing,
- * stale or misplaced, and nobody can hide a row from a scan. An attacker can only roll back the
- * whole store, which is the same as a crash.
- *
- * <h2>Writing</h2>
- *
- * <p>Encrypting a page for each changed row would be slow, so a commit changes only the
- * <em>active</em> memtable. Once that is nearly full, it is <em>frozen</em>, and a <em>flush</em>
- * merges it into the tree in key order. A flush consists of steps of a few milliseconds, each of
- * which frees a part of the frozen memtable.
- *
- * <p>The store has no threads. Its owner should call {@link #flushIfDue} regularly. If commits
- * outpace that, each one takes as many steps as keep the memtables within their limits. A busy
- * store therefore slows its writer down evenly, and never stops it for a whole flush.
- *
- * <h2>Crashes</h2>
- *
- * <p>The last step of a flush writes the <em>checkpoint</em>. A memtable is frozen between two
- * commits, so a checkpoint is the state after a whole commit. A crash returns to the last one, and
- * the Raft log restores the rest. No page is ever overwritten, and those of a checkpoint are
- * deleted only after the next one has been written. The engine keeps a prefix of its commits, so
- * the checkpoint that survives has all of its pages, even if nothing was synced.
- *
- * <h2>Reading</h2>
- *
- * <p>The memtables and the tree are immutable, so a {@link ReadView} gets a consistent state by
- * keeping their three roots. This is multiversion concurrency control (MVCC) without version
- * numbers. The view <em>pins</em> its tree, so that {@link Garbage} leaves those pages alone.
- *
- * <p>One thread commits at a time, while any number of threads read and flush.
- *
- * <pre>
- * "page:" id u64       a {@link TreePage} or a large value, encrypted by {@link PageCipher}
- * "replaced:" u64      see {@link Garbage}
- * "root"               the checkpoint, encrypted: next_id u64 | page_count u64 | [{@link PageRef}]
- * </pre>
- */
+/// An ordered map in encrypted pages: a copy-on-write B+ tree behind two memtables.
+///
+/// The engine must not see keys or values. Encrypting each row separately would scatter them, and
+/// leave no way to scan without an index of all keys in memory. So this store keeps its own tree,
+/// as SQLCipher and InnoDB do, and uses the engine only to hold numbered pages of ciphertext. The
+/// engine is a [WriterRegistryStore]: the storage port is named after its first use.
+///
+/// ```
+///             commit                     A read takes the first of these three that has its key.
+///               |
+///               v
+///      +-----------------+  freeze  +-----------------+
+///      | active memtable | -------> | frozen memtable |                              in the heap
+///      +-----------------+          +-----------------+
+///  - - - - - - - - - - - - - - - - - - - - - | flush, in steps - - - - - - - - - - - - - - - - -
+///                                            v                                     in the engine
+///         checkpoint                    current tree
+///             |                              |
+///          [page 4]                       [page 7]         A branch holds the ID and the tag of
+///          /   |   \                      /   |   \        each child. This flush has so far
+///         v    v    v                    v    v    v       replaced leaf 1 with leaves 5 and 6,
+///        [1]  [2]  [3]                  [5]  [6]  2, 3     and shares the other two.
+/// ```
+///
+/// ## Authentication
+///
+/// The checkpoint is encrypted, and holds the tag of the root. Each branch holds the tags of its
+/// children. Every read descends from the root, so it detects a page that is modified, missing,
+/// stale or misplaced, and nobody can hide a row from a scan. An attacker can only roll back the
+/// whole store, which is the same as a crash.
+///
+/// ## Writing
+///
+/// Encrypting a page for each changed row would be slow, so a commit changes only the *active*
+/// memtable. Once that is nearly full, it is *frozen*, and a *flush* merges it into the tree in key
+/// order. A flush consists of steps of a few milliseconds, each of which frees a part of the frozen
+/// memtable.
+///
+/// The store has no threads. Its owner should call [#flushIfDue] regularly. If commits outpace
+/// that, each one takes as many steps as keep the memtables within their limits. A busy store
+/// therefore slows its writer down evenly, and never stops it for a whole flush.
+///
+/// ## Crashes
+///
+/// The last step of a flush writes the *checkpoint*. A memtable is frozen between two commits, so a
+/// checkpoint is the state after a whole commit. A crash returns to the last one, and the Raft log
+/// restores the rest. No page is ever overwritten, and those of a checkpoint are deleted only after
+/// the next one has been written. The engine keeps a prefix of its commits, so the checkpoint that
+/// survives has all of its pages, even if nothing was synced.
+///
+/// ## Reading
+///
+/// The memtables and the tree are immutable, so a [ReadView] gets a consistent state by keeping
+/// their three roots. This is multiversion concurrency control (MVCC) without version numbers. The
+/// view *pins* its tree, so that [Garbage] leaves those pages alone.
+///
+/// One thread commits at a time, while any number of threads read and flush.
+///
+/// ```
+/// "page:" id u64       a TreePage or a large value, encrypted by PageCipher
+/// "replaced:" u64      see Garbage
+/// "root"               the checkpoint, encrypted: next_id u64 | page_count u64 | [PageRef]
+/// ```
 final class PageStore {
   private static final Bytes CHECKPOINT = Bytes.utf8("root");
 
-  /** How full the memtables are when a flush begins. The rest is for the commits meanwhile. */
+  /// How full the memtables are when a flush begins. The rest is for the commits meanwhile.
   private static final double FLUSH_THRESHOLD = 0.85;
 
-  /** Each step adds one list of garbage, so collecting several catches up with any backlog. */
+  /// Each step adds one list of garbage, so collecting several catches up with any backlog.
   private static final int LISTS_PER_STEP = 4;
 
-  /** The state after one commit. */
+  /// The state after one commit.
   record Version(Memtable active, Memtable frozen, PageTree tree) {
     static Version of(PageTree tree) {
       return new Version(Memtable.EMPTY, Memtable.EMPTY, tree);
@@ -132,32 +130,28 @@ final class PageStore {
   private final Consumer<Fault> onReadFailure;
   private final AtomicReference<Version> latest;
 
-  /** Held while the active memtable is changed or frozen. */
+  /// Held while the active memtable is changed or frozen.
   private final Object activeLock = new Object();
 
-  /** Held for one step of a flush. It is fair, so a commit waits for one step of each thread. */
+  /// Held for one step of a flush. It is fair, so a commit waits for one step of each thread.
   private final Lock flushLock = new ReentrantLock(/* fair= */ true);
 
-  /**
-   * The result of the last flush. Only a complete store writes it. Guarded by {@link #flushLock}.
-   */
+  /// The result of the last flush. Only a complete store writes it. Guarded by [#flushLock].
   private PageTree checkpoint;
 
-  /** False while a new store is being filled. Guarded by {@link #flushLock}. */
+  /// False while a new store is being filled. Guarded by [#flushLock].
   private boolean isComplete;
 
   private final AtomicLong finishedFlushes = new AtomicLong();
   private volatile boolean isFlushRequested;
   private volatile long flushLimit = Long.MAX_VALUE;
 
-  /** Present once this store is closed. */
+  /// Present once this store is closed.
   private volatile Optional<Supplier<Fault>> closedFault = Optional.empty();
 
-  /**
-   * What a store is made of.
-   *
-   * @param onReadFailure told if a read cannot get a page
-   */
+  /// What a store is made of.
+  ///
+  /// @param onReadFailure told if a read cannot get a page
   record Parts(
       WriterRegistryStore engine,
       PageCipher cipher,
@@ -178,11 +172,9 @@ final class PageStore {
     garbage.pin(checkpoint);
   }
 
-  /**
-   * Opens a store. This reads only the checkpoint, and whatever a crash has left to delete.
-   *
-   * @throws Fault {@code STORE_CORRUPTED} if the checkpoint is missing or not authentic
-   */
+  /// Opens a store. This reads only the checkpoint, and whatever a crash has left to delete.
+  ///
+  /// @throws Fault `STORE_CORRUPTED` if the checkpoint is missing or not authentic
   static PageStore open(Parts parts) {
     PageTree checkpoint = readCheckpoint(parts.engine(), parts.cipher());
     PageStore store = new PageStore(parts, checkpoint, /* isComplete= */ true);
@@ -190,15 +182,13 @@ final class PageStore {
     return store;
   }
 
-  /**
-   * Begins a store in an empty engine. It writes no checkpoint until it is {@linkplain #complete
-   * complete}, so nobody can ever pass off a part of its rows as a whole state.
-   */
+  /// Begins a store in an empty engine. It writes no checkpoint until it is [complete][#complete],
+  /// so nobody can ever pass off a part of its rows as a whole state.
   static PageStore begin(Parts parts) {
     return new PageStore(parts, PageTree.EMPTY, /* isComplete= */ false);
   }
 
-  /** Like {@link #sync}, for a new store whose commits now add up to a whole state. */
+  /// Like [#sync], for a new store whose commits now add up to a whole state.
   void complete(Runnable checkCanceled) {
     flush(checkCanceled);
     runWithFlushLock(() -> {
@@ -214,12 +204,10 @@ final class PageStore {
 
   // Reading.
 
-  /**
-   * Looks up a row in the latest state. This pins nothing, because it is cheaper to try again in
-   * the rare case that a flush has deleted a page meanwhile.
-   *
-   * @param part returns what the caller needs of the row
-   */
+  /// Looks up a row in the latest state. This pins nothing, because it is cheaper to try again in
+  /// the rare case that a flush has deleted a page meanwhile.
+  ///
+  /// @param part returns what the caller needs of the row
   <T> Optional<T> get(Bytes key, Function<FoundRow, T> part) {
     while (true) {
       requireOpen();
@@ -234,23 +222,18 @@ final class PageStore {
     }
   }
 
-  /** Returns a view of the latest state, which the caller must close. */
+  /// Returns a view of the latest state, which the caller must close.
   ReadView view() {
     return pin(this::latest, pager::read, this::requestFlush);
   }
 
-  /**
-   * Like {@link #view}, for one pass over many rows. It leaves the cache as it is, and causes no
-   * flush.
-   */
+  /// Like [#view], for one pass over many rows. It leaves the cache as it is, and causes no flush.
   ReadView bulkView() {
     return pin(this::latest, pager::readOnce, /* requestFlush= */ () -> {});
   }
 
-  /**
-   * Makes all previous commits durable, and returns a view of a durable state that includes them.
-   * Like a {@link #bulkView}, it leaves the cache as it is. It also holds no memtable.
-   */
+  /// Makes all previous commits durable, and returns a view of a durable state that includes them.
+  /// Like a [#bulkView], it leaves the cache as it is. It also holds no memtable.
   ReadView durableView(Runnable checkCanceled) {
     flush(checkCanceled);
     ReadView view =
@@ -278,12 +261,12 @@ final class PageStore {
     garbage.unpin(version.tree());
   }
 
-  /** Whether a view is open, or a scrub is reading. The checkpoint always has a pin. */
+  /// Whether a view is open, or a scrub is reading. The checkpoint always has a pin.
   boolean hasReaders() {
     return garbage.pinCount() > 1;
   }
 
-  /** Reports a failed read, and returns the failure for the caller to throw. */
+  /// Reports a failed read, and returns the failure for the caller to throw.
   Fault report(Fault fault) {
     onReadFailure.accept(fault);
     return fault;
@@ -291,11 +274,9 @@ final class PageStore {
 
   // Writing.
 
-  /**
-   * Applies changes atomically, in memory. The caller must then {@link #makeRoom}.
-   *
-   * @param changes the new value for each key, or {@code Optional.empty()} to remove the row
-   */
+  /// Applies changes atomically, in memory. The caller must then [#makeRoom].
+  ///
+  /// @param changes the new value for each key, or `Optional.empty()` to remove the row
   void commit(Map<Bytes, Optional<Bytes>> changes) {
     requireOpen();
     synchronized (activeLock) {
@@ -318,17 +299,15 @@ final class PageStore {
     return result;
   }
 
-  /** Flushes until the memtables are within their limits again. */
+  /// Flushes until the memtables are within their limits again.
   void makeRoom() {
     while (fullness() > 1) {
       flushStep(() -> fullness() > 1);
     }
   }
 
-  /**
-   * How much of their limits the memtables use. One limit is the heap. The other is what a flush
-   * would write, which matters in a large tree, where each change may fall into a different page.
-   */
+  /// How much of their limits the memtables use. One limit is the heap. The other is what a flush
+  /// would write, which matters in a large tree, where each change may fall into a different page.
   private double fullness() {
     Version now = latest();
     long heapBytes = now.memtableBytes();
@@ -339,7 +318,7 @@ final class PageStore {
         (double) flushBytes / Math.min(flushLimit, sizes.flushBytes()));
   }
 
-  /** See {@link LocalStore#limitFlushes}. */
+  /// See [LocalStore#limitFlushes].
   void limitFlushes(long bytes) {
     flushLimit = bytes;
   }
@@ -348,12 +327,12 @@ final class PageStore {
     return latest().memtableBytes();
   }
 
-  /** Makes a flush due, however empty the memtables are. */
+  /// Makes a flush due, however empty the memtables are.
   void requestFlush() {
     isFlushRequested = true;
   }
 
-  /** Finishes a flush that is due or under way, and deletes the pages that no reader needs. */
+  /// Finishes a flush that is due or under way, and deletes the pages that no reader needs.
   void flushIfDue() {
     long next = finishedFlushes.get() + 1;
     boolean hasMerged = true;
@@ -363,11 +342,9 @@ final class PageStore {
     collectGarbage();
   }
 
-  /**
-   * Brings all previous commits into a checkpoint. Later commits continue meanwhile.
-   *
-   * @param checkCanceled may throw to give up
-   */
+  /// Brings all previous commits into a checkpoint. Later commits continue meanwhile.
+  ///
+  /// @param checkCanceled may throw to give up
   void flush(Runnable checkCanceled) {
     // A flush that is under way does not include the active memtable, so another must follow it.
     long last = withFlushLock(() -> finishedFlushes.get() + (latest().frozen().isEmpty() ? 1 : 2));
@@ -378,7 +355,7 @@ final class PageStore {
     }
   }
 
-  /** Makes all previous commits durable. */
+  /// Makes all previous commits durable.
   void sync(Runnable checkCanceled) {
     flush(checkCanceled);
     syncCheckpoint();
@@ -389,11 +366,9 @@ final class PageStore {
     engine.sync();
   }
 
-  /**
-   * Takes one step of the current flush, and returns false if there was nothing to do.
-   *
-   * @param shouldBegin whether to begin a flush if none is under way
-   */
+  /// Takes one step of the current flush, and returns false if there was nothing to do.
+  ///
+  /// @param shouldBegin whether to begin a flush if none is under way
   @CanIgnoreReturnValue
   private boolean flushStep(BooleanSupplier shouldBegin) {
     return withFlushLock(() -> {
@@ -451,7 +426,7 @@ final class PageStore {
     finishedFlushes.incrementAndGet();
   }
 
-  /** Examines each list of garbage once. */
+  /// Examines each list of garbage once.
   private void collectGarbage() {
     for (int left = withFlushLock(garbage::listCount); left > 0; left -= LISTS_PER_STEP) {
       runWithFlushLock(() -> garbage.collect(LISTS_PER_STEP));
@@ -501,12 +476,10 @@ final class PageStore {
 
   // Scrubbing and closing.
 
-  /**
-   * Rereads the checkpoint and every page from the engine, bypassing the cache. It pins a tree for
-   * only a range of keys at a time, so a slow scrub keeps no garbage.
-   *
-   * @param pace receives the number of bytes of each page. It may block, or throw to end the scrub
-   */
+  /// Rereads the checkpoint and every page from the engine, bypassing the cache. It pins a tree for
+  /// only a range of keys at a time, so a slow scrub keeps no garbage.
+  ///
+  /// @param pace receives the number of bytes of each page. It may block, or throw to end the scrub
   void scrub(IntConsumer pace) {
     if (!withFlushLock(() -> readCheckpoint(engine, cipher).equals(checkpoint))) {
       throw StoreError.STORE_CORRUPTED.fault("The store's checkpoint is stale.");
@@ -523,7 +496,7 @@ final class PageStore {
     }
   }
 
-  /** Returns the first key that is left to scrub. */
+  /// Returns the first key that is left to scrub.
   private Optional<Bytes> scrubFrom(Bytes first, PageSource pages) {
     PageTree tree = withFlushLock(this::pinLatestTree);
     try {
@@ -555,11 +528,9 @@ final class PageStore {
     Fault.throwIfPresent(closedFault.map(Supplier::get));
   }
 
-  /**
-   * Closes the engine without a flush, so the memtables are lost.
-   *
-   * @param fault what every later operation fails with, including those of open views
-   */
+  /// Closes the engine without a flush, so the memtables are lost.
+  ///
+  /// @param fault what every later operation fails with, including those of open views
   void close(Supplier<Fault> fault) {
     closedFault = Optional.of(fault);
     flushLock.lock();

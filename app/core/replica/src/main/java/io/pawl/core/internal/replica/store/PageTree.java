@@ -16,19 +16,17 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One version of a copy-on-write B+ tree. Its pages never change. A {@link Merge} instead writes
- * new leaves, and new branches up to a new root, which share all other pages with this version.
- *
- * @param root empty if the tree has no rows
- * @param nextId above the ID of each of its pages, and not above that of any page written later. It
- *     grows with every version, and so also identifies this one
- * @param pageCount includes the pages of overflowing values
- */
+/// One version of a copy-on-write B+ tree. Its pages never change. A [Merge] instead writes new
+/// leaves, and new branches up to a new root, which share all other pages with this version.
+///
+/// @param root empty if the tree has no rows
+/// @param nextId above the ID of each of its pages, and not above that of any page written later.
+///   It grows with every version, and so also identifies this one
+/// @param pageCount includes the pages of overflowing values
 record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
   static final PageTree EMPTY = new PageTree(Optional.empty(), 1, 0);
 
-  /** Returns the plaintext of pages. */
+  /// Returns the plaintext of pages.
   interface PageSource {
     byte[] read(PageRef ref);
   }
@@ -45,24 +43,22 @@ record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
     return page.hasKeyAt(index, key) ? Optional.of(page.cell(index)) : Optional.empty();
   }
 
-  /** Ascends from {@code start} inclusive, or descends from {@code start} exclusive. */
+  /// Ascends from `start` inclusive, or descends from `start` exclusive.
   Iterator<Cell> scan(byte[] start, Direction direction, PageSource pages) {
     Cursor cursor = new Cursor(start, direction == Direction.ASCENDING, pages);
     root.ifPresent(cursor::enter);
     return cursor;
   }
 
-  /**
-   * Walks the tree depth-first. Leaves do not link to their neighbors, because copying one would
-   * then mean copying them all.
-   */
+  /// Walks the tree depth-first. Leaves do not link to their neighbors, because copying one would
+  /// then mean copying them all.
   private static final class Cursor extends AbstractIterator<Cell> {
     private final byte[] start;
     private final boolean ascends;
     private final PageSource pages;
     private final Deque<Position> path = new ArrayDeque<>();
 
-    /** A page, and the next of its cells to visit. */
+    /// A page, and the next of its cells to visit.
     private static final class Position {
       final TreePage page;
       int index;
@@ -110,14 +106,12 @@ record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
     }
   }
 
-  /**
-   * Merges the first of some sorted changes into a tree, and stops once it has handled a step's
-   * worth of bytes. It rewrites each page that it touches once, however many changes fall into it.
-   *
-   * <p>Merging into a page yields a list of cells of any length, which the parent then cuts into
-   * pages. That one rule splits a page that has grown, drops one that is empty, and, by carrying
-   * the cells over to the next child, joins one that has shrunk with its neighbor.
-   */
+  /// Merges the first of some sorted changes into a tree, and stops once it has handled a step's
+  /// worth of bytes. It rewrites each page that it touches once, however many changes fall into it.
+  ///
+  /// Merging into a page yields a list of cells of any length, which the parent then cuts into
+  /// pages. That one rule splits a page that has grown, drops one that is empty, and, by carrying
+  /// the cells over to the next child, joins one that has shrunk with its neighbor.
   static final class Merge {
     private final PageTree base;
     private final PeekingIterator<Cell> changes;
@@ -126,9 +120,7 @@ record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
     private int remainingBytes;
     private @Nullable Cell lastChange;
 
-    /**
-     * @param changes at least one, in ascending order
-     */
+    /// @param changes at least one, in ascending order
     Merge(PageTree base, Iterator<Cell> changes, Pager.Batch batch, StoreSizes sizes) {
       this.base = base;
       this.changes = Iterators.peekingIterator(changes);
@@ -137,7 +129,7 @@ record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
       this.remainingBytes = sizes.stepBytes();
     }
 
-    /** Adds the new pages to the batch, and returns the tree that has them. */
+    /// Adds the new pages to the batch, and returns the tree that has them.
     PageTree run() {
       List<Cell> top =
           base.root().isPresent()
@@ -154,16 +146,14 @@ record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
           base.pageCount() + batch.addedPages());
     }
 
-    /** The last change that {@link #run} merged. */
+    /// The last change that [#run] merged.
     Cell lastChange() {
       return requireNonNull(lastChange);
     }
 
-    /**
-     * Returns a page's cells with the changes that belong to it.
-     *
-     * @param end the lowest key of the next page on this level, or null if there is none
-     */
+    /// Returns a page's cells with the changes that belong to it.
+    ///
+    /// @param end the lowest key of the next page on this level, or null if there is none
     private List<Cell> mergeInto(TreePage page, @Nullable Cell end) {
       List<Cell> cells = IntStream.range(0, page.cellCount()).mapToObj(page::cell).toList();
       return page.isLeaf() ? mergeRows(cells, end) : mergeChildren(cells, end);
@@ -214,14 +204,14 @@ record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
       return merged;
     }
 
-    /** Even a step whose first pages exceed its size merges one change, so that it progresses. */
+    /// Even a step whose first pages exceed its size merges one change, so that it progresses.
     private boolean hasChangeBefore(@Nullable Cell end) {
       return (remainingBytes > 0 || lastChange == null)
           && changes.hasNext()
           && (end == null || requireNonNull(changes.peek()).compareKeyTo(end) < 0);
     }
 
-    /** A large value gets a page of its own, which a change to a neighboring row need not copy. */
+    /// A large value gets a page of its own, which a change to a neighboring row need not copy.
     private Cell storedFormOf(Cell row) {
       if (row.valueLength() <= pageBytes / 2) {
         return row;
@@ -236,12 +226,10 @@ record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
       return new TreePage(plaintext);
     }
 
-    /**
-     * Spreads cells evenly over pages of about the right size, and returns a cell for each page. A
-     * page gets at least two cells if there are that many, so each level is smaller than the last.
-     *
-     * @param wasCached whether readers were using the page that these replace
-     */
+    /// Spreads cells evenly over pages of about the right size, and returns a cell for each page. A
+    /// page gets at least two cells if there are that many, so each level is smaller than the last.
+    ///
+    /// @param wasCached whether readers were using the page that these replace
     private List<Cell> writePages(List<Cell> cells, boolean wasCached) {
       List<Cell> parents = new ArrayList<>();
       int unwrittenBytes = TreePage.sizeOf(cells);

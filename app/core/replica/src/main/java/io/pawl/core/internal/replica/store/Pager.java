@@ -15,17 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Moves pages between the engine, which has only their ciphertext, and a cache, which has their
- * plaintext. No page leaves this class unless it matches its {@link PageRef}. Thread-safe.
- */
+/// Moves pages between the engine, which has only their ciphertext, and a cache, which has their
+/// plaintext. No page leaves this class unless it matches its [PageRef]. Thread-safe.
 final class Pager {
   private static final Bytes PAGES = Bytes.utf8("page:");
 
-  /** Sorts after the name of every page. */
+  /// Sorts after the name of every page.
   static final Bytes END_OF_PAGES = Bytes.utf8("page;");
 
-  /** The estimated heap that an entry of the cache takes besides its page. */
+  /// The estimated heap that an entry of the cache takes besides its page.
   private static final int CACHE_OVERHEAD_BYTES = 160;
 
   private final WriterRegistryStore engine;
@@ -38,10 +36,8 @@ final class Pager {
     this.cache = cache;
   }
 
-  /**
-   * Returns a cache that evicts on its callers' threads. Several stores can share it, because a
-   * reference stands for one content.
-   */
+  /// Returns a cache that evicts on its callers' threads. Several stores can share it, because a
+  /// reference stands for one content.
   static Cache<PageRef, byte[]> newCache(long maxBytes) {
     return Caffeine.newBuilder()
         .executor(Runnable::run)
@@ -50,12 +46,12 @@ final class Pager {
         .build();
   }
 
-  /** The key under which the engine stores a page. */
+  /// The key under which the engine stores a page.
   static Bytes nameOf(long id) {
     return PAGES.concat(Rows.u64(id));
   }
 
-  /** Reads a page, and keeps it in the cache. */
+  /// Reads a page, and keeps it in the cache.
   byte[] read(PageRef ref) {
     byte[] page = cache.getIfPresent(ref);
     if (page == null) {
@@ -66,17 +62,15 @@ final class Pager {
     return page;
   }
 
-  /** Reads a page that will not be needed again, and so must not displace others in the cache. */
+  /// Reads a page that will not be needed again, and so must not displace others in the cache.
   byte[] readOnce(PageRef ref) {
     byte[] page = cache.policy().getIfPresentQuietly(ref);
     return page == null ? readFromEngine(ref) : page;
   }
 
-  /**
-   * Reads a page, even if it is in the cache.
-   *
-   * @throws Fault {@code STORE_CORRUPTED} unless the engine has exactly the page that was written
-   */
+  /// Reads a page, even if it is in the cache.
+  ///
+  /// @throws Fault `STORE_CORRUPTED` unless the engine has exactly the page that was written
   byte[] readFromEngine(PageRef ref) {
     Bytes name = nameOf(ref.id());
     byte[] ciphertext = engine.get(name).orElseThrow(() -> corrupt(ref, "is missing")).toArray();
@@ -92,12 +86,12 @@ final class Pager {
     return StoreError.STORE_CORRUPTED.fault("Page %s of the store %s.", ref.id(), finding);
   }
 
-  /** Starts a batch whose pages get consecutive IDs. */
+  /// Starts a batch whose pages get consecutive IDs.
   Batch newBatch(long firstId) {
     return new Batch(firstId);
   }
 
-  /** The pages that one step of a flush writes and replaces. Not thread-safe. */
+  /// The pages that one step of a flush writes and replaces. Not thread-safe.
   final class Batch {
     private final Map<Bytes, Optional<Bytes>> written = new HashMap<>();
     private final Map<PageRef, byte[]> toCache = new HashMap<>();
@@ -112,7 +106,7 @@ final class Pager {
       return cache.policy().getIfPresentQuietly(ref) != null;
     }
 
-    /** Reads a page that the new tree will not have. */
+    /// Reads a page that the new tree will not have.
     byte[] take(PageRef ref) {
       drop(ref);
       return readOnce(ref);
@@ -138,7 +132,7 @@ final class Pager {
       return nextId;
     }
 
-    /** Negative if the tree shrinks. */
+    /// Negative if the tree shrinks.
     int addedPages() {
       return written.size() - replaced.size();
     }
@@ -147,7 +141,7 @@ final class Pager {
       return replaced.stream().mapToLong(PageRef::id).toArray();
     }
 
-    /** Stores the pages, atomically with some other rows of the engine. */
+    /// Stores the pages, atomically with some other rows of the engine.
     void commitWith(Map<Bytes, Optional<Bytes>> others) {
       Map<Bytes, Optional<Bytes>> rows = new HashMap<>(written);
       rows.putAll(others);

@@ -19,30 +19,24 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The rows as of one commit, for snapshot reads. Reads take no lock, and never delay a commit.
- * Until it is closed, a view keeps its memtables in the heap and its pages on disk. Thread-safe.
- */
+/// The rows as of one commit, for snapshot reads. Reads take no lock, and never delay a commit.
+/// Until it is closed, a view keeps its memtables in the heap and its pages on disk. Thread-safe.
 public final class ReadView implements OrderedBytes, AutoCloseable {
-  /**
-   * A removed row stays in a memtable until the next flush, and every scan has to step over it. The
-   * consumer of a queue would slow down with each row that it takes, so a scan that steps over this
-   * many asks for a flush.
-   */
+  /// A removed row stays in a memtable until the next flush, and every scan has to step over it.
+  /// The consumer of a queue would slow down with each row that it takes, so a scan that steps over
+  /// this many asks for a flush.
   private static final int MAX_SKIPPED_REMOVALS = 512;
 
   private final PageStore store;
   private final PageSource pages;
   private final Runnable requestFlush;
 
-  /** Null once this view is closed. */
+  /// Null once this view is closed.
   private final AtomicReference<PageStore.@Nullable Version> pinned;
 
-  /**
-   * Takes over a pin on the version's tree.
-   *
-   * @param requestFlush see {@link #MAX_SKIPPED_REMOVALS}
-   */
+  /// Takes over a pin on the version's tree.
+  ///
+  /// @param requestFlush see [#MAX_SKIPPED_REMOVALS]
   ReadView(PageStore store, PageStore.Version version, PageSource source, Runnable requestFlush) {
     this.store = store;
     this.requestFlush = requestFlush;
@@ -69,7 +63,7 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
     return version;
   }
 
-  /** Whether reads can still succeed, because neither this view nor its store has been closed. */
+  /// Whether reads can still succeed, because neither this view nor its store has been closed.
   public boolean isOpen() {
     return pinned.get() != null && store.isOpen();
   }
@@ -83,7 +77,7 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
     return find(key).map(FoundRow::value);
   }
 
-  /** Returns the rows of a range, which includes its lower bound and excludes its upper bound. */
+  /// Returns the rows of a range, which includes its lower bound and excludes its upper bound.
   public Iterator<FoundRow> rows(Range<Bytes> range, Direction direction) {
     Bytes bound = direction == Direction.ASCENDING ? range.lowerEndpoint() : range.upperEndpoint();
     byte[] start = bound.toArray();
@@ -118,7 +112,7 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
     };
   }
 
-  /** Merges two scans. If both have a key, the newer one hides the older. */
+  /// Merges two scans. If both have a key, the newer one hides the older.
   private static Iterator<Cell> overlay(
       Iterator<Cell> newerCells, Iterator<Cell> olderCells, Direction direction) {
     if (!newerCells.hasNext()) {
@@ -151,7 +145,7 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
     visit(Range.atLeast(from), visitor);
   }
 
-  /** Does not load the value that follows the range, which may be large. */
+  /// Does not load the value that follows the range, which may be large.
   @Override
   public void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
     if (from.compareTo(to) < 0) {
@@ -168,7 +162,7 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
     }
   }
 
-  /** Releases the pin. Any thread may call this, and later reads fail with {@code READ_EXPIRED}. */
+  /// Releases the pin. Any thread may call this, and later reads fail with `READ_EXPIRED`.
   @Override
   public void close() {
     PageStore.Version version = pinned.getAndSet(null);

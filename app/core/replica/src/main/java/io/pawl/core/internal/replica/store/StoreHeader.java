@@ -23,25 +23,23 @@ import io.pawl.ports.system.Entropy;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The one unencrypted row of a store, which never changes. It carries the storage key, wrapped as
- * in the key ring that the store began with, so the store and the KEK are enough to read it. The
- * key of the pages is derived from the storage key and the whole header, which authenticates it.
- *
- * <pre>
- * "store"   version u8 = 1 | dek_id u32 | wrapped_len u32 | wrapped | ring_hash 32 | store_id 16
- * </pre>
- *
- * @param ringHash identifies the key ring that the store began with
- * @param id random, so that no two stores have the same key, nor show which pages they share
- */
+/// The one unencrypted row of a store, which never changes. It carries the storage key, wrapped as
+/// in the key ring that the store began with, so the store and the KEK are enough to read it. The
+/// key of the pages is derived from the storage key and the whole header, which authenticates it.
+///
+/// ```
+/// "store"   version u8 = 1 | dek_id u32 | wrapped_len u32 | wrapped | ring_hash 32 | store_id 16
+/// ```
+///
+/// @param ringHash identifies the key ring that the store began with
+/// @param id random, so that no two stores have the same key, nor show which pages they share
 record StoreHeader(DekId key, WrappedDek wrapped, Bytes ringHash, Bytes id) {
   private static final Bytes NAME = Bytes.utf8("store");
   private static final int VERSION = 1;
   private static final int HASH_BYTES = 32;
   private static final int ID_BYTES = 16;
 
-  /** Returns the header for a new store, whose state has this ring. */
+  /// Returns the header for a new store, whose state has this ring.
   static StoreHeader generate(KeyRing ring, Entropy entropy) {
     RingKey storage = ring.active(Purpose.STORAGE);
     byte[] id = new byte[ID_BYTES];
@@ -49,7 +47,7 @@ record StoreHeader(DekId key, WrappedDek wrapped, Bytes ringHash, Bytes id) {
     return new StoreHeader(storage.id(), storage.wrapped(), hashOf(ring), Bytes.wrap(id));
   }
 
-  /** Ignores which former KEKs are released, because releasing one leaves nothing to erase. */
+  /// Ignores which former KEKs are released, because releasing one leaves nothing to erase.
   private static Bytes hashOf(KeyRing ring) {
     Bytes keys = KeyRingCodec.encode(ring.withKek(ring.kek().withAllReleased()));
     return Bytes.wrap(Hashing.sha256().hashBytes(keys.toArray()).asBytes());
@@ -59,7 +57,7 @@ record StoreHeader(DekId key, WrappedDek wrapped, Bytes ringHash, Bytes id) {
     return ringHash.equals(hashOf(ring));
   }
 
-  /** Throws {@code STORE_CORRUPTED} if the header is missing or malformed. */
+  /// Throws `STORE_CORRUPTED` if the header is missing or malformed.
   static StoreHeader readFrom(WriterRegistryStore engine) {
     Bytes row =
         engine
@@ -87,7 +85,7 @@ record StoreHeader(DekId key, WrappedDek wrapped, Bytes ringHash, Bytes id) {
     return out.bytes(ringHash).bytes(id).toBytes();
   }
 
-  /** Throws {@code KEK_MISMATCH} if the key cannot be unwrapped for this cluster. */
+  /// Throws `KEK_MISMATCH` if the key cannot be unwrapped for this cluster.
   PageCipher cipher(ClusterId cluster, KeyUnwrapper keys) {
     try (SecretBytes secret =
         keys.unwrap(new KeyBinding(cluster, key, Purpose.STORAGE), wrapped)

@@ -5,18 +5,16 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.primitives.Longs;
 
-/**
- * The sizes of a store's parts, in bytes. None depends on the number of rows. They are not stored,
- * so they may differ between members, and change at any restart.
- *
- * @param pageBytes a page takes between a half and one and a half times this much
- * @param stepBytes how much one step of a flush, a copy or a scrub handles
- * @param memtableBytes the most heap for changes that are not in a page yet
- * @param flushBytes the most bytes that a flush may write, and so add to the disk until it has
- *     finished
- * @param heapBytes the heap for the memtables and the cache of decrypted pages together. The cache
- *     gets whatever the memtables are not using
- */
+/// The sizes of a store's parts, in bytes. None depends on the number of rows. They are not stored,
+/// so they may differ between members, and change at any restart.
+///
+/// @param pageBytes a page takes between a half and one and a half times this much
+/// @param stepBytes how much one step of a flush, a copy or a scrub handles
+/// @param memtableBytes the most heap for changes that are not in a page yet
+/// @param flushBytes the most bytes that a flush may write, and so add to the disk until it has
+///   finished
+/// @param heapBytes the heap for the memtables and the cache of decrypted pages together. The cache
+///   gets whatever the memtables are not using
 public record StoreSizes(
     int pageBytes, int stepBytes, long memtableBytes, long flushBytes, long heapBytes) {
   private static final int MIB = 1 << 20;
@@ -30,12 +28,10 @@ public record StoreSizes(
     checkArgument(pageBytes >= 64 && pageBytes <= 16 << 10, "Invalid page size %s.", pageBytes);
   }
 
-  /**
-   * Returns the sizes for a member. Each part gets at least 1 MiB.
-   *
-   * @param heapBytes for the cache and the memtables together
-   * @param diskBytes the disk space that is always free for a flush
-   */
+  /// Returns the sizes for a member. Each part gets at least 1 MiB.
+  ///
+  /// @param heapBytes for the cache and the memtables together
+  /// @param diskBytes the disk space that is always free for a flush
   public static StoreSizes of(long heapBytes, long diskBytes) {
     long memtableBytes = Longs.constrainToRange(heapBytes / 5 * 2, MIB, MAX_MEMTABLE_BYTES);
     return new StoreSizes(

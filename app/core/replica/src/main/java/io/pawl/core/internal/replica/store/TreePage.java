@@ -6,22 +6,20 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * The plaintext of one node of the tree: sorted <em>cells</em> behind an array of their offsets, so
- * that a search needs no parsing. A leaf's cells are rows, and a branch's cells point to its
- * children. A page is immutable, and has at least one cell.
- *
- * <pre>
- * page        the offset u16 of each cell, and of the end of the last | cells | padding
- * cell        key_len u16 | key | kind u8 | payload
- * payload     inline 0      value
- *             overflow 1    value_len u32 | the reference to a page that holds only the value
- *             child 2       the reference to a page whose lowest key is this one
- *             removal 3     nothing; occurs only in a memtable
- * </pre>
- *
- * <p>Only authenticated bytes become a page, so this class does not validate them.
- */
+/// The plaintext of one node of the tree: sorted *cells* behind an array of their offsets, so that
+/// a search needs no parsing. A leaf's cells are rows, and a branch's cells point to its children.
+/// A page is immutable, and has at least one cell.
+///
+/// ```
+/// page        the offset u16 of each cell, and of the end of the last | cells | padding
+/// cell        key_len u16 | key | kind u8 | payload
+/// payload     inline 0      value
+///             overflow 1    value_len u32 | the reference to a page that holds only the value
+///             child 2       the reference to a page whose lowest key is this one
+///             removal 3     nothing; occurs only in a memtable
+/// ```
+///
+/// Only authenticated bytes become a page, so this class does not validate them.
 @SuppressWarnings("ArrayRecordComponent") // Pages and cells are never compared for equality.
 record TreePage(byte[] bytes) {
   private static final int OFFSET_BYTES = Character.BYTES;
@@ -38,7 +36,7 @@ record TreePage(byte[] bytes) {
     return new TreePage(out.array());
   }
 
-  /** The bytes that a cell takes in a page. */
+  /// The bytes that a cell takes in a page.
   static int sizeOf(Cell cell) {
     return OFFSET_BYTES + cell.length();
   }
@@ -71,7 +69,7 @@ record TreePage(byte[] bytes) {
     return !cell(0).isChild();
   }
 
-  /** Returns the index of the first cell whose key is at least this one, or else the count. */
+  /// Returns the index of the first cell whose key is at least this one, or else the count.
   int ceilingIndex(byte[] key) {
     int low = 0;
     int high = cellCount();
@@ -86,7 +84,7 @@ record TreePage(byte[] bytes) {
     return low;
   }
 
-  /** Returns the index of the child that a key belongs to. The first also takes all lower keys. */
+  /// Returns the index of the child that a key belongs to. The first also takes all lower keys.
   int childIndex(byte[] key) {
     int ceiling = ceilingIndex(key);
     return hasKeyAt(ceiling, key) ? ceiling : Math.max(0, ceiling - 1);
@@ -96,14 +94,14 @@ record TreePage(byte[] bytes) {
     return index < cellCount() && cell(index).compareKeyTo(key) == 0;
   }
 
-  /** A key and its payload, as a slice of a page or of an array of its own. */
+  /// A key and its payload, as a slice of a page or of an array of its own.
   record Cell(byte[] array, int from, int to) {
     private static final byte INLINE = 0;
     private static final byte OVERFLOW = 1;
     private static final byte CHILD = 2;
     private static final byte REMOVAL = 3;
 
-    /** Returns the cell that fills an array. */
+    /// Returns the cell that fills an array.
     static Cell filling(byte[] array) {
       return new Cell(array, 0, array.length);
     }
@@ -183,7 +181,7 @@ record TreePage(byte[] bytes) {
       return Arrays.copyOfRange(array, payloadStart(), to);
     }
 
-    /** The child, or the page of an overflowing value. */
+    /// The child, or the page of an overflowing value.
     PageRef ref() {
       return PageRef.read(ByteBuffer.wrap(array, to - PageRef.LENGTH, PageRef.LENGTH));
     }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Follows the changes to a member's store. It runs on the applier's thread, and must not block. */
+/// Follows the changes to a member's store. It runs on the applier's thread, and must not block.
 public interface ApplyListener {
-  /** For an applier that serves no transactions, such as that of an offline tool. */
+  /// For an applier that serves no transactions, such as that of an offline tool.
   ApplyListener NONE =
       new ApplyListener() {
         @Override
@@ -26,17 +26,15 @@ public interface ApplyListener {
         public void afterInstallation() {}
       };
 
-  /**
-   * Runs the commit of a log entry's writes.
-   *
-   * @param results one for each proposal
-   */
+  /// Runs the commit of a log entry's writes.
+  ///
+  /// @param results one for each proposal
   void aroundCommit(
       List<Proposal> entry,
       List<Result> results,
       Map<Bytes, Optional<Bytes>> writes,
       Runnable commit);
 
-  /** Follows the installation of a snapshot, which may have changed any row. */
+  /// Follows the installation of a snapshot, which may have changed any row.
   void afterInstallation();
 }

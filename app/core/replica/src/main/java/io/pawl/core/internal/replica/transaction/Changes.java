@@ -12,13 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/**
- * What a run wants to commit.
- *
- * @param writes the value for each key, or {@code Optional.empty()} to remove the row
- * @param commitBytes an upper bound on the size of the encoded reads and writes
- * @param readBytes the size of the stored rows that the members load to apply the commit
- */
+/// What a run wants to commit.
+///
+/// @param writes the value for each key, or `Optional.empty()` to remove the row
+/// @param commitBytes an upper bound on the size of the encoded reads and writes
+/// @param readBytes the size of the stored rows that the members load to apply the commit
 public record Changes(
     List<Read> reads, SortedMap<Bytes, Optional<Bytes>> writes, int commitBytes, int readBytes) {
 
@@ -28,7 +26,7 @@ public record Changes(
     return new Commit(reads, changed, readBytes, claim);
   }
 
-  /** Exactly the keys that the run has read. */
+  /// Exactly the keys that the run has read.
   public Footprint keysRead() {
     return Footprint.of(reads.stream().map(Changes::keysOf));
   }

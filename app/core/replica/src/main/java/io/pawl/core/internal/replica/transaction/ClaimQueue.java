@@ -19,30 +19,28 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The {@linkplain Claim claims} that have not ended, in the order of the log. It decides only the
- * order of attempts, so it can use a clock, and can differ between members. Thread-safe.
- *
- * <p>A claim's turn begins once no earlier claim conflicts with it, and ends with its commit. If
- * the turn runs out instead, its node may be dead, so all of that node's claims end. However many
- * calls a node had, its death therefore costs the others one turn.
- */
+/// The [claims][Claim] that have not ended, in the order of the log. It decides only the order of
+/// attempts, so it can use a clock, and can differ between members. Thread-safe.
+///
+/// A claim's turn begins once no earlier claim conflicts with it, and ends with its commit. If the
+/// turn runs out instead, its node may be dead, so all of that node's claims end. However many
+/// calls a node had, its death therefore costs the others one turn.
 public final class ClaimQueue {
   public static final Duration MAX_TURN = Duration.ofSeconds(10);
 
-  /** Allows for a commit, and for a short pause of the process. */
+  /// Allows for a commit, and for a short pause of the process.
   private static final Duration MIN_TURN = Duration.ofSeconds(1);
 
-  /** Further claims are ignored, and their transactions back off and retry instead. */
+  /// Further claims are ignored, and their transactions back off and retry instead.
   public static final int MAX_CLAIMS = 1000;
 
   private final Scheduler scheduler;
 
-  /** By their numbers, which grow with each claim. */
+  /// By their numbers, which grow with each claim.
   @GuardedBy("this")
   private final NavigableMap<Long, Place> places = new TreeMap<>();
 
-  /** The same places, by the ids of their claims. */
+  /// The same places, by the ids of their claims.
   @GuardedBy("this")
   private final Map<Long, Place> byId = new HashMap<>();
 
@@ -54,10 +52,10 @@ public final class ClaimQueue {
     final Claim claim;
     final CompletableFuture<Void> turn = new CompletableFuture<>();
 
-    /** The last of the earlier claims that conflict with this one. */
+    /// The last of the earlier claims that conflict with this one.
     Optional<Place> predecessor = Optional.empty();
 
-    /** The places whose predecessor this is. */
+    /// The places whose predecessor this is.
     final Set<Place> successors = new LinkedHashSet<>();
 
     Optional<CompletableFuture<Void>> expiry = Optional.empty();
@@ -72,12 +70,12 @@ public final class ClaimQueue {
     this.scheduler = scheduler;
   }
 
-  /** The turn to claim for a function whose last run took this long. */
+  /// The turn to claim for a function whose last run took this long.
   public static Duration turnFor(Duration run) {
     return Comparators.min(MIN_TURN.plus(run.multipliedBy(2)), MAX_TURN);
   }
 
-  /** Adds a claim to the end of the queue. It replaces an earlier one with the same id. */
+  /// Adds a claim to the end of the queue. It replaces an earlier one with the same id.
   synchronized void add(Claim claim) {
     end(claim.id());
     if (hasRoom()) {
@@ -88,12 +86,10 @@ public final class ClaimQueue {
     }
   }
 
-  /**
-   * Finds the claim that a place has to wait for.
-   *
-   * @param checkedFrom the claims from this number on are known not to hold it back. A place
-   *     therefore compares itself with each earlier one at most once
-   */
+  /// Finds the claim that a place has to wait for.
+  ///
+  /// @param checkedFrom the claims from this number on are known not to hold it back. A place
+  ///   therefore compares itself with each earlier one at most once
   @GuardedBy("this")
   private void waitOrBeginTurn(Place place, long checkedFrom) {
     place.predecessor = lastConflictBefore(checkedFrom, place.claim.reads(), place.claim.writes());
@@ -123,7 +119,7 @@ public final class ClaimQueue {
     }
   }
 
-  /** Ends a claim, if it is in the queue. */
+  /// Ends a claim, if it is in the queue.
   synchronized void end(long id) {
     find(id).ifPresent(place -> remove(List.of(place)));
   }
@@ -132,7 +128,7 @@ public final class ClaimQueue {
     remove(List.copyOf(places.values()));
   }
 
-  /** Ends some claims, and begins the turns that they have held up. */
+  /// Ends some claims, and begins the turns that they have held up.
   private synchronized void remove(List<Place> ended) {
     for (Place place : ended) {
       places.remove(place.number);
@@ -160,21 +156,17 @@ public final class ClaimQueue {
     return find(claim.id()).filter(place -> place.claim.equals(claim)).isPresent();
   }
 
-  /**
-   * Returns a claim that a transaction with these keys must let go first.
-   *
-   * @param own the id of the transaction's own claim, which later claims cannot hold back
-   */
+  /// Returns a claim that a transaction with these keys must let go first.
+  ///
+  /// @param own the id of the transaction's own claim, which later claims cannot hold back
   public synchronized Optional<Claim> conflictAhead(
       Optional<Long> own, Footprint reads, Footprint writes) {
     long number = own.flatMap(this::find).map(place -> place.number).orElse(nextNumber);
     return lastConflictBefore(number, reads, writes).map(place -> place.claim);
   }
 
-  /**
-   * Completes once a claim's turn has begun, or the claim is not in the queue. That may happen on
-   * the applier's thread, which must not block.
-   */
+  /// Completes once a claim's turn has begun, or the claim is not in the queue. That may happen on
+  /// the applier's thread, which must not block.
   public synchronized CompletableFuture<Void> turnOf(long id) {
     return find(id).map(place -> place.turn.copy()).orElse(completedFuture(null));
   }

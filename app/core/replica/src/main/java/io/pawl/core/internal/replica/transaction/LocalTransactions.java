@@ -20,11 +20,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/**
- * What a member keeps in memory for its transactions: their readers, the triggers of watches, and
- * the queue of claims. None of it is replicated, and no commit's outcome depends on it.
- * Thread-safe.
- */
+/// What a member keeps in memory for its transactions: their readers, the triggers of watches, and
+/// the queue of claims. None of it is replicated, and no commit's outcome depends on it.
+/// Thread-safe.
 public final class LocalTransactions implements ApplyListener, AutoCloseable {
   private final NodeId node;
   private final Scheduler scheduler;
@@ -69,13 +67,13 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
     restartAll();
   }
 
-  /** Makes every transaction and watch start over. Their readers must already be failing. */
+  /// Makes every transaction and watch start over. Their readers must already be failing.
   private void restartAll() {
     triggers.fireAll();
     claims.endAll();
   }
 
-  /** Releases what the functions of ended calls still hold in the store. Call this regularly. */
+  /// Releases what the functions of ended calls still hold in the store. Call this regularly.
   public void closeAbandonedReaders() {
     readers.closeAbandoned();
   }
@@ -100,7 +98,7 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
     return claims;
   }
 
-  /** The calls in progress are retried, so they continue once a repair has replaced the member. */
+  /// The calls in progress are retried, so they continue once a repair has replaced the member.
   @Override
   public void close() {
     readers.close();

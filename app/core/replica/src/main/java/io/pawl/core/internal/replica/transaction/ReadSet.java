@@ -14,12 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The record of a run that cannot write. No commit has to list its reads, so it may read any number
- * of rows, and needs to remember them only roughly.
- */
+/// The record of a run that cannot write. No commit has to list its reads, so it may read any
+/// number of rows, and needs to remember them only roughly.
 final class ReadSet implements RunRecord {
-  /** Beyond this, the ranges are widened, which leaves far fewer. */
+  /// Beyond this, the ranges are widened, which leaves far fewer.
   private static final int MAX_RANGES = 64;
 
   private final RangeSet<Bytes> keys = TreeRangeSet.create();

@@ -25,35 +25,31 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * The record of a run that may write, by stored key. It enforces the {@link TransactionLimits}. If
- * {@link #addWrite} throws, the recorded reads and writes are unchanged.
- *
- * <p>Scans that touch or overlap are merged, so each row counts once, however often it is read.
- */
+/// The record of a run that may write, by stored key. It enforces the [TransactionLimits]. If
+/// [#addWrite] throws, the recorded reads and writes are unchanged.
+///
+/// Scans that touch or overlap are merged, so each row counts once, however often it is read.
 final class ReadWriteSet implements RunRecord {
   private final Map<Bytes, Read> lookups = new TreeMap<>();
   private final RangeSet<Bytes> scanned = TreeRangeSet.create();
 
-  /** The stored rows in the {@link #scanned} ranges. */
+  /// The stored rows in the [#scanned] ranges.
   private final SortedMap<Bytes, Read.Range.Stamp> scannedRows = new TreeMap<>();
 
   private final SortedMap<Bytes, Optional<Bytes>> writes = new TreeMap<>();
 
-  /**
-   * The rows that the run has scanned or put, and has not removed. Within the scanned ranges, a
-   * later scan needs only these, so it does not step over the removed rows again.
-   */
+  /// The rows that the run has scanned or put, and has not removed. Within the scanned ranges, a
+  /// later scan needs only these, so it does not step over the removed rows again.
   private final NavigableSet<Bytes> knownKeys = new TreeSet<>();
 
-  /** The stored rows that {@link #readBytes} includes. */
+  /// The stored rows that [#readBytes] includes.
   private final Set<Bytes> loaded = new HashSet<>();
 
   private final Reservation reservation;
   private int commitBytes;
   private int readBytes;
 
-  /** Reserves the memory for a set of this size, or throws. */
+  /// Reserves the memory for a set of this size, or throws.
   interface Reservation {
     void growTo(int commitBytes, int readBytes);
   }
@@ -91,7 +87,7 @@ final class ReadWriteSet implements RunRecord {
         : written.orElseThrow();
   }
 
-  /** Returns the key of the first row that a scan visits, and records the range up to it. */
+  /// Returns the key of the first row that a scan visits, and records the range up to it.
   private Optional<Bytes> firstKey(Readers.Reader reader, Range<Bytes> range, Direction direction) {
     while (true) {
       Optional<Bytes> known = direction.firstOf(knownKeys, range);
@@ -114,7 +110,7 @@ final class ReadWriteSet implements RunRecord {
     key.ifPresent(it -> addScannedRow(it, row.orElseThrow()));
   }
 
-  /** Adds a range that has not been scanned yet. It absorbs the ranges that it touches. */
+  /// Adds a range that has not been scanned yet. It absorbs the ranges that it touches.
   private void addScanned(Range<Bytes> range) {
     scanned.add(range);
     Range<Bytes> merged = requireNonNull(scanned.rangeContaining(range.lowerEndpoint()));
@@ -132,7 +128,7 @@ final class ReadWriteSet implements RunRecord {
     }
   }
 
-  /** Counts a stored row that the members will load, unless it has been counted. */
+  /// Counts a stored row that the members will load, unless it has been counted.
   void addLoaded(Bytes key, int length) {
     if (!loaded.contains(key)) {
       grow(0, sizeOf(key, Bytes.EMPTY) + length);
@@ -140,12 +136,12 @@ final class ReadWriteSet implements RunRecord {
     }
   }
 
-  /** Whether the stored row with this key, if there is one, has been counted. */
+  /// Whether the stored row with this key, if there is one, has been counted.
   boolean hasTouched(Bytes key) {
     return loaded.contains(key) || lookups.containsKey(key) || writes.containsKey(key);
   }
 
-  /** Reserves the memory for a value that may be written next. */
+  /// Reserves the memory for a value that may be written next.
   void expect(Bytes value) {
     reservation.growTo(
         Math.min(commitBytes + value.length(), TransactionLimits.MAX_COMMIT_BYTES), readBytes);

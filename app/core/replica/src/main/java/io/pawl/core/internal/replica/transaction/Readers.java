@@ -29,35 +29,31 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Gives each run of a function one unchanging state, and tells it what has changed since.
- * Thread-safe.
- *
- * <p>The state is a {@link ReadView} of the store. The changes are a list with a node for each log
- * entry, which only links forward. A reader holds the node at which it began, so the garbage
- * collector drops the nodes that precede the oldest reader.
- *
- * <pre>
- * (entry 7) --> (entry 8) --> (entry 9) --> (entry 10)
- *     ^                           ^             ^
- *  reader A                    reader B       latest
- * </pre>
- *
- * <p>What a reader holds in the heap and on disk grows with the changes that follow it. Once those
- * exceed {@link #MAX_BYTES}, the applier closes its view, and its reads fail. A reader also ends
- * soon after its call, when a snapshot is installed, and ten minutes after a rewrite of the store.
- */
+/// Gives each run of a function one unchanging state, and tells it what has changed since.
+/// Thread-safe.
+///
+/// The state is a [ReadView] of the store. The changes are a list with a node for each log entry,
+/// which only links forward. A reader holds the node at which it began, so the garbage collector
+/// drops the nodes that precede the oldest reader.
+///
+/// ```
+/// (entry 7) --> (entry 8) --> (entry 9) --> (entry 10)
+///     ^                           ^             ^
+///  reader A                    reader B       latest
+/// ```
+///
+/// What a reader holds in the heap and on disk grows with the changes that follow it. Once those
+/// exceed [#MAX_BYTES], the applier closes its view, and its reads fail. A reader also ends soon
+/// after its call, when a snapshot is installed, and ten minutes after a rewrite of the store.
 public final class Readers {
-  /** The most bytes of changes that may follow the state of a reader. */
+  /// The most bytes of changes that may follow the state of a reader.
   public static final int MAX_BYTES = 64 << 20;
 
-  /**
-   * What each changed row counts toward {@link #MAX_BYTES}, besides its key, its old value and its
-   * new one. Each proposal counts as much, for its stored result.
-   */
+  /// What each changed row counts toward [#MAX_BYTES], besides its key, its old value and its new
+  /// one. Each proposal counts as much, for its stored result.
   public static final int OVERHEAD_BYTES = 400;
 
-  /** Limits how many large values are being decrypted at once, and so the heap that this takes. */
+  /// Limits how many large values are being decrypted at once, and so the heap that this takes.
   private static final int MAX_CONCURRENT_LOADS = 8;
 
   private static final int LARGE_VALUE_BYTES = 64 << 10;
@@ -65,7 +61,7 @@ public final class Readers {
   private final LocalStore store;
   private final Semaphore loads = new Semaphore(MAX_CONCURRENT_LOADS);
 
-  /** In the order of their opening, so the first one has the oldest state. */
+  /// In the order of their opening, so the first one has the oldest state.
   @GuardedBy("this")
   private final Set<Reader> open = new LinkedHashSet<>();
 
@@ -74,14 +70,14 @@ public final class Readers {
 
   private volatile boolean isClosed;
 
-  /** The keys of the application's rows that one log entry changed. */
+  /// The keys of the application's rows that one log entry changed.
   private static final class Changed {
-    /** The revision after the entry. */
+    /// The revision after the entry.
     final long revision;
 
     final Set<Bytes> keys;
 
-    /** The size of these changes and all earlier ones. */
+    /// The size of these changes and all earlier ones.
     final long totalBytes;
 
     volatile @Nullable Changed next;
@@ -97,11 +93,9 @@ public final class Readers {
     this.store = store;
   }
 
-  /**
-   * Runs the commit of a log entry, and records its changes.
-   *
-   * @param rows those of its writes that change an application's rows
-   */
+  /// Runs the commit of a log entry, and records its changes.
+  ///
+  /// @param rows those of its writes that change an application's rows
   void aroundCommit(int proposals, Map<Bytes, Optional<Bytes>> rows, Runnable commit) {
     long bytes = (long) OVERHEAD_BYTES * proposals + sizeOf(rows);
     commit.run();
@@ -131,11 +125,9 @@ public final class Readers {
     return open.iterator().next();
   }
 
-  /**
-   * Returns a reader of the latest state, which the caller must close.
-   *
-   * @param isAbandoned whether nobody waits for its result any more
-   */
+  /// Returns a reader of the latest state, which the caller must close.
+  ///
+  /// @param isAbandoned whether nobody waits for its result any more
   synchronized Reader open(BooleanSupplier isAbandoned) {
     requireNotClosed();
     Reader reader = new Reader(store.view(), latest, isAbandoned);
@@ -143,7 +135,7 @@ public final class Readers {
     return reader;
   }
 
-  /** Closes the readers of functions that have outlived their calls, and may never return. */
+  /// Closes the readers of functions that have outlived their calls, and may never return.
   void closeAbandoned() {
     openReaders().stream().filter(it -> it.isAbandoned.getAsBoolean()).forEach(Reader::close);
   }
@@ -156,7 +148,7 @@ public final class Readers {
     open.remove(reader);
   }
 
-  /** Fails all reads from now on, because the store is about to be closed. */
+  /// Fails all reads from now on, because the store is about to be closed.
   void close() {
     isClosed = true;
   }
@@ -167,16 +159,14 @@ public final class Readers {
     }
   }
 
-  /**
-   * Reads the rows of one state. Its reads throw {@code READ_EXPIRED} once too much has changed,
-   * and {@code NODE_NOT_READY} once the store has been replaced or closed.
-   */
+  /// Reads the rows of one state. Its reads throw `READ_EXPIRED` once too much has changed, and
+  /// `NODE_NOT_READY` once the store has been replaced or closed.
   final class Reader implements AutoCloseable {
     private final ReadView view;
     private final long startBytes;
     private final BooleanSupplier isAbandoned;
 
-    /** Null once this reader is closed, so that a stalled one does not keep the list alive. */
+    /// Null once this reader is closed, so that a stalled one does not keep the list alive.
     private volatile @Nullable Changed start;
 
     private Reader(ReadView view, Changed start, BooleanSupplier isAbandoned) {
@@ -190,7 +180,7 @@ public final class Readers {
       return read(() -> view.find(key));
     }
 
-    /** Returns the rows of a range, without loading their values. */
+    /// Returns the rows of a range, without loading their values.
     Iterator<FoundRow> rows(Range<Bytes> range, Direction direction) {
       Iterator<FoundRow> rows = read(() -> view.rows(range, direction));
       return new AbstractIterator<>() {
@@ -201,7 +191,7 @@ public final class Readers {
       };
     }
 
-    /** Returns the stored form of a row that this reader has found. */
+    /// Returns the stored form of a row that this reader has found.
     Bytes load(FoundRow row) {
       if (row.valueLength() < LARGE_VALUE_BYTES) {
         return read(row::value);
@@ -229,7 +219,7 @@ public final class Readers {
       }
     }
 
-    /** Whether a row in these ranges is known to differ between this state and the latest one. */
+    /// Whether a row in these ranges is known to differ between this state and the latest one.
     boolean seesChangeIn(Stream<Range<Bytes>> ranges) {
       Changed first = start;
       if (first == null || first.next == null) {
@@ -245,7 +235,7 @@ public final class Readers {
       return false;
     }
 
-    /** A view that was opened between a commit and its recording already has that entry. */
+    /// A view that was opened between a commit and its recording already has that entry.
     private boolean includes(Changed entry) {
       try {
         return new State(view).revision() >= entry.revision;
@@ -254,7 +244,7 @@ public final class Readers {
       }
     }
 
-    /** Whether these ranges certainly have the same rows in this state as in the latest one. */
+    /// Whether these ranges certainly have the same rows in this state as in the latest one.
     boolean isCurrentIn(Stream<Range<Bytes>> ranges) {
       return !seesChangeIn(ranges) && start != null && view.isOpen() && !isClosed;
     }

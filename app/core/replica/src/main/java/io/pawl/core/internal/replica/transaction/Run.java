@@ -27,55 +27,47 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One run of a function. It reads this member's rows as they were at its first read, and only
- * records its writes. Thread-safe, because a function may hand its transaction to a parallel
- * stream.
- */
+/// One run of a function. It reads this member's rows as they were at its first read, and only
+/// records its writes. Thread-safe, because a function may hand its transaction to a parallel
+/// stream.
 public final class Run {
   private static final ThreadLocal<Run> ON_THIS_THREAD = new ThreadLocal<>();
 
-  /**
-   * Reading a cached row never blocks, so hundreds of functions that loop over such reads would
-   * keep the log's threads waiting for a CPU until the member loses its quorum. A run therefore
-   * gives up its CPU after this many operations.
-   */
+  /// Reading a cached row never blocks, so hundreds of functions that loop over such reads would
+  /// keep the log's threads waiting for a CPU until the member loses its quorum. A run therefore
+  /// gives up its CPU after this many operations.
   private static final int OPERATIONS_PER_YIELD = 32;
 
   private final Context context;
   private final RunRecord recorded;
 
-  /** Opened at the first read, so that the state is as recent as possible. */
+  /// Opened at the first read, so that the state is as recent as possible.
   private Readers.@Nullable Reader reader;
 
   private boolean hasReturned;
   private long operations;
 
-  /**
-   * Set if a read has failed or could not be recorded, or if memory is short. The run then fails
-   * with this exception, even if the function has caught it.
-   */
+  /// Set if a read has failed or could not be recorded, or if memory is short. The run then fails
+  /// with this exception, even if the function has caught it.
   private @Nullable RuntimeException failure;
 
-  /** The first mistake that the function has made. See {@link #recordMistake}. */
+  /// The first mistake that the function has made. See [#recordMistake].
   private @Nullable RuntimeException mistake;
 
-  /** The function of a transaction. */
+  /// The function of a transaction.
   public interface Function<T> {
     T apply(Run run) throws Exception;
   }
 
-  /** What a function may do. */
+  /// What a function may do.
   public enum Access {
     READ_ONLY,
     READ_WRITE
   }
 
-  /**
-   * What a run needs from its member and its call.
-   *
-   * @param trigger if the run has nothing to commit, it passes this to {@link #fireOnChange}
-   */
+  /// What a run needs from its member and its call.
+  ///
+  /// @param trigger if the run has nothing to commit, it passes this to [#fireOnChange]
   public record Context(
       Access access,
       LocalTransactions transactions,
@@ -83,13 +75,12 @@ public final class Run {
       BooleanSupplier hasCallEnded,
       Optional<CompletableFuture<Void>> trigger) {}
 
-  /**
-   * A run that has seen a consistent state.
-   *
-   * @param result what the function has returned or thrown
-   * @param toCommit empty if the function has thrown, or has written nothing
-   * @param isDoomed whether a row that it has read has changed, so that its commit would be refused
-   */
+  /// A run that has seen a consistent state.
+  ///
+  /// @param result what the function has returned or thrown
+  /// @param toCommit empty if the function has thrown, or has written nothing
+  /// @param isDoomed whether a row that it has read has changed, so that its commit would be
+  ///   refused
   public record Finished<T>(
       CompletableFuture<T> result, Optional<Changes> toCommit, boolean isDoomed) {}
 
@@ -99,11 +90,9 @@ public final class Run {
         context.access() == Access.READ_ONLY ? new ReadSet() : new ReadWriteSet(this::reserve);
   }
 
-  /**
-   * Runs a function on this thread.
-   *
-   * @throws Fault if a read has failed, or memory is short
-   */
+  /// Runs a function on this thread.
+  ///
+  /// @throws Fault if a read has failed, or memory is short
   public static <T> Finished<T> execute(Function<T> function, Context context) {
     Run run = new Run(context);
     run.requireCallInProgress();
@@ -132,10 +121,8 @@ public final class Run {
     }
   }
 
-  /**
-   * Replaces an exception whose {@code toString} throws. A future calls that method when it
-   * propagates an exception, and would never complete.
-   */
+  /// Replaces an exception whose `toString` throws. A future calls that method when it propagates
+  /// an exception, and would never complete.
   private static Throwable printable(Throwable thrown) {
     try {
       var _ = Threads.causeOf(thrown).toString();
@@ -148,10 +135,8 @@ public final class Run {
     }
   }
 
-  /**
-   * Records an exception that tells the function of a mistake. If the function catches it, the run
-   * ends as if the function had thrown it, because its work may be only half done.
-   */
+  /// Records an exception that tells the function of a mistake. If the function catches it, the run
+  /// ends as if the function had thrown it, because its work may be only half done.
   public synchronized void recordMistake(RuntimeException thrown) {
     if (mistake == null) {
       mistake = thrown;
@@ -181,7 +166,7 @@ public final class Run {
     }
   }
 
-  /** Returns the value of a row. */
+  /// Returns the value of a row.
   public synchronized Optional<Bytes> get(Bytes key) {
     requireActive();
     Optional<Bytes> written = recorded.writes().get(key);
@@ -197,7 +182,7 @@ public final class Run {
     }
   }
 
-  /** Returns the first rows of a range with their values, in the order of the scan. */
+  /// Returns the first rows of a range with their values, in the order of the scan.
   public synchronized NavigableMap<Bytes, Bytes> scan(
       Range<Bytes> range, Direction direction, int limit) {
     requireActive();
@@ -208,7 +193,7 @@ public final class Run {
     }
   }
 
-  /** Counts the rows that a read is loading. A transaction's record counts all of its rows. */
+  /// Counts the rows that a read is loading. A transaction's record counts all of its rows.
   private void reservePage(long bytes) {
     if (context.access() == Access.READ_ONLY) {
       reserve(0, (int) bytes);
@@ -219,7 +204,7 @@ public final class Run {
     return context.access() == Access.READ_ONLY && bytes > TransactionLimits.MAX_READ_BYTES;
   }
 
-  /** A read can last for minutes, so it must not keep memory that transactions need. */
+  /// A read can last for minutes, so it must not keep memory that transactions need.
   private void releasePage() {
     if (context.access() == Access.READ_ONLY) {
       context.memory().release();
@@ -249,7 +234,7 @@ public final class Run {
     return rows;
   }
 
-  /** Counts the rows of a range. */
+  /// Counts the rows of a range.
   public synchronized long count(Range<Bytes> range) {
     requireActive();
     AtomicLong count = new AtomicLong();
@@ -263,7 +248,7 @@ public final class Run {
     return count.get();
   }
 
-  /** Counts the rows of each table that has any. */
+  /// Counts the rows of each table that has any.
   public synchronized SortedMap<String, Long> countByTable() {
     requireActive();
     ImmutableSortedMap.Builder<String, Long> counts = ImmutableSortedMap.naturalOrder();
@@ -277,11 +262,9 @@ public final class Run {
     return counts.buildOrThrow();
   }
 
-  /**
-   * Adds or replaces a row.
-   *
-   * @param check runs once the memory for the row is reserved, and throws to reject the row
-   */
+  /// Adds or replaces a row.
+  ///
+  /// @param check runs once the memory for the row is reserved, and throws to reject the row
   public synchronized void put(Bytes key, Bytes value, Runnable check) {
     requireActive();
     ReadWriteSet changes = writable();
@@ -295,7 +278,7 @@ public final class Run {
     changes.addWrite(key, Optional.of(value));
   }
 
-  /** Removes a row, and returns whether it existed. */
+  /// Removes a row, and returns whether it existed.
   public synchronized boolean remove(Bytes key) {
     requireActive();
     Optional<Bytes> written = recorded.writes().get(key);
@@ -306,10 +289,8 @@ public final class Run {
     return exists;
   }
 
-  /**
-   * Completes a trigger once a row that has been read so far differs from what this run has seen.
-   * That may be at once, or on the applier's thread, which must not block.
-   */
+  /// Completes a trigger once a row that has been read so far differs from what this run has seen.
+  /// That may be at once, or on the applier's thread, which must not block.
   public synchronized void fireOnChange(CompletableFuture<Void> trigger) {
     requireActive();
     addTrigger(trigger);

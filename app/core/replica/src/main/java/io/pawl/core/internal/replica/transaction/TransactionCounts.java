@@ -3,10 +3,8 @@ package io.pawl.core.internal.replica.transaction;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * Counts a node's commits and conflicts. The counts continue when a repair replaces the node's
- * replica. Thread-safe.
- */
+/// Counts a node's commits and conflicts. The counts continue when a repair replaces the node's
+/// replica. Thread-safe.
 public final class TransactionCounts {
   private final LongAdder commits = new LongAdder();
   private final LongAdder conflicts = new LongAdder();

@@ -5,15 +5,11 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import java.util.concurrent.Semaphore;
 
-/**
- * Limits the heap that a node's transactions hold together. Nothing here waits: a run that finds no
- * room is discarded, and its call tries again after a backoff. Thread-safe.
- */
+/// Limits the heap that a node's transactions hold together. Nothing here waits: a run that finds
+/// no room is discarded, and its call tries again after a backoff. Thread-safe.
 public final class TransactionMemory {
-  /**
-   * The memory that a run may use without reserving it, so that slow, large runs cannot starve
-   * small ones.
-   */
+  /// The memory that a run may use without reserving it, so that slow, large runs cannot starve
+  /// small ones.
   private static final int FREE_BYTES = 64 << 10;
 
   private static final int LARGEST_RUN =
@@ -21,13 +17,11 @@ public final class TransactionMemory {
 
   private final Semaphore runBytes = new Semaphore(2 * LARGEST_RUN);
 
-  /**
-   * Limits the total size of the runs that are waiting for the log. Small runs count too, because
-   * any number of them can be waiting.
-   */
+  /// Limits the total size of the runs that are waiting for the log. Small runs count too, because
+  /// any number of them can be waiting.
   private final Semaphore pendingBytes = new Semaphore(4 * TransactionLimits.MAX_COMMIT_BYTES);
 
-  /** A write is held both as plaintext and as ciphertext. */
+  /// A write is held both as plaintext and as ciphertext.
   private static int footprint(int commitBytes, int readBytes) {
     return 2 * commitBytes + readBytes;
   }
@@ -36,11 +30,9 @@ public final class TransactionMemory {
     return new Share();
   }
 
-  /**
-   * What the current run of one call holds. A method that finds no room throws {@code OVERLOADED}.
-   */
+  /// What the current run of one call holds. A method that finds no room throws `OVERLOADED`.
   public final class Share {
-    /** What the run needs, whether or not it has had to reserve it. */
+    /// What the run needs, whether or not it has had to reserve it.
     private int used;
 
     private int running;
@@ -50,11 +42,9 @@ public final class TransactionMemory {
 
     private Share() {}
 
-    /**
-     * Reserves memory up front if an earlier run of this call found no room: four times what that
-     * run needed, up to the size of the largest run. Otherwise, large runs could keep failing
-     * halfway, because each holds memory that another needs.
-     */
+    /// Reserves memory up front if an earlier run of this call found no room: four times what that
+    /// run needed, up to the size of the largest run. Otherwise, large runs could keep failing
+    /// halfway, because each holds memory that another needs.
     synchronized void startRun() {
       if (!tryGrowTo(reservedAtStart)) {
         throw overloaded();
@@ -85,7 +75,7 @@ public final class TransactionMemory {
       return LogError.OVERLOADED.fault("Too many large transactions are running.");
     }
 
-    /** Keeps only what the run needs while it waits for the log. */
+    /// Keeps only what the run needs while it waits for the log.
     public synchronized void startCommit(int commitBytes) {
       if (isClosed || !pendingBytes.tryAcquire(commitBytes)) {
         throw LogError.OVERLOADED.fault("Too many writes are waiting for the log.");
@@ -96,7 +86,7 @@ public final class TransactionMemory {
       running = kept;
     }
 
-    /** Counts what a run without a commit has read, while its result waits for a read barrier. */
+    /// Counts what a run without a commit has read, while its result waits for a read barrier.
     public synchronized void startWait() {
       int uncounted = Math.max(0, used - running);
       if (isClosed || !pendingBytes.tryAcquire(uncounted)) {
@@ -116,7 +106,7 @@ public final class TransactionMemory {
       pending = 0;
     }
 
-    /** Releases the share for good, even if its function never returns. */
+    /// Releases the share for good, even if its function never returns.
     public synchronized void close() {
       isClosed = true;
       release();

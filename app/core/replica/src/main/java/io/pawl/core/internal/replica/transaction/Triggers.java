@@ -16,13 +16,11 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Tells a watch, or a run that awaits confirmation, when a row that it has read changes. A trigger
- * fires once. Thread-safe.
- *
- * <p>Every key in a range starts with the common prefix of the range's bounds. The ranges are
- * indexed by that prefix, so a change looks only at the ranges near its keys.
- */
+/// Tells a watch, or a run that awaits confirmation, when a row that it has read changes. A trigger
+/// fires once. Thread-safe.
+///
+/// Every key in a range starts with the common prefix of the range's bounds. The ranges are indexed
+/// by that prefix, so a change looks only at the ranges near its keys.
 final class Triggers {
   @GuardedBy("this")
   private final SetMultimap<Bytes, Watched> byPrefix = LinkedHashMultimap.create();
@@ -32,7 +30,7 @@ final class Triggers {
 
   private record Watched(Bytes prefix, Range<Bytes> range, CompletableFuture<Void> trigger) {}
 
-  /** Completes a trigger at the next change to these keys. Completing it otherwise removes it. */
+  /// Completes a trigger at the next change to these keys. Completing it otherwise removes it.
   void add(Footprint keys, CompletableFuture<Void> trigger) {
     List<Watched> ranges =
         keys.ranges().stream().map(it -> new Watched(commonPrefixOf(it), it, trigger)).toList();

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a simulation learns about an application's calls. */
+/// What a simulation learns about an application's calls.
 final class CallObserverTest implements CallObserver, CallObserver.Runs {
   private final ScriptedRows rows = new ScriptedRows();
   private final ScriptedReplica member = rows.member;

@@ -21,7 +21,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
-/** When a call is retried, and when it gives up. In virtual time. */
+/// When a call is retried, and when it gives up. In virtual time.
 final class CallProperties {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -76,7 +76,7 @@ final class CallProperties {
     assertThat(restarted.hasEnded()).isFalse();
   }
 
-  /** Returns the time until the next attempt, or empty if the call ends instead. */
+  /// Returns the time until the next attempt, or empty if the call ends instead.
   private Optional<Duration> delayAfter(Fault failure, Call<?> call) {
     long start = time.nanos();
     AtomicBoolean isRetryable = new AtomicBoolean();
@@ -91,7 +91,7 @@ final class CallProperties {
     return call.outcome().handle((value, thrown) -> thrown).join();
   }
 
-  /** Returns a call that always draws the longest possible delay. */
+  /// Returns a call that always draws the longest possible delay.
   private Call<Boolean> newCall(Duration grace) {
     Entropy allOnes = bytes -> Arrays.fill(bytes, (byte) -1);
     return new Call<>(

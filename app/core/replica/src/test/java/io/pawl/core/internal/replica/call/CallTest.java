@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** What a call's timeout reports, and that nothing starts once the call has ended. */
+/// What a call's timeout reports, and that nothing starts once the call has ended.
 final class CallTest {
   private final ScriptedReplica member = ScriptedReplica.bootstrapped();
   private final Call<String> call =

@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Transactions and watches of one row, on real threads. */
+/// Transactions and watches of one row, on real threads.
 final class CallsRaceTest {
   private static final String ROW = "a";
   private static final Claim FOREIGN = foreignClaim(1, ROW);
 
-  /** More than can have claims at the same time. */
+  /// More than can have claims at the same time.
   private static final int CALLERS = WaitingLine.CLAIMS_PER_ROW + 4;
 
   private final ThreadedMember member = new ThreadedMember();

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a function may do, and how its call ends. In virtual time. */
+/// What a function may do, and how its call ends. In virtual time.
 final class CallsTest {
   private static final Bytes KEY = storedKey("a");
 

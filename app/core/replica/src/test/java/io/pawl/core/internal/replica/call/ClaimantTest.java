@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When a transaction claims its rows, and when it gives way. In virtual time. */
+/// When a transaction claims its rows, and when it gives way. In virtual time.
 final class ClaimantTest {
   private static final Footprint ROW = Footprint.of(Stream.of(Footprint.rangeOf(storedKey("a"))));
   private static final Claim FOREIGN = new Claim(1, 2, 3000, ROW, ROW);
@@ -106,7 +106,7 @@ final class ClaimantTest {
     assertThat(proposed).filteredOn(Claim.class::isInstance).hasSize(1);
   }
 
-  /** Updates one key, which is the center plus the suffix, and too many on both sides to list. */
+  /// Updates one key, which is the center plus the suffix, and too many on both sides to list.
   private CompletableFuture<?> updateAround(String center, String suffix) {
     Stream<String> sides = IntStream.range(0, 30).boxed().flatMap(n -> Stream.of("A" + n, "z" + n));
     List<Bytes> keys =
@@ -181,7 +181,7 @@ final class ClaimantTest {
     assertThat(member.replica.transactions().claims().isEmpty()).isTrue();
   }
 
-  /** Reads and writes a row, which another member changes during the first runs. */
+  /// Reads and writes a row, which another member changes during the first runs.
   private CompletableFuture<Boolean> update(int losses, Consumer<Run> work) {
     AtomicInteger runs = new AtomicInteger();
     return rows.calls

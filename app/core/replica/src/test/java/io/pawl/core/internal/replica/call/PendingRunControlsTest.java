@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plants bugs in the retries of a commit, which {@link PendingRunTest} must catch. */
+/// Plants bugs in the retries of a commit, which [PendingRunTest] must catch.
 @Tag("faults")
 final class PendingRunControlsTest {
   static Stream<Arguments> bugs() {

@@ -20,7 +20,7 @@ import io.pawl.domain.machine.Result;
 import io.pawl.domain.rotation.KeyChange;
 import org.junit.jupiter.api.Test;
 
-/** How a run's commit is retried while the keys, or even the cluster, change. In virtual time. */
+/// How a run's commit is retried while the keys, or even the cluster, change. In virtual time.
 final class PendingRunTest {
   private final ScriptedRows rows = new ScriptedRows();
   private final ScriptedReplica member = rows.member;
@@ -100,10 +100,8 @@ final class PendingRunTest {
     assertThat(runs).isOne();
   }
 
-  /**
-   * Responds to the next proposal, and then moves the node to another cluster. The row has the same
-   * version in both clusters, but different values.
-   */
+  /// Responds to the next proposal, and then moves the node to another cluster. The row has the
+  /// same version in both clusters, but different values.
   private ScriptedReplica recoverAfter(Result response) {
     ScriptedRows recovered = new ScriptedRows(new ClusterId(3, 4));
     rows.set("a", "1");

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a function reads while the rows change. In virtual time. */
+/// What a function reads while the rows change. In virtual time.
 final class ReadTest {
   private static final String MEBIBYTE = "x".repeat(1 << 20);
 

@@ -20,12 +20,12 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The calls that start without a read barrier, on a follower that lags. In virtual time. */
+/// The calls that start without a read barrier, on a follower that lags. In virtual time.
 final class StaleStateTest {
   private final ScriptedRows rows = new ScriptedRows();
   private final ScriptedReplica member = rows.member;
 
-  /** What each run of the function has read. */
+  /// What each run of the function has read.
   private final List<String> runs = new ArrayList<>();
 
   @BeforeEach

@@ -23,19 +23,17 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
 
-/**
- * Meets each proposal of one increment with an arbitrary response, on a real replica that may start
- * out behind. A model that sees only the responses decides what the caller may learn.
- */
+/// Meets each proposal of one increment with an arbitrary response, on a real replica that may
+/// start out behind. A model that sees only the responses decides what the caller may learn.
 final class TransactionCallProperties {
   private static final int OTHERS_STEP = 100;
 
   enum Response {
-    /** The proposal is applied, and its response is lost. */
+    /// The proposal is applied, and its response is lost.
     RESPONSE_LOST,
     PROPOSAL_LOST,
     NO_LEADER,
-    /** Another member changes the row first. */
+    /// Another member changes the row first.
     OVERTAKEN,
     DISK_FULL
   }
@@ -74,7 +72,7 @@ final class TransactionCallProperties {
     int lastRead;
     boolean hasCommitted;
 
-    /** Whether a response was lost since the last one from the state machine. */
+    /// Whether a response was lost since the last one from the state machine.
     boolean isInDoubt;
 
     Model(List<Response> responses, boolean startsBehind, boolean endsWithoutQuorum) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Many callers wait for rows on which another member has a turn. In virtual time. */
+/// Many callers wait for rows on which another member has a turn. In virtual time.
 final class WaitingLineTest {
   private static final Duration BRIEF = Duration.ofSeconds(2);
   private static final Claim ON_A = foreignClaim(1, "a");
@@ -216,7 +216,7 @@ final class WaitingLineTest {
     assertThat(member.time.nanos()).isEqualTo(start);
   }
 
-  /** Starts calls that increment the rows, and return the first one. They all get in line. */
+  /// Starts calls that increment the rows, and return the first one. They all get in line.
   @CanIgnoreReturnValue
   private List<CompletableFuture<Integer>> queue(int callers, Duration timeout, String... keys) {
     List<CompletableFuture<Integer>> calls = new ArrayList<>();

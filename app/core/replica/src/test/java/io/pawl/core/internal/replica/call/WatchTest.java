@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a watch's listener is told, whatever happens to its member. In virtual time. */
+/// What a watch's listener is told, whatever happens to its member. In virtual time.
 final class WatchTest {
   private static final Duration MOMENT = Duration.ofMillis(10);
 
@@ -32,7 +32,7 @@ final class WatchTest {
   private final ScriptedReplica member = rows.member;
   private final List<String> events = new ArrayList<>();
 
-  /** Runs inside the listener. */
+  /// Runs inside the listener.
   private Consumer<String> onResult = result -> {};
 
   @Test

@@ -49,7 +49,7 @@ final class DivergenceCheckTest {
     assertThat(check.compareAfter(1).join()).isPresent();
   }
 
-  /** A node that is still joining is not among the members that it asks. */
+  /// A node that is still joining is not among the members that it asks.
   @Test
   void an_entry_is_compared_again_if_only_the_others_have_agreed() {
     DivergenceCheck joining =
@@ -75,7 +75,7 @@ final class DivergenceCheckTest {
     assertThat(check.compareAfter(2).join()).isPresent();
   }
 
-  /** This member's digest comes first. A missing one stands for a member that is down. */
+  /// This member's digest comes first. A missing one stands for a member that is down.
   private void setDigests(@Nullable Long own, @Nullable Long second, @Nullable Long third) {
     peers.n1.digest = Optional.ofNullable(own);
     peers.n2.digest = Optional.ofNullable(second);

@@ -69,7 +69,7 @@ class PeriodicSurveyTest {
     return reports;
   }
 
-  /** Completes the latest survey, and counts those of the next four intervals. */
+  /// Completes the latest survey, and counts those of the next four intervals.
   private int surveysAfter(Report report) {
     started.getLast().complete(List.of(report));
     started.clear();

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the transcripts that show how transactions avoid each isolation anomaly. */
+/// Runs the transcripts that show how transactions avoid each isolation anomaly.
 final class IsolationTranscriptsTest {
   static List<Transcript> transcripts() {
     return Transcript.allIn(Path.of("src/test/resources/transcripts/isolation"));

@@ -21,44 +21,40 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A transaction whose function takes one step at a time, as a transcript dictates. If Pawl runs the
- * function again, the transcript dictates the steps of that run too.
- *
- * <pre>
- * get KEY         reads a row
- * scan PREFIX     reads the rows whose keys have this prefix
- * put KEY=VALUE   writes a row
- * return          returns from the function
- * throw           throws from the function
- * </pre>
- *
- * <p>The function has a thread of its own, so that it can wait for its next step. That thread and
- * the test's thread take turns, so a transcript has only one possible interleaving.
- */
+/// A transaction whose function takes one step at a time, as a transcript dictates. If Pawl runs
+/// the function again, the transcript dictates the steps of that run too.
+///
+/// ```
+/// get KEY         reads a row
+/// scan PREFIX     reads the rows whose keys have this prefix
+/// put KEY=VALUE   writes a row
+/// return          returns from the function
+/// throw           throws from the function
+/// ```
+///
+/// The function has a thread of its own, so that it can wait for its next step. That thread and the
+/// test's thread take turns, so a transcript has only one possible interleaving.
 final class SteppedTransaction implements AutoCloseable {
   private final String name;
   private final VirtualTime time;
   private final Consumer<String> report;
   private final BlockingQueue<List<String>> steps = new LinkedBlockingQueue<>();
 
-  /** Released when the function waits for a step, and when its thread ends. */
+  /// Released when the function waits for a step, and when its thread ends.
   private final Semaphore testsTurn = new Semaphore(0);
 
   private int runs;
   private boolean isWaitingForStep;
   private boolean hasEnded;
 
-  /**
-   * @param report receives what the function reads, and when the transaction runs and ends
-   */
+  /// @param report receives what the function reads, and when the transaction runs and ends
   SteppedTransaction(String name, VirtualTime time, Consumer<String> report) {
     this.name = name;
     this.time = time;
     this.report = report;
   }
 
-  /** Starts the transaction, and returns once its function waits for the first step. */
+  /// Starts the transaction, and returns once its function waits for the first step.
   void start(Follower member) {
     // After a pause, a transaction starts with a read barrier, and a stale run cannot interfere.
     time.await(time.after(Duration.ofSeconds(1)));
@@ -69,7 +65,7 @@ final class SteppedTransaction implements AutoCloseable {
     time.runUntil(() -> isWaitingForStep || hasEnded);
   }
 
-  /** Takes a step, and returns once the function waits for another or the transaction has ended. */
+  /// Takes a step, and returns once the function waits for another or the transaction has ended.
   void take(List<String> step) {
     checkState(isWaitingForStep, "%s has already ended.", name);
     isWaitingForStep = false;
@@ -126,7 +122,7 @@ final class SteppedTransaction implements AutoCloseable {
     return run.get(RawLedger.storedKey(key)).map(value -> key + "=" + text(value)).orElse("no row");
   }
 
-  /** Lists the rows whose keys have a prefix. */
+  /// Lists the rows whose keys have a prefix.
   static String scan(Run run, String prefix) {
     int tableLength = RawLedger.storedKey("").length();
     Bytes from = RawLedger.storedKey(prefix);
@@ -137,7 +133,7 @@ final class SteppedTransaction implements AutoCloseable {
     return rows.toString();
   }
 
-  /** Writes a row that is given as {@code KEY=VALUE}. */
+  /// Writes a row that is given as `KEY=VALUE`.
   private static void put(Run run, String row) {
     List<String> keyAndValue = Splitter.on('=').splitToList(row);
     checkArgument(keyAndValue.size() == 2, "Expected KEY=VALUE, but found %s.", row);
@@ -154,7 +150,7 @@ final class SteppedTransaction implements AutoCloseable {
         name + (thrown == null ? " succeeds" : " fails: " + Threads.causeOf(thrown).getMessage()));
   }
 
-  /** Ends the function's thread, if the transcript has left it waiting. */
+  /// Ends the function's thread, if the transcript has left it waiting.
   @Override
   public void close() {
     while (isWaitingForStep) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plants a bug for each transcript, including the registry's, which that transcript must catch. */
+/// Plants a bug for each transcript, including the registry's, which that transcript must catch.
 @Tag("faults")
 final class TranscriptControlsTest {
   private static final Path REGISTRY =

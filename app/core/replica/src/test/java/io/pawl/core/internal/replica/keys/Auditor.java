@@ -8,18 +8,14 @@ import io.pawl.domain.wire.Bytes;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Checks all envelopes of a test. No two of them may have the same key and nonce, whatever their
- * salts are, so the registry must work without the second line of defense.
- */
+/// Checks all envelopes of a test. No two of them may have the same key and nonce, whatever their
+/// salts are, so the registry must work without the second line of defense.
 final class Auditor {
   private final Map<Use, Bytes> seen = new HashMap<>();
 
   private record Use(DekId dek, Nonce nonce) {}
 
-  /**
-   * Returns the decoded envelope. Throws an {@link AssertionError} if its nonce was used before.
-   */
+  /// Returns the decoded envelope. Throws an [AssertionError] if its nonce was used before.
   synchronized Envelope see(byte[] bytes) {
     Bytes whole = Bytes.copyOf(bytes);
     Envelope envelope =

@@ -43,10 +43,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.RandomDistribution;
 
-/**
- * A leader admits no commit or claim but one that a member has sealed for this very request. Any
- * peer can send a forgery, so a refusal must neither count as damage nor cost a call to the KEK.
- */
+/// A leader admits no commit or claim but one that a member has sealed for this very request. Any
+/// peer can send a forgery, so a refusal must neither count as damage nor cost a call to the KEK.
 final class ForgedCommitsProperties {
   private final LoglessMember leader = LoglessMember.bootstrapped();
 
@@ -100,7 +98,7 @@ final class ForgedCommitsProperties {
         otherPlaintexts.map(this::sealAsCommand));
   }
 
-  /** Flips any bit of the request id or of the command, as long as the proposal still decodes. */
+  /// Flips any bit of the request id or of the command, as long as the proposal still decodes.
   private static Arbitrary<Proposal> withFlippedBit(Proposal genuine) {
     Bytes encoded = Proposal.encode(List.of(genuine));
     return Arbitraries.integers()
@@ -119,7 +117,7 @@ final class ForgedCommitsProperties {
     return commands().map(command -> SealedCommand.seal(newId(), command, sealer));
   }
 
-  /** Its key has the same id and even the same secret, so only the cluster's id differs. */
+  /// Its key has the same id and even the same secret, so only the cluster's id differs.
   private Sealer sealerOfAnotherCluster(DekId key) {
     Keystore foreign = new Keystore(new ClusterId(3, 4));
     try (SecretBytes secret = leader.keys.unwrap(leader.ring().find(key).orElseThrow())) {
@@ -128,7 +126,7 @@ final class ForgedCommitsProperties {
     return sealer(foreign, key);
   }
 
-  /** Seals any plaintext under the right key, and for the right request. */
+  /// Seals any plaintext under the right key, and for the right request.
   private Proposal sealAsCommand(Bytes plaintext) {
     RequestId id = newId();
     byte[] context = id.writeTo(new ByteWriter()).toBytes().toArray();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class KekChoiceTest {
   private static final Kek OTHER = new InMemoryKek(2);
 
-  /** {@code KEK} wraps this ring, but under another id, as when a key service has a new URL. */
+  /// `KEK` wraps this ring, but under another id, as when a key service has a new URL.
   private final KeyRing ring =
       TestStates.newRing(KEK, 1).withKek(KekHistory.startingWith(new KekId(7)));
 

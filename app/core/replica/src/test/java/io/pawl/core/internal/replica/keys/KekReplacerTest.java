@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The steps of a replacement of the KEK, in virtual time. */
+/// The steps of a replacement of the KEK, in virtual time.
 final class KekReplacerTest {
   private static final Kek OLD = TestStates.KEK;
   private static final Kek NEW = new InMemoryKek(2);
@@ -60,7 +60,7 @@ final class KekReplacerTest {
     assertThat(keyIds()).hasSize(2).doesNotContainAnyElementsOf(old);
   }
 
-  /** Plays a member whose log needs every key of the ring until it is compacted. */
+  /// Plays a member whose log needs every key of the ring until it is compacted.
   private List<String> rewritesDuring(Supplier<CompletableFuture<Void>> call) {
     List<String> rewrites = new ArrayList<>();
     Set<DekId> inLog = new HashSet<>(keyIds());
@@ -76,7 +76,7 @@ final class KekReplacerTest {
     return rewrites;
   }
 
-  /** The proposals are the rewrap, two rotations, two retirements and the release. */
+  /// The proposals are the rewrap, two rotations, two retirements and the release.
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 4, 5})
   void it_finishes_although_a_leader_is_lost_before_it_responds(int earlierProposals) {
@@ -94,7 +94,7 @@ final class KekReplacerTest {
     assertThat(member.ring().kek().released()).containsExactly(KekChoice.idOf(OLD));
   }
 
-  /** A member of Pawl 6.0 releases the old KEK after it has only rewrapped the keys. */
+  /// A member of Pawl 6.0 releases the old KEK after it has only rewrapped the keys.
   @Test
   void it_replaces_the_keys_even_if_the_old_kek_has_been_released() {
     List<DekId> old = keyIds();
@@ -183,7 +183,7 @@ final class KekReplacerTest {
     assertThat(member.ring().kek().released()).containsExactly(KekChoice.idOf(OLD));
   }
 
-  /** The error itself says that its request had no effect, which would invite a rollback. */
+  /// The error itself says that its request had no effect, which would invite a rollback.
   @Test
   void a_failure_after_the_rewrap_says_that_the_replacement_is_unfinished() {
     installNewKek();
@@ -238,7 +238,7 @@ final class KekReplacerTest {
     assertThatThrownBy(this::replaceKek).hasMessageContaining("are the same key");
   }
 
-  /** The old KEK, as when its key service has moved to another URL. */
+  /// The old KEK, as when its key service has moved to another URL.
   private static Kek movedKek() {
     return new InMemoryKek(1) {
       @Override

@@ -30,7 +30,7 @@ import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import java.util.List;
 
-/** A member's keys, cipher and state machine. A test carries the log's entries between members. */
+/// A member's keys, cipher and state machine. A test carries the log's entries between members.
 final class LoglessMember {
   private static final byte[] CONTEXT = {1, 2, 3};
 
@@ -40,20 +40,20 @@ final class LoglessMember {
       new StoreApplier(CLUSTER, TestStates.open(new TestLocation(), kek), keys::find);
   final RaftCipher cipher = RaftCipher.of(keys, applier.state());
 
-  /** Returns a member that has applied a bootstrap. */
+  /// Returns a member that has applied a bootstrap.
   static LoglessMember bootstrapped() {
     LoglessMember member = new LoglessMember();
     member.apply(member.firstEntry());
     return member;
   }
 
-  /** Returns the entry that starts a new cluster's log, and carries its bootstrap. */
+  /// Returns the entry that starts a new cluster's log, and carries its bootstrap.
   byte[] firstEntry() {
     cipher.offer(TestStates.firstKeys(KEK, ClusterVersion.SUPPORTED));
     return cipher.macConfiguration(CONTEXT);
   }
 
-  /** Returns an entry as this member would store it, if it were the leader. */
+  /// Returns an entry as this member would store it, if it were the leader.
   byte[] append(Proposal... entry) {
     List<Proposal> proposals = List.of(entry);
     return cipher.mac(proposals).apply(Proposal.encode(proposals).toArray(), CONTEXT);
@@ -74,12 +74,12 @@ final class LoglessMember {
     return KeyRing.storedIn(applier.state()).orElseThrow();
   }
 
-  /** Seals a command under the active raft key, which this member must have unwrapped. */
+  /// Seals a command under the active raft key, which this member must have unwrapped.
   Proposal seal(Confidential command) {
     return SealedCommand.seal(newId(), command, sealer(keys.keystore(), ring().activeRaft()));
   }
 
-  /** Returns a sealer whose epoch is not registered. No cipher can tell the difference. */
+  /// Returns a sealer whose epoch is not registered. No cipher can tell the difference.
   static Sealer sealer(Keystore keys, DekId key) {
     Registration writer =
         new Registration(key, new NodeId(1), new LocalEpoch(0), ENTROPY.incarnation());

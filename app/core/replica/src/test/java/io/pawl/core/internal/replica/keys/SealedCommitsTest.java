@@ -28,7 +28,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How the log's cipher admits, authenticates and opens sealed commits while the keys change. */
+/// How the log's cipher admits, authenticates and opens sealed commits while the keys change.
 final class SealedCommitsTest {
   private static final Bytes KEY = RawLedger.storedKey("key");
   private static final Commit COMMIT =
@@ -55,7 +55,7 @@ final class SealedCommitsTest {
     assertThat(first.cipher.admit(own)).isEqualTo(own);
   }
 
-  /** Otherwise, the log would need a key that no MAC names, and that could be retired. */
+  /// Otherwise, the log would need a key that no MAC names, and that could be retired.
   @Test
   void a_batch_is_refused_if_the_key_was_rotated_while_its_commit_was_queued() {
     Proposal queued = leader.seal(COMMIT);
@@ -97,7 +97,7 @@ final class SealedCommitsTest {
     assertThat(leader.applier.state().get(KEY)).isPresent();
   }
 
-  /** Skipping the command would let this member's state diverge from the others'. */
+  /// Skipping the command would let this member's state diverge from the others'.
   @Test
   void an_authentic_entry_whose_command_does_not_open_is_not_applied() {
     LogPosition before = leader.applier.applied();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plants a bug in each defense of a sealed commit, which the test of that defense must catch. */
+/// Plants a bug in each defense of a sealed commit, which the test of that defense must catch.
 @Tag("faults")
 @SuppressWarnings("JUnitMethodInvoked") // A control runs another test on a planted bug.
 final class SealingControlsTest {

@@ -39,7 +39,7 @@ final class FileCipherProperties {
   private static final Bytes HEADER = Bytes.utf8("header");
   private static final int STORED_CHUNK = TAG_BYTES + CHUNK_BYTES;
 
-  /** Three full chunks, and a short one. */
+  /// Three full chunks, and a short one.
   private static final int FILE_BYTES = 3 * CHUNK_BYTES + 100;
 
   private final SecretBytes key = SecretBytes.filledBy(TestStates.ENTROPY::fill);
@@ -63,7 +63,7 @@ final class FileCipherProperties {
     assertRejected(FileCipher.of(key, Bytes.utf8("another header")), file);
   }
 
-  /** Covers truncation, appended bytes, and chunks that are dropped, repeated or reordered. */
+  /// Covers truncation, appended bytes, and chunks that are dropped, repeated or reordered.
   @Property
   void a_modified_file_is_rejected(@ForAll("tampered") Bytes tampered) {
     assertRejected(cipher, tampered);
@@ -111,10 +111,8 @@ final class FileCipherProperties {
     }
   }
 
-  /**
-   * The cipher draws no randomness at all, so two files under one key and header are what two
-   * clones of a machine would write.
-   */
+  /// The cipher draws no randomness at all, so two files under one key and header are what two
+  /// clones of a machine would write.
   @Property(tries = 30)
   void constant_randomness_repeats_no_keystream(
       @ForAll @IntRange(max = FILE_BYTES - 1) int changedByte) throws IOException {
@@ -126,7 +124,7 @@ final class FileCipherProperties {
     assertThat(repeatsKeystream(new FileCipher(new NonceWithoutPlaintext(), HEADER), 0)).isTrue();
   }
 
-  /** Whether two different chunks share a keystream, in two files that differ in one byte. */
+  /// Whether two different chunks share a keystream, in two files that differ in one byte.
   private boolean repeatsKeystream(FileCipher tested, int changedByte) throws IOException {
     byte[] changed = plaintext.toArray();
     changed[changedByte] ^= 1;
@@ -153,7 +151,7 @@ final class FileCipherProperties {
     return Bytes.wrap(block);
   }
 
-  /** AES-CTR with a nonce that depends only on the associated data. */
+  /// AES-CTR with a nonce that depends only on the associated data.
   private static final class NonceWithoutPlaintext implements DeterministicAead {
     @Override
     public byte[] encryptDeterministically(byte[] plaintext, byte[] associatedData)

@@ -47,23 +47,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Writes backups in the format of Pawl 5.1, to cover the variants that no golden backup has. Only
- * the golden backups, which the command's tests restore, show what that release really wrote.
- */
+/// Writes backups in the format of Pawl 5.1, to cover the variants that no golden backup has. Only
+/// the golden backups, which the command's tests restore, show what that release really wrote.
 final class Release5BackupTest {
   private static final long REVISION = 42;
   private static final Kek OTHER_KEK = new InMemoryKek(2);
   private static final KekHistory HISTORY =
       KekHistory.startingWith(new KekId(7)).replacedBy(idOf(KEK));
 
-  /** A restore has carried this key over from another cluster, to which it is still bound. */
+  /// A restore has carried this key over from another cluster, to which it is still bound.
   private final Key inherited = new Key(new ClusterId(3, 4), 1, Purpose.STORAGE);
 
   private final Key storage = new Key(CLUSTER, 2, Purpose.STORAGE);
   private final Key raft = new Key(CLUSTER, 3, Purpose.RAFT);
 
-  /** The rows as Pawl 5.1 stored them. */
+  /// The rows as Pawl 5.1 stored them.
   private final Map<Bytes, Bytes> stored = new TreeMap<>();
 
   @TempDir Path directory;
@@ -195,7 +193,7 @@ final class Release5BackupTest {
     }
   }
 
-  /** Returns a key ring. {@code KEK} wraps all keys but the active storage key. */
+  /// Returns a key ring. `KEK` wraps all keys but the active storage key.
   private Bytes ring(Kek storageKek, Optional<KekHistory> history) {
     ByteWriter out = new ByteWriter().u8(history.isPresent() ? 2 : 1);
     out.u32(storage.binding().id().value()).u32(raft.binding().id().value()).u32(3);

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The directories of a store's generations. */
+/// The directories of a store's generations.
 final class DiskLocationTest {
-  /** Leaves a file in each directory that it opens. */
+  /// Leaves a file in each directory that it opens.
   private static final Engine ENGINE =
       new Engine() {
         @Override
@@ -100,7 +100,7 @@ final class DiskLocationTest {
     assertThat(names()).containsExactlyInAnyOrder("1", "current");
   }
 
-  /** Otherwise, a power cut could keep the deletion of the old generation, and lose the switch. */
+  /// Otherwise, a power cut could keep the deletion of the old generation, and lose the switch.
   @Test
   void each_step_of_replacing_a_generation_is_durable() throws Throwable {
     addGeneration();

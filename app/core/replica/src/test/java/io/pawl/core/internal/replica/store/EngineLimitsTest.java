@@ -25,10 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Whatever the {@link WriteLimits} allow, a store stays within the limits of {@link
- * WriterRegistryStore}. Each test takes a store with a member's sizes through one worst case.
- */
+/// Whatever the [WriteLimits] allow, a store stays within the limits of [WriterRegistryStore]. Each
+/// test takes a store with a member's sizes through one worst case.
 final class EngineLimitsTest {
   private static final StoreSizes SIZES = StoreSizes.of(1 << 30, Long.MAX_VALUE);
 
@@ -75,7 +73,7 @@ final class EngineLimitsTest {
     assertThat(mostChanges).as("the changes of a commit").isLessThanOrEqualTo(MAX_COMMIT_CHANGES);
   }
 
-  /** The longest keys need the most branches. The largest value has the last key. */
+  /// The longest keys need the most branches. The largest value has the last key.
   @Test
   void a_step_that_is_almost_full_ends_with_the_largest_value() {
     int cellBytes = TreePage.Cell.inline(new byte[WriteLimits.MAX_KEY_BYTES], new byte[0]).length();
@@ -100,7 +98,7 @@ final class EngineLimitsTest {
     assertThat(mostBytes).isLessThan(MAX_COMMIT_BYTES - MAX_ROW_BYTES);
   }
 
-  /** Short keys let a step remove the most values that have a page of their own. */
+  /// Short keys let a step remove the most values that have a page of their own.
   @Tag("faults")
   @Test
   void the_longest_lists_of_garbage_are_collected_and_recovered() {
@@ -123,7 +121,7 @@ final class EngineLimitsTest {
     assertThat(ModelStore.pagesIn(disk)).isEmpty();
   }
 
-  /** Returns ascending keys of one length, each of which ends in its index. */
+  /// Returns ascending keys of one length, each of which ends in its index.
   private static List<Bytes> keys(int count, int length) {
     return IntStream.range(0, count).mapToObj(index -> key(index, length)).toList();
   }

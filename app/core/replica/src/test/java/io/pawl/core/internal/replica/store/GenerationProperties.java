@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Interrupts the replacement of a store at any operation on its files. */
+/// Interrupts the replacement of a store at any operation on its files.
 final class GenerationProperties {
   enum Replacement {
     REWRITE,
@@ -65,7 +65,7 @@ final class GenerationProperties {
     assertThat(TestStates.rows(model.store)).isEqualTo(model.rows());
   }
 
-  /** Counts the operations in a rehearsal. The last few switch generations, so they are favored. */
+  /// Counts the operations in a rehearsal. The last few switch generations, so they are favored.
   private static int pickOperation(Replacement replacement, long seed) {
     ModelStore rehearsal = new ModelStore().filled();
     AtomicInteger operations = new AtomicInteger();

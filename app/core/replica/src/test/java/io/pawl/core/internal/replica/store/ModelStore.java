@@ -24,11 +24,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A store with tiny pages, and every state that it has been in since it was last synced. */
+/// A store with tiny pages, and every state that it has been in since it was last synced.
 final class ModelStore {
   static final int KEYS = 150;
 
-  /** A pacer for a rewrite that needs no pauses. */
+  /// A pacer for a rewrite that needs no pauses.
   static final LocalStore.Pacer UNPACED = pacer(() -> {});
 
   final TestLocation disk = new TestLocation();
@@ -36,7 +36,7 @@ final class ModelStore {
   final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1); // A monotonic clock may overflow.
   LocalStore store = open();
 
-  /** The states that a crash may leave, oldest first. */
+  /// The states that a crash may leave, oldest first.
   private final List<NavigableMap<Bytes, Bytes>> unsynced = new ArrayList<>();
 
   private int rings = 1;
@@ -53,17 +53,17 @@ final class ModelStore {
     return TestStates.open(disk, new LocalStore.Settings(TINY, failures::add, nanos::get));
   }
 
-  /** The rows that the store should have. */
+  /// The rows that the store should have.
   NavigableMap<Bytes, Bytes> rows() {
     return requireNonNull(Iterables.getLast(unsynced));
   }
 
-  /** Keys of different lengths, some of which are prefixes of others, or exceed a page. */
+  /// Keys of different lengths, some of which are prefixes of others, or exceed a page.
   static Bytes key(int number) {
     return Bytes.utf8(number + (number % 37 == 0 ? "-".repeat(300) : ""));
   }
 
-  /** Returns puts and removals, with some values that overflow their page. */
+  /// Returns puts and removals, with some values that overflow their page.
   static Map<Bytes, Optional<Bytes>> randomChanges(Random random) {
     Map<Bytes, Optional<Bytes>> changes = new LinkedHashMap<>();
     int percentRemoved = 50 * random.nextInt(3) * random.nextInt(2);
@@ -84,7 +84,7 @@ final class ModelStore {
     store.commit(changes);
   }
 
-  /** Commits enough for a tree of several levels, and leaves some of it in the memtables. */
+  /// Commits enough for a tree of several levels, and leaves some of it in the memtables.
   ModelStore filled() {
     for (int number = 0; number < KEYS; number++) {
       commit(Map.of(key(number), Optional.of(Bytes.utf8("value " + number))));
@@ -97,7 +97,7 @@ final class ModelStore {
     commit(Map.of(KeyRingCodec.KEY, Optional.of(KeyRingCodec.encode(ring))));
   }
 
-  /** Installs other rows, with the current key ring. */
+  /// Installs other rows, with the current key ring.
   void install(Random random) {
     Bytes ring = requireNonNull(rows().get(KeyRingCodec.KEY));
     NavigableMap<Bytes, Bytes> next = new TreeMap<>(Map.of(KeyRingCodec.KEY, ring));
@@ -114,13 +114,13 @@ final class ModelStore {
     keepOnly(rows());
   }
 
-  /** Closes and opens the store, which empties its cache. */
+  /// Closes and opens the store, which empties its cache.
   void restart() {
     store.close();
     store = open();
   }
 
-  /** Restarts after a power cut, and checks that a whole state has survived. */
+  /// Restarts after a power cut, and checks that a whole state has survived.
   void crash(Random random) {
     store.abandon();
     disk.beforeOperation = operation -> {};
@@ -147,7 +147,7 @@ final class ModelStore {
     unsynced.add(state);
   }
 
-  /** The names of the pages that the engine has. */
+  /// The names of the pages that the engine has.
   List<Bytes> storedPages() {
     return pagesIn(disk);
   }
@@ -158,7 +158,7 @@ final class ModelStore {
         .toList();
   }
 
-  /** Returns a pacer that takes the same action before each batch, and while it waits. */
+  /// Returns a pacer that takes the same action before each batch, and while it waits.
   static LocalStore.Pacer pacer(Runnable action) {
     return pacer(action, action);
   }

@@ -16,13 +16,11 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** What the ciphertext of pages reveals. */
+/// What the ciphertext of pages reveals.
 final class PageCipherProperties {
   private static final Bytes NAME = Pager.nameOf(1);
 
-  /**
-   * A machine that was cloned with its memory, and crashed, has the same header and the same ID.
-   */
+  /// A machine that was cloned with its memory, and crashed, has the same header and the same ID.
   @Property(tries = 50)
   void two_pages_share_no_keystream_even_without_randomness(
       @ForAll @IntRange(min = 0, max = 511) int differsAt) {

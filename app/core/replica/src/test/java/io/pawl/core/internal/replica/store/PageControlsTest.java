@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plants a bug in each mechanism of the store, which the property of that mechanism must catch. */
+/// Plants a bug in each mechanism of the store, which the property of that mechanism must catch.
 @Tag("faults")
 final class PageControlsTest {
   private static final int SAMPLES = 300;

@@ -24,9 +24,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/**
- * Compares the store with a sorted map, through flushes, crashes and rewrites, and with readers.
- */
+/// Compares the store with a sorted map, through flushes, crashes and rewrites, and with readers.
 final class PageStoreProperties {
   enum Action {
     COMMIT,
@@ -41,7 +39,7 @@ final class PageStoreProperties {
     REWRITE
   }
 
-  /** The seed decides the details, such as the changes of a commit. */
+  /// The seed decides the details, such as the changes of a commit.
   record Step(Action action, long seed) {}
 
   private record Reader(ReadView view, NavigableMap<Bytes, Bytes> rows) {}

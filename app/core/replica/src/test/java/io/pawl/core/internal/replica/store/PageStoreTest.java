@@ -19,12 +19,12 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The bounds on a store's work and on its disk space. */
+/// The bounds on a store's work and on its disk space.
 final class PageStoreTest {
   private static final int ROWS = 4000;
   private static final Bytes VALUE = Bytes.wrap(new byte[400]);
 
-  /** A flush is limited to 64 of about 400 pages. */
+  /// A flush is limited to 64 of about 400 pages.
   private static final StoreSizes SIZES =
       new StoreSizes(
           /* pageBytes= */ 4096,

@@ -22,16 +22,16 @@ import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** An attacker without the KEK changes one row of the engine, and keeps its checksums valid. */
+/// An attacker without the KEK changes one row of the engine, and keeps its checksums valid.
 final class PageTamperingProperties {
   enum Attack {
     DELETE,
     FLIP_BIT,
     TRUNCATE,
     MISPLACE,
-    /** Plants a page that had the same ID before a crash. */
+    /// Plants a page that had the same ID before a crash.
     STALE,
-    /** Plants the same row of another store, which has the same storage key. */
+    /// Plants the same row of another store, which has the same storage key.
     FOREIGN
   }
 
@@ -78,7 +78,7 @@ final class PageTamperingProperties {
     return TestStates.rows(model.disk.engineRows());
   }
 
-  /** Returns pages that were written, but not synced. The store reuses their IDs. */
+  /// Returns pages that were written, but not synced. The store reuses their IDs.
   private static Map<Bytes, Bytes> lostInCrash(ModelStore model, Random random) {
     model.store.commit(rewriteOfAll(random));
     model.store.close();
@@ -89,7 +89,7 @@ final class PageTamperingProperties {
     return lost;
   }
 
-  /** Changes the values but not their lengths, so that a stale page would fit in its place. */
+  /// Changes the values but not their lengths, so that a stale page would fit in its place.
   private static Map<Bytes, Optional<Bytes>> rewriteOfAll(Random random) {
     Map<Bytes, Optional<Bytes>> changes = new TreeMap<>();
     for (int number = 0; number < ModelStore.KEYS; number++) {

@@ -7,11 +7,11 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.function.Executable;
 
-/** Observes the files that a replica syncs itself, through the JDK's flight recorder. */
+/// Observes the files that a replica syncs itself, through the JDK's flight recorder.
 public final class Syncs {
   private Syncs() {}
 
-  /** Returns the paths within a directory that an action syncs, in order. */
+  /// Returns the paths within a directory that an action syncs, in order.
   public static List<Path> during(Path directory, Executable action) throws Throwable {
     Path dump = directory.resolve("syncs.jfr");
     try (Recording recording = new Recording()) {

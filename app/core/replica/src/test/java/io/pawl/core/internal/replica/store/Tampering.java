@@ -8,7 +8,7 @@ import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 
-/** Generates modified copies of stored bytes. A copy can happen to equal the original. */
+/// Generates modified copies of stored bytes. A copy can happen to equal the original.
 public final class Tampering {
   private Tampering() {}
 
@@ -16,7 +16,7 @@ public final class Tampering {
     return of(original, Arbitraries.integers().between(0, original.length()));
   }
 
-  /** Edits, inserts, removes, repeats, reorders or truncates at the given offsets. */
+  /// Edits, inserts, removes, repeats, reorders or truncates at the given offsets.
   public static Arbitrary<Bytes> of(Bytes original, Arbitrary<Integer> offsets) {
     Arbitrary<Bytes> noise =
         Arbitraries.bytes().array(byte[].class).ofMinSize(1).ofMaxSize(40).map(Bytes::wrap);

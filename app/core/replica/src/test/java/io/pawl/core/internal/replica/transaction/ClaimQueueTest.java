@@ -107,7 +107,7 @@ final class ClaimQueueTest {
     }
   }
 
-  /** Each of these claims is from a node of its own. */
+  /// Each of these claims is from a node of its own.
   private static Claim claim(long id, String... rows) {
     return claimOn(1000 + id, id, TURN, rows);
   }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plants bugs in the expiry of readers, which their tests must catch. */
+/// Plants bugs in the expiry of readers, which their tests must catch.
 @Tag("faults")
 final class ReadersControlsTest {
   @TempDir Path directory;

@@ -30,7 +30,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Compares readers with copies of the store that were taken when they were opened. */
+/// Compares readers with copies of the store that were taken when they were opened.
 final class ReadersProperties {
   private static final int KEYS = 6;
   private static final Range<Bytes> ALL = Range.closedOpen(key(0), key(KEYS));
@@ -39,7 +39,7 @@ final class ReadersProperties {
     PUT,
     REMOVE,
     OPEN,
-    /** Opens a reader after the store has a commit, but before the list of changes does. */
+    /// Opens a reader after the store has a commit, but before the list of changes does.
     OPEN_DURING_PUT,
     CLOSE
   }
@@ -48,7 +48,7 @@ final class ReadersProperties {
 
   private record Open(Readers.Reader reader, Map<Bytes, Bytes> rows, Set<Bytes> changed) {}
 
-  /** A store, and the applier's way of writing to it. */
+  /// A store, and the applier's way of writing to it.
   private static final class Member {
     final TestLocation disk = new TestLocation();
     final LocalStore store = TestStates.open(disk, KEK);
@@ -73,7 +73,7 @@ final class ReadersProperties {
           });
     }
 
-    /** Applies entries that change other rows, and each count this much toward the limit. */
+    /// Applies entries that change other rows, and each count this much toward the limit.
     void applyBytes(int bytes) {
       readers.aroundCommit(bytes / Readers.OVERHEAD_BYTES, Map.of(), () -> {});
     }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Races readers against the applier and against flushes, which delete the pages of old states. */
+/// Races readers against the applier and against flushes, which delete the pages of old states.
 final class ReadersRaceTest {
   private static final int STATES = 300;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** One run of a function, without a call around it. */
+/// One run of a function, without a call around it.
 final class RunTest {
   private final ScriptedReplica member = ScriptedReplica.bootstrapped();
   private final TransactionMemory memory = new TransactionMemory();
@@ -91,7 +91,7 @@ final class RunTest {
         .hasMessageContaining("smaller pages");
   }
 
-  /** Checking a value decodes it, which takes about as much memory again. */
+  /// Checking a value decodes it, which takes about as much memory again.
   @Test
   void a_value_is_not_checked_unless_there_is_memory_for_it() {
     takeAllMemory();
