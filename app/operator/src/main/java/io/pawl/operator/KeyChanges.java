@@ -10,6 +10,7 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Faults;
+import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.DekId;
@@ -107,6 +108,7 @@ record KeyChanges(HttpTransport transport) {
   }
 
   private static boolean isTransient(Sentinel error, Set<Sentinel> obstacles) {
-    return error.kind().retry().isAutomatic() || obstacles.contains(error);
+    Kind.Retry retry = error.kind().retry();
+    return retry.isAutomatic() || retry == Kind.Retry.IF_IDEMPOTENT || obstacles.contains(error);
   }
 }

@@ -15,7 +15,7 @@ public enum Kind {
   STALE(Retry.IMMEDIATELY),
   NO_QUORUM(Retry.SHORTLY),
   /// The request may have taken effect, or may still do so.
-  UNRESOLVED(Retry.SHORTLY),
+  UNRESOLVED(Retry.IF_IDEMPOTENT),
   OVERLOADED(Retry.WITH_BACKOFF),
   NO_SPACE(Retry.ONCE_RESOLVED),
   /// The state machine did not consider the command at all.
@@ -33,14 +33,16 @@ public enum Kind {
     IMMEDIATELY,
     SHORTLY,
     WITH_BACKOFF,
+    /// Shortly, but only if the request may safely take effect twice.
+    IF_IDEMPOTENT,
     /// After the cause has been removed, which may take an operator.
     ONCE_RESOLVED,
     /// On another member.
     ELSEWHERE;
 
-    /// Whether a retry can succeed without anybody's intervention.
+    /// Whether any request can safely be retried, and can succeed without anybody's intervention.
     public boolean isAutomatic() {
-      return this != NEVER && this != ONCE_RESOLVED;
+      return this != NEVER && this != IF_IDEMPOTENT && this != ONCE_RESOLVED;
     }
   }
 

@@ -151,9 +151,11 @@ final class InterruptTest {
     member.register();
     member.log.loseNextResponse(InterruptTest::interrupt);
 
-    assertFailsWith(OUTCOME_UNKNOWN, () -> database.run(tx -> tx.put(ENTRIES, "key", "value")));
+    Fault fault =
+        assertFailsWith(OUTCOME_UNKNOWN, () -> database.run(tx -> tx.put(ENTRIES, "key", "value")));
 
     assertThat(stored()).contains("value");
+    assertThat(fault.sentinel().kind().retry().isAutomatic()).as("safe to retry").isFalse();
   }
 
   @Test

@@ -179,7 +179,7 @@ public record JoinClient(
   private static boolean isSpecificToNode(Sentinel refusal) {
     return switch (refusal.kind().retry()) {
       case ELSEWHERE, ONCE_RESOLVED -> true;
-      case SHORTLY -> refusal != LogError.MEMBERS_CHANGING;
+      case SHORTLY, IF_IDEMPOTENT -> refusal != LogError.MEMBERS_CHANGING;
       case NEVER -> refusal == LogError.STATE_MISMATCH;
       case IMMEDIATELY, WITH_BACKOFF -> false;
     };
