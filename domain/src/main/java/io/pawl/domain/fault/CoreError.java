@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.fault;
 
-/// The errors of the state machine, the writer registry, the key ring and envelopes.
+/// The errors of transactions, the state machine, the writer registry, the key ring and envelopes.
 public enum CoreError implements Sentinel {
   SLOT_TAKEN(
       Kind.CONFLICT,

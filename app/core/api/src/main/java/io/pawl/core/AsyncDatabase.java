@@ -7,6 +7,7 @@ import io.pawl.core.internal.replica.transaction.Run;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// The operations of a [Database], as methods that return a future. Get one from
 /// [Database#async()]. Thread-safe.
@@ -34,7 +35,8 @@ public final class AsyncDatabase {
   }
 
   /// See [Database#transact].
-  public <T> CompletableFuture<T> transact(CheckedFunction<Transaction, T, ?> function) {
+  public <T extends @Nullable Object> CompletableFuture<T> transact(
+      CheckedFunction<Transaction, T, ?> function) {
     return calls.transact(TypedTransaction.adapt(function));
   }
 
@@ -44,12 +46,14 @@ public final class AsyncDatabase {
   }
 
   /// See [Database#read].
-  public <T> CompletableFuture<T> read(CheckedFunction<View, T, ?> function) {
+  public <T extends @Nullable Object> CompletableFuture<T> read(
+      CheckedFunction<View, T, ?> function) {
     return calls.read(TypedView.adaptQuery(function));
   }
 
   /// See [Database#readStale]. The result **may be stale.**
-  public <T> CompletableFuture<T> readStale(CheckedFunction<View, T, ?> function) {
+  public <T extends @Nullable Object> CompletableFuture<T> readStale(
+      CheckedFunction<View, T, ?> function) {
     return calls.readStale(TypedView.adaptQuery(function));
   }
 

@@ -28,7 +28,7 @@ import java.util.concurrent.Callable;
 /// encode to the same bytes in every release. The built-in codecs guarantee this, and each
 /// documents the order in which its keys sort.
 public sealed class Codec<T> permits PairCodec, RecordKeyCodec, ComponentCodec {
-  /// Strings, ordered by code point.
+  /// Strings, ordered by code point. A string with an unpaired surrogate is rejected.
   public static final Codec<String> UTF_8 =
       of(Codec::encodeUtf8, bytes -> Bytes.wrap(bytes).decodeUtf8().orElseThrow());
 
@@ -89,9 +89,12 @@ public sealed class Codec<T> permits PairCodec, RecordKeyCodec, ComponentCodec {
   /// every node has it.
   ///
   /// The records of a sealed interface are its cases. **A row stores the simple name of its case,**
-  /// so a later release can reorder or move the cases, but cannot simply rename one. A row with an
-  /// unknown case fails with `CODEC_FAILED`. Do not start to store a new case until every node has
-  /// it.
+  /// so a later release can reorder or move the cases. To rename one, keep both names, and convert
+  /// between them with [#map]. A row with an unknown case fails with `CODEC_FAILED`. Do not start
+  /// to store a new case until every node has it.
+  ///
+  /// In Kotlin, mark a data class with `@JvmRecord`. Kotlin has no record without components, so
+  /// declare such a case in Java, or give it a component.
   ///
   /// @throws IllegalArgumentException if the type is neither a record nor a sealed interface of
   ///   records, if two cases have the same simple name, or if any component has an unsupported type
@@ -113,6 +116,10 @@ public sealed class Codec<T> permits PairCodec, RecordKeyCodec, ComponentCodec {
   /// `LocalDate` or another such record, and is never null. It sorts as the built-in codec for its
   /// type does, and dates sort chronologically. A key has the same bytes as the [#pair] of its
   /// first component and the rest, so a table of such pairs can switch to this codec.
+  ///
+  /// A key has at most [Table#MAX_KEY_BYTES]. A number or a date takes 8 bytes, and each component
+  /// but the last takes 2 more, plus 1 for each of its bytes that is zero. The codec stores what
+  /// the record holds, and ignores an accessor that you have overridden.
   ///
   /// A key stores no names. A later release can rename the record and its components, but **must
   /// not add, remove or reorder components,** because stored keys could then be read as other keys.
@@ -196,7 +203,11 @@ public sealed class Codec<T> permits PairCodec, RecordKeyCodec, ComponentCodec {
 
   /// Rejects an unpaired surrogate, which [String#getBytes] would turn into a question mark.
   private static byte[] encodeUtf8(String string) {
-    var _ = Utf8.encodedLength(string);
+    try {
+      var _ = Utf8.encodedLength(string);
+    } catch (IllegalArgumentException _) {
+      throw new MismatchException("a string has an unpaired surrogate, which UTF-8 cannot store.");
+    }
     return string.getBytes(StandardCharsets.UTF_8);
   }
 

@@ -8,12 +8,14 @@ import io.pawl.core.internal.replica.call.CallMode;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.call.ClusterCalls;
 import io.pawl.core.internal.replica.transaction.Run;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// An application's encrypted, replicated tables. Every call works on any member. Thread-safe.
 ///
@@ -37,8 +39,19 @@ import java.util.function.Function;
 /// ## Failures
 ///
 /// A call is retried during conflicts, elections, repairs and key rotations until its
-/// [timeout][#withTimeout], and then fails with a [Fault]. **A transaction that has failed had no
-/// effect, unless the fault is `OUTCOME_UNKNOWN`.**
+/// [timeout][#withTimeout], and then fails with a [Fault]. Most of its sentinels are constants of
+/// [CoreError]. **A transaction that has failed had no effect, unless the fault is
+/// `OUTCOME_UNKNOWN`.**
+///
+/// ```java
+/// try {
+///   withdraw(account, amount);
+/// } catch (Fault fault) {
+///   if (fault.sentinel() == CoreError.OUTCOME_UNKNOWN) {
+///     // It may have taken effect, so retry only what is idempotent.
+///   }
+/// }
+/// ```
 ///
 /// An interrupt cancels a call, and the thread keeps its flag. The call then fails with
 /// `INTERRUPTED`, or with `OUTCOME_UNKNOWN` if its commit is under way. If the function itself
@@ -52,6 +65,11 @@ import java.util.function.Function;
 ///
 /// Pawl starts no virtual thread. But yours take some of its locks, and one that then gets no
 /// carrier can hold up the node. Keep long computations off virtual threads, or use [#async()].
+///
+/// ## Kotlin
+///
+/// Kotlin cannot infer the type of a function's exception, so name it: `database.run<Exception> {
+/// ... }` and `database.read<_, Exception> { ... }`.
 public final class Database {
   private final ClusterCalls cluster;
   private final Calls calls;
@@ -78,7 +96,8 @@ public final class Database {
   /// more than ten seconds.
   ///
   /// @throws IllegalStateException if called from the function of another call
-  public <T, X extends Exception> T transact(CheckedFunction<Transaction, T, X> function) throws X {
+  public <T extends @Nullable Object, X extends Exception> T transact(
+      CheckedFunction<Transaction, T, X> function) throws X {
     return this.<T, X>runAndWait(CallMode.TRANSACT, TypedTransaction.adapt(function));
   }
 
@@ -98,7 +117,8 @@ public final class Database {
   /// repaired, or is short of memory.
   ///
   /// @throws IllegalStateException if called from the function of another call
-  public <T, X extends Exception> T read(CheckedFunction<View, T, X> function) throws X {
+  public <T extends @Nullable Object, X extends Exception> T read(
+      CheckedFunction<View, T, X> function) throws X {
     return this.<T, X>runAndWait(CallMode.READ, TypedView.adaptQuery(function));
   }
 
@@ -109,7 +129,8 @@ public final class Database {
   /// After a crash or a repair, the node must therefore usually reach a quorum once. So must a node
   /// that was closed during a write. Until then, the call waits, and fails at its deadline. A node
   /// cannot tell by itself that its files have been rolled back or deleted.
-  public <T, X extends Exception> T readStale(CheckedFunction<View, T, X> function) throws X {
+  public <T extends @Nullable Object, X extends Exception> T readStale(
+      CheckedFunction<View, T, X> function) throws X {
     return this.<T, X>runAndWait(CallMode.READ_STALE, TypedView.adaptQuery(function));
   }
 
@@ -193,7 +214,8 @@ public final class Database {
   }
 
   @SuppressWarnings("unchecked") // A checked exception can only be the function's.
-  private <T, X extends Exception> T runAndWait(CallMode mode, Run.Function<T> function) throws X {
+  private <T extends @Nullable Object, X extends Exception> T runAndWait(
+      CallMode mode, Run.Function<T> function) throws X {
     try {
       return calls.runAndWait(mode, function);
     } catch (Exception e) {

@@ -74,7 +74,8 @@ public final class KeyRange<K> {
         Direction.ASCENDING, () -> "all()", (base, keys) -> Bounds.startingWith(base));
   }
 
-  /// The keys whose bytes start with those of this one, which suits strings and arrays.
+  /// The keys whose bytes start with those of this one, which suits strings and arrays. For the
+  /// first components of a record, use [#withLeading] instead.
   public static <K> KeyRange<K> prefix(K prefix) {
     K copy = copyOf(prefix);
     return new KeyRange<>(
@@ -138,6 +139,7 @@ public final class KeyRange<K> {
   /// KeyRange.withLeading("Globe", 7)                      // those in its row 7
   /// KeyRange.withLeading("Globe", KeyRange.between(1, 4)) // those in its rows 1 to 3
   /// KeyRange.withLeading(KeyRange.prefix("G"))            // those of the halls that start with G
+  /// KeyRange.<Seat>withLeading("Globe", 7).descending()   // a chain of calls needs the type
   /// ```
   ///
   /// The compiler cannot check the arguments, so the scan does. It throws

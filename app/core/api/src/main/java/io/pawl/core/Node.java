@@ -24,7 +24,7 @@ import java.util.Optional;
 /// NodeBuilder builder = Node.builder().data(directory).kek(KekSource.file(kekFile));
 /// String id = builder.create(); // Only once.
 /// try (Node node = builder.start()) {
-///   node.database().run(tx -> tx.put(NOTES, title, text)).join();
+///   node.database().run(tx -> tx.put(NOTES, title, text));
 /// }
 /// ```
 ///

@@ -35,7 +35,7 @@ final class Bindings {
         .ofObject(type)
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "%s is neither a record nor a sealed interface of records. Wrap it in a record, or use another codec."
+                "%s is neither a record nor a sealed interface of records. Wrap it in a record, or use another codec. In Kotlin, mark a data class with @JvmRecord."
                     .formatted(type.getTypeName())));
   }
 

@@ -55,7 +55,7 @@ final class SealedBinding implements DocumentBinding {
   private static void addCase(Class<?> sealed, Class<?> permitted, Map<String, Class<?>> records) {
     checkArgument(
         permitted.isRecord(),
-        "%s permits %s, which is neither a record nor a sealed interface. Make it a record, which needs no components, or wrap it in one.",
+        "%s permits %s, which is neither a record nor a sealed interface. Make it a record, which needs no components, or wrap it in one. In Kotlin, use a data class with @JvmRecord.",
         sealed.getSimpleName(),
         permitted.getName());
     Class<?> namesake = records.computeIfAbsent(permitted.getSimpleName(), _ -> permitted);
