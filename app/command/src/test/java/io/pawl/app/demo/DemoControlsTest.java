@@ -65,7 +65,7 @@ final class DemoControlsTest {
             "The members have different states"),
         argumentSet(
             "the scrub reads no page",
-            Patch.of("LocalStore", "generation.pages().scrub(whileCurrent);", ""),
+            Patch.of("Generation", "pages.scrub(pace);", ""),
             "The tampering was not detected."),
         argumentSet(
             "nothing is encrypted", CoreBugs.NO_ENCRYPTION, "A plaintext was written to disk."));

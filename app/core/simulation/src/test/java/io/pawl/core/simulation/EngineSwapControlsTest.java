@@ -41,12 +41,12 @@ final class EngineSwapControlsTest {
             "cannot start on mvstore. STORE_CORRUPTED"),
         argumentSet(
             "a rewrite misses the commits that happen during it",
-            Patch.of("LocalStore", "copy.ifPresent(it -> it.mirror(changes));", ""),
+            Patch.of("LocalStore", "generations.copy().ifPresent(it -> it.mirror(changes));", ""),
             "has diverged"),
         argumentSet(
             "a rewrite skips a row between two batches",
             Patch.of(
-                "LocalStore", "rows.next().key())", "rows.next().key().concat(Bytes.utf8(\"!\")))"),
+                "StoreCopy", "rows.next().key())", "rows.next().key().concat(Bytes.utf8(\"!\")))"),
             "has diverged"));
   }
 

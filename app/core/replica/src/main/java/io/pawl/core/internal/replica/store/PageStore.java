@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.store;
 
-import static java.util.Objects.requireNonNull;
-
 import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.collect.Iterators;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.internal.replica.store.LocalStore.Settings;
 import io.pawl.core.internal.replica.store.PageTree.Merge;
 import io.pawl.core.internal.replica.store.PageTree.PageSource;
 import io.pawl.core.internal.replica.store.TreePage.Cell;
@@ -20,7 +19,6 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -28,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// An ordered map in encrypted pages: a copy-on-write B+ tree behind two memtables.
 ///
@@ -85,7 +84,8 @@ import java.util.function.Supplier;
 /// their three roots. This is multiversion concurrency control (MVCC) without version numbers. The
 /// view *pins* its tree, so that [Garbage] leaves those pages alone.
 ///
-/// One thread commits at a time, while any number of threads read and flush.
+/// One thread commits at a time, while any number of threads read and flush. [LocalStore] states
+/// the order of the locks.
 ///
 /// ```
 /// "page:" id u64       a TreePage or a large value, encrypted by PageCipher
@@ -128,10 +128,11 @@ final class PageStore {
   private final Garbage garbage;
   private final StoreSizes sizes;
   private final Consumer<Fault> onReadFailure;
-  private final AtomicReference<Version> latest;
 
-  /// Held while the active memtable is changed or frozen.
-  private final Object activeLock = new Object();
+  /// Read without a lock, and replaced under [#versionLock].
+  private volatile Version latest;
+
+  private final Object versionLock = new Object();
 
   /// Held for one step of a flush. It is fair, so a commit waits for one step of each thread.
   private final Lock flushLock = new ReentrantLock(/* fair= */ true);
@@ -149,43 +150,46 @@ final class PageStore {
   /// Present once this store is closed.
   private volatile Optional<Supplier<Fault>> closedFault = Optional.empty();
 
-  /// What a store is made of.
-  ///
-  /// @param onReadFailure told if a read cannot get a page
-  record Parts(
+  private PageStore(
       WriterRegistryStore engine,
       PageCipher cipher,
       Cache<PageRef, byte[]> cache,
-      StoreSizes sizes,
-      Consumer<Fault> onReadFailure) {}
-
-  private PageStore(Parts parts, PageTree checkpoint, boolean isComplete) {
-    this.engine = parts.engine();
-    this.cipher = parts.cipher();
-    this.pager = new Pager(engine, cipher, parts.cache());
+      Settings settings,
+      Optional<PageTree> stored) {
+    this.engine = engine;
+    this.cipher = cipher;
+    this.pager = new Pager(engine, cipher, cache);
     this.garbage = new Garbage(engine);
-    this.sizes = parts.sizes();
-    this.onReadFailure = parts.onReadFailure();
-    this.checkpoint = checkpoint;
-    this.isComplete = isComplete;
-    this.latest = new AtomicReference<>(Version.of(checkpoint));
+    this.sizes = settings.sizes();
+    this.onReadFailure = settings::report;
+    this.checkpoint = stored.orElse(PageTree.EMPTY);
+    this.isComplete = stored.isPresent();
+    this.latest = Version.of(checkpoint);
     garbage.pin(checkpoint);
   }
 
   /// Opens a store. This reads only the checkpoint, and whatever a crash has left to delete.
   ///
   /// @throws Fault `STORE_CORRUPTED` if the checkpoint is missing or not authentic
-  static PageStore open(Parts parts) {
-    PageTree checkpoint = readCheckpoint(parts.engine(), parts.cipher());
-    PageStore store = new PageStore(parts, checkpoint, /* isComplete= */ true);
+  static PageStore open(
+      WriterRegistryStore engine,
+      PageCipher cipher,
+      Cache<PageRef, byte[]> cache,
+      Settings settings) {
+    PageTree checkpoint = readCheckpoint(engine, cipher);
+    PageStore store = new PageStore(engine, cipher, cache, settings, Optional.of(checkpoint));
     store.garbage.recover(checkpoint);
     return store;
   }
 
   /// Begins a store in an empty engine. It writes no checkpoint until it is [complete][#complete],
   /// so nobody can ever pass off a part of its rows as a whole state.
-  static PageStore begin(Parts parts) {
-    return new PageStore(parts, PageTree.EMPTY, /* isComplete= */ false);
+  static PageStore begin(
+      WriterRegistryStore engine,
+      PageCipher cipher,
+      Cache<PageRef, byte[]> cache,
+      Settings settings) {
+    return new PageStore(engine, cipher, cache, settings, /* stored= */ Optional.empty());
   }
 
   /// Like [#sync], for a new store whose commits now add up to a whole state.
@@ -198,10 +202,6 @@ final class PageStore {
     syncCheckpoint();
   }
 
-  private Version latest() {
-    return requireNonNull(latest.get());
-  }
-
   // Reading.
 
   /// Looks up a row in the latest state. This pins nothing, because it is cheaper to try again in
@@ -211,11 +211,11 @@ final class PageStore {
   <T> Optional<T> get(Bytes key, Function<FoundRow, T> part) {
     while (true) {
       requireOpen();
-      Version version = latest();
+      Version version = latest;
       try {
         return version.find(key, pager::read).map(part);
       } catch (Fault fault) {
-        if (isOpen() && latest().tree().equals(version.tree())) {
+        if (isOpen() && latest.tree().equals(version.tree())) {
           throw report(fault);
         }
       }
@@ -224,12 +224,12 @@ final class PageStore {
 
   /// Returns a view of the latest state, which the caller must close.
   ReadView view() {
-    return pin(this::latest, pager::read, this::requestFlush);
+    return pin(() -> latest, pager::read, this::requestFlush);
   }
 
   /// Like [#view], for one pass over many rows. It leaves the cache as it is, and causes no flush.
   ReadView bulkView() {
-    return pin(this::latest, pager::readOnce, /* requestFlush= */ () -> {});
+    return pin(() -> latest, pager::readOnce, /* requestFlush= */ () -> {});
   }
 
   /// Makes all previous commits durable, and returns a view of a durable state that includes them.
@@ -279,9 +279,12 @@ final class PageStore {
   /// @param changes the new value for each key, or `Optional.empty()` to remove the row
   void commit(Map<Bytes, Optional<Bytes>> changes) {
     requireOpen();
-    synchronized (activeLock) {
-      Memtable changed = with(changes, latest().active());
-      latest.updateAndGet(now -> new Version(changed, now.frozen(), now.tree()));
+    update(now -> new Version(with(changes, now.active()), now.frozen(), now.tree()));
+  }
+
+  private void update(UnaryOperator<Version> change) {
+    synchronized (versionLock) {
+      latest = change.apply(latest);
     }
   }
 
@@ -309,7 +312,7 @@ final class PageStore {
   /// How much of their limits the memtables use. One limit is the heap. The other is what a flush
   /// would write, which matters in a large tree, where each change may fall into a different page.
   private double fullness() {
-    Version now = latest();
+    Version now = latest;
     long heapBytes = now.memtableBytes();
     long pages = Math.min(now.active().size() + now.frozen().size(), now.tree().pageCount());
     long flushBytes = heapBytes + pages * sizes.pageBytes();
@@ -324,7 +327,7 @@ final class PageStore {
   }
 
   long memtableBytes() {
-    return latest().memtableBytes();
+    return latest.memtableBytes();
   }
 
   /// Makes a flush due, however empty the memtables are.
@@ -347,7 +350,7 @@ final class PageStore {
   /// @param checkCanceled may throw to give up
   void flush(Runnable checkCanceled) {
     // A flush that is under way does not include the active memtable, so another must follow it.
-    long last = withFlushLock(() -> finishedFlushes.get() + (latest().frozen().isEmpty() ? 1 : 2));
+    long last = withFlushLock(() -> finishedFlushes.get() + (latest.frozen().isEmpty() ? 1 : 2));
     boolean hasMerged = true;
     while (hasMerged && finishedFlushes.get() < last) {
       checkCanceled.run();
@@ -372,10 +375,10 @@ final class PageStore {
   @CanIgnoreReturnValue
   private boolean flushStep(BooleanSupplier shouldBegin) {
     return withFlushLock(() -> {
-      if (latest().frozen().isEmpty() && shouldBegin.getAsBoolean()) {
+      if (latest.frozen().isEmpty() && shouldBegin.getAsBoolean()) {
         freeze();
       }
-      boolean hasChanges = !latest().frozen().isEmpty();
+      boolean hasChanges = !latest.frozen().isEmpty();
       if (hasChanges) {
         mergeSomeChanges();
         garbage.collect(LISTS_PER_STEP);
@@ -386,14 +389,12 @@ final class PageStore {
 
   private void freeze() {
     isFlushRequested = false;
-    synchronized (activeLock) {
-      latest.updateAndGet(now -> new Version(Memtable.EMPTY, now.active(), now.tree()));
-    }
+    update(now -> new Version(Memtable.EMPTY, now.active(), now.tree()));
   }
 
   private void mergeSomeChanges() {
-    Memtable frozen = latest().frozen();
-    PageTree before = latest().tree();
+    Memtable frozen = latest.frozen();
+    PageTree before = latest.tree();
     Pager.Batch batch = pager.newBatch(before.nextId());
     Merge merge = new Merge(before, frozen.scan(new byte[0], Direction.ASCENDING), batch, sizes);
     PageTree after = merge.run();
@@ -407,7 +408,7 @@ final class PageStore {
     }
     batch.commitWith(metadata);
 
-    latest.updateAndGet(now -> new Version(now.active(), rest, after));
+    update(now -> new Version(now.active(), rest, after));
     garbage.add(replaced);
     if (rest.isEmpty()) {
       advanceCheckpoint(after);
@@ -515,7 +516,7 @@ final class PageStore {
   }
 
   private PageTree pinLatestTree() {
-    PageTree tree = latest().tree();
+    PageTree tree = latest.tree();
     garbage.pin(tree);
     return tree;
   }

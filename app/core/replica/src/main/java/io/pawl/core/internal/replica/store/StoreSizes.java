@@ -24,6 +24,10 @@ public record StoreSizes(
   static final long MIN_FLUSH_BYTES = MIB;
   private static final long MAX_FLUSH_BYTES = 65_536L * PAGE_BYTES;
 
+  /// A new generation is filled in batches of [#stepBytes], and flushed after this many, so that it
+  /// needs little heap.
+  static final int BATCHES_PER_FLUSH = 8;
+
   public StoreSizes {
     checkArgument(pageBytes >= 64 && pageBytes <= 16 << 10, "Invalid page size %s.", pageBytes);
   }
