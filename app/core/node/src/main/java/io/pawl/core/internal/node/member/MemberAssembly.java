@@ -202,7 +202,7 @@ public final class MemberAssembly {
     Member self = settings.self(identity.id());
     LogSettings.Builder log =
         LogSettings.builder(self, directory.logOf(identity))
-            .initialMembers(context.bootstraps() ? List.of(self) : List.of())
+            .initialMembers(context.isInitialMember() ? List.of(self) : List.of())
             .snapshotEvery(settings.limits().snapshotEvery())
             .clusterVersion(context.clusterVersion())
             .notReadyReason(
