@@ -39,6 +39,15 @@ public final class Admission {
     return awaitsSurvey;
   }
 
+  /// Must be called once the log has started, and before another thread can find this member.
+  ///
+  /// @param hasPeers whether other members may have moved on to a recovered cluster. If so, writes
+  ///   wait until `Membership` has asked them
+  void start(boolean hasPeers) {
+    awaitsSurvey = hasPeers;
+  }
+
+  /// Records that a survey has found no successor of this member's cluster.
   public void admitWrites() {
     awaitsSurvey = false;
   }

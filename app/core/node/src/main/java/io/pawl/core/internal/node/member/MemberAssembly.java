@@ -135,11 +135,7 @@ public final class MemberAssembly {
                 context -> startLog(identity, context, admission, fail)));
     RunningLog log = replica.consensus().log();
     disk.attach(log);
-    if (!identity.accepted() || log.members().size() <= 1) {
-      // Any other member admits no write until it knows that its peers have not moved on to a
-      // recovered cluster, which Membership finds out.
-      admission.admitWrites();
-    }
+    admission.start(/* hasPeers= */ identity.accepted() && log.members().size() > 1);
     directory.filesOf(identity).deleteOtherStores();
 
     // 3. What observes the member, and what serves its backups.
