@@ -53,7 +53,8 @@ final class LogLimitTest {
       cluster.start("n1");
       cluster.append(1);
 
-      Snapshotter snapshotter = cluster.log("n1").stateMachine().snapshotter();
+      var stateMachine = (LogStateMachine) cluster.log("n1").division().getStateMachine();
+      Snapshotter snapshotter = stateMachine.snapshotter();
       assertThat(snapshotter.isDueAt(199_999)).isFalse();
       assertThat(snapshotter.isDueAt(200_000)).isTrue();
     }

@@ -39,7 +39,7 @@ final class StalledLeaderTest {
       RatisLog log = cluster.log(stalled);
       String successor = cluster.awaitFollowers().get(0);
       RaftPeerId id = cluster.division(successor).getId();
-      await(() -> log.patches().followers().matchIndex(id) == log.status().last().index());
+      await(() -> log.followers().matchIndex(id) == log.status().last().index());
       cluster.stop(successor);
       try (FailingTransfers transfers = new FailingTransfers(log.division())) {
         transfers.requestUnpatched(id);

@@ -20,12 +20,21 @@ import org.slf4j.LoggerFactory;
 
 /// Adds a MAC to entries as the leader appends them, and verifies it as they are applied. Followers
 /// store the leader's bytes. Thread-safe.
-///
-/// @param isClosing whether the member is shutting down, which ends any wait for a key
-public record AuthenticatedLog(RaftGroupId group, LogCipher cipher, BooleanSupplier isClosing) {
+public final class AuthenticatedLog {
   private static final Logger LOG = LoggerFactory.getLogger(AuthenticatedLog.class);
   private static final Duration RETRY_DELAY = Duration.ofMillis(100);
   private static final int ATTEMPTS_PER_WARNING = 100;
+
+  private final RaftGroupId group;
+  private final LogCipher cipher;
+  private final BooleanSupplier isClosing;
+
+  /// @param isClosing whether the member is shutting down, which ends any wait for a key
+  public AuthenticatedLog(RaftGroupId group, LogCipher cipher, BooleanSupplier isClosing) {
+    this.group = group;
+    this.cipher = cipher;
+    this.isClosing = isClosing;
+  }
 
   /// Returns an entry in the form that the log stores: with its link, and bound to its position.
   ///

@@ -11,11 +11,20 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /// Rereads the entries, the configuration and the vote of a running member.
-///
-/// @param snapshotIndex supplies the last index that the latest snapshot covers, or -1
-/// @param pace receives the size of each entry
-public record LogScrub(
-    StoredLog log, LongSupplier snapshotIndex, LogCipher cipher, IntConsumer pace) {
+public final class LogScrub {
+  private final StoredLog log;
+  private final LongSupplier snapshotIndex;
+  private final LogCipher cipher;
+  private final IntConsumer pace;
+
+  /// @param snapshotIndex supplies the last index that the latest snapshot covers, or -1
+  /// @param pace receives the size of each entry
+  public LogScrub(StoredLog log, LongSupplier snapshotIndex, LogCipher cipher, IntConsumer pace) {
+    this.log = log;
+    this.snapshotIndex = snapshotIndex;
+    this.cipher = cipher;
+    this.pace = pace;
+  }
 
   /// Tries again after a failure, because a concurrent truncation can look like damage.
   public void run() throws IOException {

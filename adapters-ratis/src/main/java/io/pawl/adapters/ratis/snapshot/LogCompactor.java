@@ -10,7 +10,6 @@ import io.pawl.domain.machine.RequestId;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
@@ -19,19 +18,32 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.function.CheckedSupplier;
 
 /// Implements [RunningLog#takeSnapshot] and [RunningLog#compact].
-///
-/// @param closeSegment closes the log's open segment, and returns the index of its last entry
-public record LogCompactor(
-    RunningLog log,
-    RaftServer.Division division,
-    Snapshotter snapshotter,
-    Path groupDirectory,
-    CheckedSupplier<Long, IOException> closeSegment) {
+public final class LogCompactor {
   /// Appended only to advance the log. Its result is ignored, so the request ID can be constant.
   private static final Proposal NOOP = new Proposal(new RequestId(0, 0, 0), new Noop());
 
   private static final ClientId CLIENT_ID = ClientId.randomId();
   private static final long PURGE_AFTER_ENTRIES = 1;
+
+  private final RunningLog log;
+  private final RaftServer.Division division;
+  private final Snapshotter snapshotter;
+  private final StoredLog stored;
+  private final CheckedSupplier<Long, IOException> closeSegment;
+
+  /// @param closeSegment closes the log's open segment, and returns the index of its last entry
+  public LogCompactor(
+      RunningLog log,
+      RaftServer.Division division,
+      Snapshotter snapshotter,
+      StoredLog stored,
+      CheckedSupplier<Long, IOException> closeSegment) {
+    this.log = log;
+    this.division = division;
+    this.snapshotter = snapshotter;
+    this.stored = stored;
+    this.closeSegment = closeSegment;
+  }
 
   public CompletableFuture<LogPosition> takeSnapshot() {
     return snapshotter
@@ -49,18 +61,17 @@ public record LogCompactor(
       if (!log.readBarrier().join() || takeSnapshot().join().index() <= last) {
         throw LogError.NO_LEADER.fault("No entry could be committed after entry %s.", last);
       }
-      StoredLog stored = new StoredLog(groupDirectory);
       // Check that the segment is gone, because Ratis ignores a failure to rename or delete it.
       if (stored.firstIndex().orElse(Long.MAX_VALUE) <= last) {
         throw LogError.LOG_NOT_PURGED.fault("Entries up to %s remain.", last);
       }
-      DurableFile.sync(groupDirectory.resolve(StoredLog.SEGMENT_DIRECTORY));
+      DurableFile.sync(stored.directory().resolve(StoredLog.SEGMENT_DIRECTORY));
       stored.discarded().clear();
-      SnapshotDirectory snapshots = new SnapshotDirectory(groupDirectory);
+      SnapshotDirectory snapshots = new SnapshotDirectory(stored.directory());
       snapshots.deleteOldSnapshots();
       DurableFile.sync(snapshots.path());
     } catch (IOException e) {
-      throw LogError.LOG_FAILED.fault(e, "Cannot compact %s.", groupDirectory);
+      throw LogError.LOG_FAILED.fault(e, "Cannot compact %s.", stored.directory());
     }
   }
 

@@ -16,7 +16,12 @@ import org.apache.ratis.statemachine.StateMachine;
 
 /// Tells the state machine when a leader finds corruption in the files that it replicates from.
 /// Ratis would resend a corrupt snapshot, or reread a corrupt segment, forever.
-public record CorruptSourcePatch(StateMachine stateMachine) {
+public final class CorruptSourcePatch {
+  private final StateMachine stateMachine;
+
+  public CorruptSourcePatch(StateMachine stateMachine) {
+    this.stateMachine = stateMachine;
+  }
 
   /// Reports a snapshot whose content no longer matches its digest, and returns the fault.
   public Fault onChanged(Path snapshot) {

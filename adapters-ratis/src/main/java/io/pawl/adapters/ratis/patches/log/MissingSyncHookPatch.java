@@ -11,7 +11,12 @@ import org.apache.ratis.util.function.CheckedRunnable;
 /// Tells the [SyncMarkWriter] when the log has been synced or truncated. Ratis has no callback at
 /// those points. It only calls the state machine's data API beforehand, and waits for the returned
 /// future afterwards, so this patch uses that wait as the callback.
-public record MissingSyncHookPatch(SyncMarkWriter mark) implements StateMachine.DataApi {
+public final class MissingSyncHookPatch implements StateMachine.DataApi {
+  private final SyncMarkWriter mark;
+
+  public MissingSyncHookPatch(SyncMarkWriter mark) {
+    this.mark = mark;
+  }
 
   /// Ratis waits for the result after the sync, and before it acknowledges the entries.
   @Override

@@ -18,13 +18,20 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It also makes Ratis notice that a joining node has died. Ratis checks for that only when the
 /// node replies or the leader is idle, so under load a dead node blocks all membership changes.
-///
-/// @param onFailure must replace an appender that has died, in place of Ratis
-record ObservedLeaderState(
-    LeaderState delegate,
-    BiConsumer<LogAppender, AppendEntriesReplyProto> listener,
-    Consumer<LogAppender> onFailure)
-    implements LeaderState {
+final class ObservedLeaderState implements LeaderState {
+  private final LeaderState delegate;
+  private final BiConsumer<LogAppender, AppendEntriesReplyProto> listener;
+  private final Consumer<LogAppender> onFailure;
+
+  /// @param onFailure must replace an appender that has died, in place of Ratis
+  ObservedLeaderState(
+      LeaderState delegate,
+      BiConsumer<LogAppender, AppendEntriesReplyProto> listener,
+      Consumer<LogAppender> onFailure) {
+    this.delegate = delegate;
+    this.listener = listener;
+    this.onFailure = onFailure;
+  }
 
   @Override
   public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
