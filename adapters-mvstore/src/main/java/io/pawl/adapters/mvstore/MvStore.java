@@ -4,7 +4,6 @@ package io.pawl.adapters.mvstore;
 import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.base.Throwables;
-import com.google.common.primitives.Ints;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
@@ -194,9 +193,7 @@ final class MvStore implements WriterRegistryStore {
   public void verifyFiles(IntConsumer pace) {
     SingleFileStore file = (SingleFileStore) store.getFileStore();
     for (long offset = 0; offset < file.size(); offset += VERIFIED_BYTES_PER_READ) {
-      int length =
-          Ints.constrainToRange(
-              Ints.saturatedCast(file.size() - offset), 0, VERIFIED_BYTES_PER_READ);
+      int length = Math.clamp(file.size() - offset, 0, VERIFIED_BYTES_PER_READ);
       try {
         file.readFully(/* chunk= */ null, offset, length);
       } catch (MVStoreException e) {

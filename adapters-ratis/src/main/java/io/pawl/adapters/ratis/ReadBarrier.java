@@ -78,7 +78,7 @@ final class ReadBarrier {
       CompletableFuture<Boolean> sent = round;
       CompletableFuture<Long> index = Requests.start(readIndex);
       if (!index.isDone()) {
-        index.whenComplete((value, failure) -> {
+        index.whenComplete((_, _) -> {
           // Serve this round first. Its callers often read again at once, and can then
           // share the next round with those who are waiting for it.
           try {

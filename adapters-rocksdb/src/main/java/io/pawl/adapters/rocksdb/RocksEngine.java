@@ -113,7 +113,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
         return false;
       }
       Matcher version =
-          VERSION.matcher(Files.readString(files.last(), StandardCharsets.ISO_8859_1));
+          VERSION.matcher(Files.readString(files.getLast(), StandardCharsets.ISO_8859_1));
       return version.find() && !version.group(1).equals(RocksDB.rocksdbVersion().toString());
     }
   }

@@ -153,7 +153,7 @@ final class RocksStore implements WriterRegistryStore {
   private boolean isInPlace() {
     try {
       return lock.isInPlace();
-    } catch (IOException unknown) {
+    } catch (IOException _) {
       return false;
     }
   }

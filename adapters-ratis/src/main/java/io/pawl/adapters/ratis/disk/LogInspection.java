@@ -107,7 +107,7 @@ public final class LogInspection {
         long start = reader.offset();
         boolean continues = continuesUsable(segment, first);
         boolean isUsable = continues || first <= held + 1;
-        end = reader.read(isUsable ? entry -> visitor.accept(new StoredEntry(entry)) : entry -> {});
+        end = reader.read(isUsable ? entry -> visitor.accept(new StoredEntry(entry)) : _ -> {});
         long last = reader.nextIndex() - 1;
         if (last >= first) {
           highest = Math.max(highest, last);
@@ -165,7 +165,7 @@ public final class LogInspection {
 
   /// Returns the first index in the log once it is repaired, even if there is no such entry yet.
   public long first() {
-    return usable.isEmpty() ? held + 1 : usable.get(0).first();
+    return usable.isEmpty() ? held + 1 : usable.getFirst().first();
   }
 
   /// Returns the index up to which the member has every entry, or its effects.

@@ -30,7 +30,7 @@ public final class LogScrub {
   public void run() throws IOException {
     try {
       verify();
-    } catch (Fault suspected) {
+    } catch (Fault _) {
       verify();
     }
   }
@@ -69,7 +69,7 @@ public final class LogScrub {
           log.readConfiguration()
               .filter(entry -> entry.requiredKey().map(cipher::accepts).orElse(true))
               .flatMap(entry -> entry.verify(log.group(), cipher));
-    } catch (InvalidProtocolBufferException e) {
+    } catch (InvalidProtocolBufferException _) {
       throw LogError.LOG_DAMAGED.fault("%s is corrupt.", log.configurationFile());
     }
   }

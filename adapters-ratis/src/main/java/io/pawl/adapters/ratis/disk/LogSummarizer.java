@@ -38,7 +38,7 @@ public final class LogSummarizer {
   private void readAppliedConfiguration(StoredLog log) throws IOException {
     try {
       log.readConfiguration().ifPresent(this::configureFrom);
-    } catch (InvalidProtocolBufferException e) {
+    } catch (InvalidProtocolBufferException _) {
       isIntact = false;
     }
   }
@@ -55,7 +55,7 @@ public final class LogSummarizer {
       members = membersOf(configuration.getPeersList());
       oldMembers = membersOf(configuration.getOldPeersList());
       configurationIndex = index;
-    } catch (IllegalArgumentException malformed) {
+    } catch (IllegalArgumentException _) {
       isIntact = false;
     }
   }

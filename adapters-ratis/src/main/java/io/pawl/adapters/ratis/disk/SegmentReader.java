@@ -157,9 +157,9 @@ final class SegmentReader implements Closeable {
       offset += CodedOutputStream.computeUInt32SizeNoTag(length) + length + Integer.BYTES;
       nextIndex++;
       return Optional.empty();
-    } catch (EOFException e) {
+    } catch (EOFException _) {
       return incompleteOrCorrupt(message);
-    } catch (InvalidProtocolBufferException e) {
+    } catch (InvalidProtocolBufferException _) {
       return isAllZeros(in) ? incomplete() : damaged("Entry %s is malformed.");
     }
   }
@@ -199,7 +199,7 @@ final class SegmentReader implements Closeable {
       return ByteBuffer.wrap(bytes).getInt(start + checksummedLength) == (int) expected.getValue()
           ? in.readUInt64()
           : -1;
-    } catch (InvalidProtocolBufferException e) {
+    } catch (InvalidProtocolBufferException _) {
       return -1;
     }
   }

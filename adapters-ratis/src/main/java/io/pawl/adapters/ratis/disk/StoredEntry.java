@@ -64,8 +64,8 @@ public final class StoredEntry {
   public Optional<DekId> requiredKey() {
     Bytes envelope =
         entry.hasConfigurationEntry() ? Bytes.wrap(ConfigurationMac.of(entry)) : data();
-    return MacEnvelope.decode(envelope) instanceof Decoded.Value<MacEnvelope> mac
-        ? Optional.of(mac.value().dek())
+    return MacEnvelope.decode(envelope) instanceof Decoded.Value(MacEnvelope mac)
+        ? Optional.of(mac.dek())
         : Optional.empty();
   }
 

@@ -73,7 +73,7 @@ public record StoredLog(Path directory) {
         }
         next = read(segment.get(), next, visitor);
         last = segment;
-      } catch (NoSuchFileException e) {
+      } catch (NoSuchFileException _) {
         // Ratis has just purged the segment, or closed and thereby renamed it.
       }
       segment = segmentFrom(next);

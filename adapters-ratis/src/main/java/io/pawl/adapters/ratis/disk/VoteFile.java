@@ -43,7 +43,7 @@ public record VoteFile(Path file) {
     try (InputStream in = SectorReader.open(file)) {
       content = new String(in.readNBytes(MAX_BYTES), UTF_8);
       properties.load(new StringReader(content));
-    } catch (NoSuchFileException | IllegalArgumentException missingOrMalformed) {
+    } catch (NoSuchFileException | IllegalArgumentException _) {
       return false;
     }
     return (!content.startsWith(CHECKSUM_PREFIX)

@@ -84,7 +84,7 @@ public final class PatchedRpc implements RpcType {
                       .tls()
                       .map(tls -> MemberTls.clientContext(tls.context()))
                       .orElse(null))
-              .setCustomizer((netty, types) -> customize(netty));
+              .setCustomizer((netty, _) -> customize(netty));
       GrpcServicesImpl services = builder.build();
       // Set the event loops after build(). Ratis then uses them for each new channel, but does not
       // shut them down.

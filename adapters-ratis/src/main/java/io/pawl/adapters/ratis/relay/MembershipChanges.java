@@ -117,7 +117,9 @@ final class MembershipChanges {
     Member node = applicant.member();
     List<RaftPeer> current = stableMembers();
     RaftPeer joining =
-        RaftPeer.newBuilder(RaftPeers.peer(node)).setPriority(current.get(0).getPriority()).build();
+        RaftPeer.newBuilder(RaftPeers.peer(node))
+            .setPriority(current.getFirst().getPriority())
+            .build();
     for (RaftPeer existing : current) {
       if (existing.getId().equals(joining.getId())) {
         if (!hasSameAddresses(existing, joining)) {
@@ -235,10 +237,10 @@ final class MembershipChanges {
   /// long as it takes to give up on an unreachable node.
   void renew() {
     // The failure of the earlier change is logged, and does not concern the renewal.
-    await(pending().exceptionally(failure -> null), Timeouts.JOIN.plus(Timeouts.TOLERANCE));
+    await(pending().exceptionally(_ -> null), Timeouts.JOIN.plus(Timeouts.TOLERANCE));
     synchronized (this) {
       List<RaftPeer> current = stableMembers();
-      submit(current, withAddresses(current, current.get(0)));
+      submit(current, withAddresses(current, current.getFirst()));
     }
     await(pending(), RENEWAL_TIMEOUT);
   }
@@ -279,7 +281,7 @@ final class MembershipChanges {
                 .collect(Collectors.joining());
     return LogError.MEMBERS_CHANGING.fault(
         "A membership change is in progress.%s The current members are %s.",
-        joiners, names(current, any -> true));
+        joiners, names(current, _ -> true));
   }
 
   private static String names(Collection<RaftPeer> members, Predicate<RaftPeer> filter) {
@@ -307,7 +309,7 @@ final class MembershipChanges {
   /// Replaces a member's addresses. Ratis ignores a new configuration with the same ids and
   /// priorities, so this also toggles the priority of every member, which keeps them all equal.
   private static List<RaftPeer> withAddresses(List<RaftPeer> members, RaftPeer moved) {
-    int priority = 1 - members.get(0).getPriority();
+    int priority = 1 - members.getFirst().getPriority();
     return members.stream()
         .map(member -> member.getId().equals(moved.getId()) ? moved : member)
         .map(member -> RaftPeer.newBuilder(member).setPriority(priority).build())
@@ -354,8 +356,8 @@ final class MembershipChanges {
     requestedAtNanos.clear();
     LOG.info(
         "Changing the membership from [{}] to [{}].",
-        names(current, any -> true),
-        names(next, any -> true));
+        names(current, _ -> true),
+        names(next, _ -> true));
     submit(current, next);
     return changeInProgress(current);
   }
@@ -407,7 +409,7 @@ final class MembershipChanges {
     return successorAmong(
             division.getRaftConf().getCurrentPeers().stream()
                 .filter(member -> candidates.contains(member.getId().toString())))
-        .<CompletableFuture<?>>map(next -> startTransfer(next).exceptionally(failure -> null))
+        .<CompletableFuture<?>>map(next -> startTransfer(next).exceptionally(_ -> null))
         .orElseGet(() -> CompletableFuture.completedFuture(null));
   }
 

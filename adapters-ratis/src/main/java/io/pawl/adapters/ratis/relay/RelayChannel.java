@@ -36,7 +36,7 @@ final class RelayChannel implements AutoCloseable {
   RelayChannel(Member leader, @Nullable SslContext tls, NetworkThreads threads) {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(leader.address())
-            .proxyDetector(address -> null)
+            .proxyDetector(_ -> null)
             .maxInboundMessageSize(MessageLimits.MAX_MESSAGE_BYTES)
             // A fixed window, because gRPC tunes an adaptive one with extra pings.
             .flowControlWindow(NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
@@ -61,7 +61,7 @@ final class RelayChannel implements AutoCloseable {
   CompletableFuture<Bytes> send(MethodDescriptor<Bytes, Bytes> method, Bytes request) {
     RelayCall call = acquire(method);
     return Timers.orTimeout(call.send(request), Timeouts.RELAY.toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete((response, failure) -> {
+        .whenComplete((_, failure) -> {
           if (failure == null) {
             release(method, call);
           } else {

@@ -18,7 +18,7 @@ public final class Requests {
   /// Calls a sender on this thread. Whatever it throws is logged, and fails the returned future.
   public static <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> sender) {
     return CompletableFuture.supplyAsync(sender, Runnable::run)
-        .whenComplete((response, thrown) -> {
+        .whenComplete((_, thrown) -> {
           if (thrown != null && WARNINGS.permits(Throwables.getRootCause(thrown).getClass())) {
             LOG.error("A request to the leader could not be sent.", thrown);
           }

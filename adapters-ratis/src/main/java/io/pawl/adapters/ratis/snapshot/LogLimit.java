@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.snapshot;
 
-import com.google.common.primitives.Longs;
 import io.pawl.ports.log.LogSettings;
 
 /// How much log may accumulate before the next snapshot is due. Both limits grow in proportion to a
@@ -31,7 +30,7 @@ record LogLimit(long bytes, long entries) {
   static LogLimit after(long snapshotBytes, long snapshotEvery, long heapBytes) {
     long bytes =
         Math.max(
-            Longs.constrainToRange(snapshotBytes, MIN_BYTES, CHEAP_BYTES),
+            Math.clamp(snapshotBytes, MIN_BYTES, CHEAP_BYTES),
             snapshotBytes / SNAPSHOT_BYTES_PER_LOG_BYTE);
     if (snapshotEvery != LogSettings.AUTOMATIC_SNAPSHOTS) {
       return new LogLimit(bytes, snapshotEvery);

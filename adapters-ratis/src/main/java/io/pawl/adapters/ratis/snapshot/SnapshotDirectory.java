@@ -121,7 +121,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
       return digest.length == MD5_BYTES
           ? Optional.of(MD5Hash.newInstance(digest))
           : Optional.empty();
-    } catch (IOException | IllegalArgumentException unusable) {
+    } catch (IOException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }
@@ -151,7 +151,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
   }
 
   private static MD5Hash digestOf(Path file) throws IOException {
-    return digestOf(file, bytes -> {});
+    return digestOf(file, _ -> {});
   }
 
   /// Ratis' own [MD5FileUtil#computeMd5ForFile] fails on a file of more than 2 GiB.
@@ -209,7 +209,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
   long oldSnapshotBytes() {
     try {
       return newestFirst().stream().skip(1).mapToLong(old -> old.toFile().length()).sum();
-    } catch (IOException | UncheckedIOException unknown) {
+    } catch (IOException | UncheckedIOException _) {
       return 0;
     }
   }
@@ -317,7 +317,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     try {
       ByteSource recorded = MoreFiles.asByteSource(digestFileOf(file));
       return !recorded.contentEquals(ByteSource.wrap(digestOf(file).toString().getBytes(UTF_8)));
-    } catch (IOException unknown) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -45,7 +45,7 @@ public final class SnapshotVerifier {
     AppliedEntry last =
         SnapshotDirectory.recordedDigest(file).isPresent()
             ? snapshots.peekSnapshot(file)
-            : snapshots.verifySnapshot(file, bytes -> {});
+            : snapshots.verifySnapshot(file, _ -> {});
     SnapshotDirectory.requireNamedAfter(file, last.position());
     if (isFromAnotherHistory.test(last)) {
       throw LogError.SNAPSHOT_MALFORMED.fault("It is from another history.");
@@ -119,7 +119,7 @@ public final class SnapshotVerifier {
   }
 
   private static FileInfo fileOf(SnapshotInfo snapshot) {
-    return snapshot.getFiles().get(0);
+    return snapshot.getFiles().getFirst();
   }
 
   private static Fault changed(Path file) {

@@ -23,7 +23,7 @@ public final class SharedTimer {
     void schedule(Runnable task, Duration delay, Executor executor) {
       threads
           .after(delay)
-          .whenComplete((elapsed, drained) -> {
+          .whenComplete((_, drained) -> {
             if (drained == null) {
               executor.execute(task);
             } else {

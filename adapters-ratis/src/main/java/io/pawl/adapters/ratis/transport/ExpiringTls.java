@@ -68,7 +68,7 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
         Channel channel = context.channel();
         InetAddress source = sourceOf(channel);
         handshakes.add(source, channel).ifPresent(Channel::close);
-        channel.closeFuture().addListener(closed -> handshakes.remove(source, channel));
+        channel.closeFuture().addListener(_ -> handshakes.remove(source, channel));
       }
 
       // gRPC has installed its TLS handler by the time the first bytes arrive.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.transport;
 
-import com.google.common.primitives.Ints;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
 import java.util.concurrent.Executor;
@@ -45,7 +44,7 @@ public final class NetworkThreads implements AutoCloseable {
 
   /// One loop per two cores, and at most four, since a member has few connections.
   private static EventLoopGroup newEventLoops() {
-    int size = Ints.constrainToRange(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
+    int size = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
     ThreadFactory threads =
         new DefaultThreadFactory(ThreadRole.MEMBER_IO.prefix(), /* daemon= */ true);
     return Epoll.isAvailable()

@@ -79,7 +79,7 @@ public final class StaleConfigurationPatch {
   public Optional<RequestVoteReplyProto> refuseIfDisruptive(RequestVoteRequestProto request) {
     return SlowVotePatch.of(division)
         .filter(votes -> request.getPreVote() && votes.isElectionWaitingForDisk())
-        .map(votes -> reply(request.getServerRequest(), false, request.getCandidateTerm()).build());
+        .map(_ -> reply(request.getServerRequest(), false, request.getCandidateTerm()).build());
   }
 
   /// Decides a vote.

@@ -41,7 +41,8 @@ public final class CorruptSourcePatch {
   /// Reports a missing snapshot, unless it was deleted because there is a newer one.
   public void onMissing(SnapshotInfo snapshot) {
     if (snapshot.equals(stateMachine.getStateMachineStorage().getLatestSnapshot())) {
-      throw report("The snapshot %s is missing.".formatted(snapshot.getFiles().get(0).getPath()));
+      throw report(
+          "The snapshot %s is missing.".formatted(snapshot.getFiles().getFirst().getPath()));
     }
   }
 

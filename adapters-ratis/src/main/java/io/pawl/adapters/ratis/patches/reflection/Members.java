@@ -46,10 +46,10 @@ final class Members {
   private static <M extends AccessibleObject> M find(
       String owner, String wanted, Stream<M> members, Function<M, String> describe) {
     List<M> found = members.filter(member -> describe.apply(member).equals(wanted)).toList();
-    if (found.size() != 1 || !found.get(0).trySetAccessible()) {
+    if (found.size() != 1 || !found.getFirst().trySetAccessible()) {
       throw LogError.LOG_UNSUPPORTED.fault("Cannot access `%s` in Ratis' %s.", wanted, owner);
     }
-    return found.get(0);
+    return found.getFirst();
   }
 
   private static String declaration(Field field) {

@@ -93,9 +93,7 @@ public enum RatisField {
 
   /// Replaces a factory whose interface has one method, but is not public.
   public void setFactory(Object owner, Supplier<?> factory) {
-    set(
-        owner,
-        Reflection.newProxy(resolve().getType(), (proxy, method, arguments) -> factory.get()));
+    set(owner, Reflection.newProxy(resolve().getType(), (_, _, _) -> factory.get()));
   }
 
   /// Replaces the value, even if the field is final.

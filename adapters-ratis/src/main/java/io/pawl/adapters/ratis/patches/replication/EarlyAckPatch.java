@@ -82,16 +82,16 @@ public final class EarlyAckPatch {
     CompletableFuture<AppendEntriesReplyProto> ratisReply =
         exclusively(request.getLeaderTerm(), call);
     CompletableFuture<?> earlier = earlierAppends;
-    earlierAppends = CompletableFuture.allOf(earlier, ratisReply.handle((reply, failure) -> true));
+    earlierAppends = CompletableFuture.allOf(earlier, ratisReply.handle((_, _) -> true));
     TermIndex last = last(request);
     return ratisReply.thenCompose(reply ->
         reply.getResult() == AppendResult.SUCCESS
-            ? earlier.thenCompose(done -> whenSynced(last, reply))
+            ? earlier.thenCompose(_ -> whenSynced(last, reply))
             : ratisReply);
   }
 
   private static TermIndex last(AppendEntriesRequestProto request) {
-    LogEntryProto last = request.getEntries(request.getEntriesCount() - 1);
+    LogEntryProto last = request.getEntriesList().getLast();
     return TermIndex.valueOf(last.getTerm(), last.getIndex());
   }
 
@@ -105,6 +105,6 @@ public final class EarlyAckPatch {
     }
     return raftLog.getFlushIndex() >= last.getIndex()
         ? CompletableFuture.completedFuture(reply)
-        : DONE.thenComposeAsync(done -> whenSynced(last, reply), AFTER_POLL_INTERVAL);
+        : DONE.thenComposeAsync(_ -> whenSynced(last, reply), AFTER_POLL_INTERVAL);
   }
 }

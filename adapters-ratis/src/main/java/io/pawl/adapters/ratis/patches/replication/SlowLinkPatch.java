@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches.replication;
 
-import com.google.common.math.IntMath;
-import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -83,6 +81,6 @@ final class SlowLinkPatch {
   }
 
   private long initialTimeoutNanos() {
-    return nanosPerMebibyte * IntMath.divide(requests.element().bytes(), MEBIBYTE, RoundingMode.UP);
+    return nanosPerMebibyte * Math.ceilDiv(requests.element().bytes(), MEBIBYTE);
   }
 }

@@ -148,7 +148,7 @@ public final class BlockingTransferPatch implements AutoCloseable {
     @Override
     public void run() {
       long index = snapshot.getIndex();
-      long size = snapshot.getFiles().get(0).getFileSize();
+      long size = snapshot.getFiles().getFirst().getFileSize();
       Timestamp start = Timestamp.currentTime();
       LOG.info("Sending the snapshot at index {} ({} bytes) to {}.", index, size, follower.getId());
       try {
@@ -178,7 +178,7 @@ public final class BlockingTransferPatch implements AutoCloseable {
     /// Startup has authenticated only the first chunk of the snapshot that it found.
     private void authenticate() throws IOException {
       try {
-        Authenticator.of(server).orElseThrow().authenticate(snapshot, bytes -> checkCancelled());
+        Authenticator.of(server).orElseThrow().authenticate(snapshot, _ -> checkCancelled());
       } catch (Fault fault) {
         source.onUnauthenticated(fault);
         throw fault;

@@ -34,7 +34,7 @@ final class SnapshotReader implements Closeable {
   SnapshotReader(SnapshotInfo snapshot, int chunkSize, CorruptSourcePatch source)
       throws IOException {
     this.snapshot = snapshot;
-    this.file = snapshot.getFiles().get(0);
+    this.file = snapshot.getFiles().getFirst();
     this.chunkSize = chunkSize;
     this.source = source;
     try {

@@ -54,7 +54,7 @@ public final class DeadConnectionPatch {
     }
     try {
       probe(peer);
-    } catch (IOException closed) {
+    } catch (IOException _) {
       // The server has closed, and needs no connection.
     }
   }

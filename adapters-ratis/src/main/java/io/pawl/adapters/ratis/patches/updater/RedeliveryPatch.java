@@ -18,7 +18,7 @@ public final class RedeliveryPatch {
         division,
         updater -> {
           long applied = division.getStateMachine().getLastAppliedTermIndex().getIndex();
-          indexIn(updater).updateToMax(applied, message -> {});
+          indexIn(updater).updateToMax(applied, _ -> {});
         });
   }
 

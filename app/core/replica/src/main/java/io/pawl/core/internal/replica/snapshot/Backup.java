@@ -18,7 +18,7 @@ public sealed interface Backup permits SnapshotFile, Release5Backup {
 
   /// Like [#open(Path, Kek, LongConsumer)], without reports of its progress.
   static Backup open(Path file, Kek kek) {
-    return open(file, kek, bytes -> {});
+    return open(file, kek, _ -> {});
   }
 
   /// Authenticates a backup of this release or of an earlier one.
@@ -51,6 +51,6 @@ public sealed interface Backup permits SnapshotFile, Release5Backup {
   void forEachRow(BiConsumer<Bytes, Bytes> visitor, LongConsumer progress);
 
   default void forEachRow(BiConsumer<Bytes, Bytes> visitor) {
-    forEachRow(visitor, bytes -> {});
+    forEachRow(visitor, _ -> {});
   }
 }

@@ -65,12 +65,12 @@ final class RowStream {
       Decryption decryption,
       BiConsumer<Bytes, Bytes> visitor,
       LongConsumer progress) {
-    readUntil(file, headerLength, decryption, key -> false, visitor, progress);
+    readUntil(file, headerLength, decryption, _ -> false, visitor, progress);
   }
 
   /// Returns the row with a key. The chunks that follow it are neither read nor authenticated.
   static Optional<Bytes> find(Path file, int headerLength, Decryption decryption, Bytes key) {
-    return readUntil(file, headerLength, decryption, key::equals, (other, row) -> {}, bytes -> {});
+    return readUntil(file, headerLength, decryption, key::equals, (_, _) -> {}, _ -> {});
   }
 
   /// Returns the first row whose key is wanted, and passes the rows before it to the visitor.
@@ -88,7 +88,7 @@ final class RowStream {
               file,
               decryption.apply(new UncheckedSource(ciphertext)),
               isWanted,
-              visitor.andThen((key, row) -> progress.accept(ciphertext.getCount())));
+              visitor.andThen((_, _) -> progress.accept(ciphertext.getCount())));
       progress.accept(ciphertext.getCount());
       return found;
     } catch (IOException | UncheckedIOException e) {

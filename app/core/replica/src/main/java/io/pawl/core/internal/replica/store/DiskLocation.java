@@ -109,7 +109,7 @@ public final class DiskLocation implements StoreLocation {
         throw StoreError.STORE_CORRUPTED.fault("%s is corrupt.", file);
       }
       return Long.parseLong(number);
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return NONE;
     } catch (IOException e) {
       throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot read %s: %s.", file, e);
@@ -123,7 +123,7 @@ public final class DiskLocation implements StoreLocation {
   @Override
   public WriterRegistryStore createNext() {
     Path next = directoryOf(current() + 1);
-    change(root -> DurableFile.createDirectories(next));
+    change(_ -> DurableFile.createDirectories(next));
     return engine.open(next);
   }
 

@@ -146,7 +146,7 @@ final class Garbage {
     engine.scanRange(
         Pager.nameOf(checkpoint.nextId()),
         Pager.END_OF_PAGES,
-        (name, page) -> {
+        (name, _) -> {
           engine.commit(Map.of(name, Optional.empty()));
           return true;
         });

@@ -136,7 +136,7 @@ record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
               ? mergeInto(take(base.root().get()), /* end= */ null)
               : mergeRows(List.of(), /* end= */ null);
       // Add levels until one page is left. A root with a single child is replaced by that child.
-      while (top.size() > 1 || (top.size() == 1 && !top.get(0).isChild())) {
+      while (top.size() > 1 || (top.size() == 1 && !top.getFirst().isChild())) {
         top = writePages(top, /* wasCached= */ false);
       }
       // Skip an ID, so that even a step that writes no page yields a tree with a nextId of its own.

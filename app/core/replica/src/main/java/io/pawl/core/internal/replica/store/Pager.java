@@ -42,7 +42,7 @@ final class Pager {
     return Caffeine.newBuilder()
         .executor(Runnable::run)
         .maximumWeight(maxBytes)
-        .weigher((PageRef ref, byte[] page) -> CACHE_OVERHEAD_BYTES + page.length)
+        .weigher((PageRef _, byte[] page) -> CACHE_OVERHEAD_BYTES + page.length)
         .build();
   }
 

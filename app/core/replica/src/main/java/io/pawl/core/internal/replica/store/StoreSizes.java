@@ -3,8 +3,6 @@ package io.pawl.core.internal.replica.store;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.primitives.Longs;
-
 /// The sizes of a store's parts, in bytes. None depends on the number of rows. They are not stored,
 /// so they may differ between members, and change at any restart.
 ///
@@ -37,12 +35,12 @@ public record StoreSizes(
   /// @param heapBytes for the cache and the memtables together
   /// @param diskBytes the disk space that is always free for a flush
   public static StoreSizes of(long heapBytes, long diskBytes) {
-    long memtableBytes = Longs.constrainToRange(heapBytes / 5 * 2, MIB, MAX_MEMTABLE_BYTES);
+    long memtableBytes = Math.clamp(heapBytes / 5 * 2, MIB, MAX_MEMTABLE_BYTES);
     return new StoreSizes(
         PAGE_BYTES,
         PAGES_PER_STEP * PAGE_BYTES,
         memtableBytes,
-        Longs.constrainToRange(diskBytes, MIN_FLUSH_BYTES, MAX_FLUSH_BYTES),
+        Math.clamp(diskBytes, MIN_FLUSH_BYTES, MAX_FLUSH_BYTES),
         Math.max(heapBytes, memtableBytes + MIB));
   }
 }

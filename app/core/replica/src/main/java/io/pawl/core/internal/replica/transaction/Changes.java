@@ -36,8 +36,9 @@ public record Changes(
   }
 
   private static Range<Bytes> keysOf(Read read) {
-    return read instanceof Read.Range range
-        ? Range.closedOpen(range.from(), range.to())
-        : Footprint.rangeOf(((Read.Row) read).key());
+    return switch (read) {
+      case Read.Row row -> Footprint.rangeOf(row.key());
+      case Read.Range range -> Range.closedOpen(range.from(), range.to());
+    };
   }
 }

@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
@@ -63,7 +64,7 @@ public final class Readers {
 
   /// In the order of their opening, so the first one has the oldest state.
   @GuardedBy("this")
-  private final Set<Reader> open = new LinkedHashSet<>();
+  private final SequencedSet<Reader> open = new LinkedHashSet<>();
 
   @GuardedBy("this")
   private Changed latest = new Changed(0, Set.of(), 0);
@@ -116,13 +117,9 @@ public final class Readers {
     Changed appended = new Changed(revision, keys, latest.totalBytes + bytes);
     latest.next = appended;
     latest = appended;
-    while (!open.isEmpty() && latest.totalBytes - oldest().startBytes > MAX_BYTES) {
-      oldest().close();
+    while (!open.isEmpty() && latest.totalBytes - open.getFirst().startBytes > MAX_BYTES) {
+      open.getFirst().close();
     }
-  }
-
-  private synchronized Reader oldest() {
-    return open.iterator().next();
   }
 
   /// Returns a reader of the latest state, which the caller must close.
@@ -239,8 +236,8 @@ public final class Readers {
     private boolean includes(Changed entry) {
       try {
         return new State(view).revision() >= entry.revision;
-      } catch (Fault closedMeanwhile) {
-        return false;
+      } catch (Fault _) {
+        return false; // The view was closed meanwhile.
       }
     }
 

@@ -241,7 +241,7 @@ public final class Run {
     visit(
         range,
         Direction.ASCENDING,
-        (key, value) -> {
+        (_, _) -> {
           count.incrementAndGet();
           return true;
         });
@@ -321,7 +321,7 @@ public final class Run {
     visit(
         range,
         Direction.ASCENDING,
-        (key, value) -> {
+        (key, _) -> {
           first.add(key);
           return false;
         });

@@ -35,7 +35,7 @@ final class Triggers {
     List<Watched> ranges =
         keys.ranges().stream().map(it -> new Watched(commonPrefixOf(it), it, trigger)).toList();
     index(ranges);
-    trigger.whenComplete((fired, canceled) -> remove(ranges));
+    trigger.whenComplete((_, _) -> remove(ranges));
   }
 
   private static Bytes commonPrefixOf(Range<Bytes> range) {
