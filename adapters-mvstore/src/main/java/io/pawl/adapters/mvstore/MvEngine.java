@@ -23,8 +23,8 @@ public final class MvEngine implements WriterRegistryStore.Engine {
   /// one. The operating system caches the file as well.
   private static final int CACHE_MEGABYTES = 16;
 
-  /// A quarter of MVStore's default. Changing a row rewrites its whole page, and the library's rows
-  /// have about 4 KiB each.
+  /// A quarter of MVStore's default. Changing a row rewrites one of MVStore's pages, and each row
+  /// that the library stores is itself an encrypted page of about 4 KiB.
   private static final int KEYS_PER_PAGE = 12;
 
   @Override

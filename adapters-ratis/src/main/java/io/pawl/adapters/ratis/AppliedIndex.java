@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis;
 
+import com.google.common.annotations.VisibleForTesting;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,7 +55,7 @@ final class AppliedIndex {
     waiters.remove(waiter);
   }
 
-  /// Returns the number of waiters. Visible for testing.
+  @VisibleForTesting
   synchronized int waiterCount() {
     return waiters.size();
   }

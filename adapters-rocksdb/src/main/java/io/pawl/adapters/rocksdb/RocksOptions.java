@@ -45,10 +45,10 @@ final class RocksOptions implements AutoCloseable {
             .setMaxOpenFiles(-1)
             // One flush and one compaction at a time, to leave CPU time for serving requests.
             .setMaxBackgroundJobs(2)
-            // Ciphertext does not compress, and most other rows are small.
+            // Ciphertext does not compress, and the registry's rows are small.
             .setCompressionType(CompressionType.NO_COMPRESSION)
             .setWriteBufferSize(16 * MIB)
-            // Only one thread commits. Non-concurrent inserts let the memtable resume its search
+            // Commits never overlap. Non-concurrent inserts let the memtable resume its search
             // from the previous key.
             .setAllowConcurrentMemtableWrite(false)
             // Small write buffers produce more level-0 files, which should not mean more
@@ -56,7 +56,7 @@ final class RocksOptions implements AutoCloseable {
             .setLevel0FileNumCompactionTrigger(8)
             // Sync SSTs incrementally. One large fsync would stall those of the Raft log.
             .setBytesPerSync(MIB)
-            // Most lookups are for rows that were just written or do not exist.
+            // Spare a lookup the search of a memtable that does not have its key.
             .setMemtableWholeKeyFiltering(true)
             .setMemtablePrefixBloomSizeRatio(0.05)
             .setTableFormatConfig(tableConfig())

@@ -21,7 +21,7 @@ public interface Authenticator {
   /// @param pace receives the number of bytes of each read, and may throw to give up
   void authenticate(SnapshotInfo snapshot, IntConsumer pace) throws IOException;
 
-  /// Returns a division's state machine, or empty if it authenticates nothing.
+  /// Returns a division's state machine, or empty for another kind, which only tests use.
   static Optional<Authenticator> of(RaftServer.Division division) {
     return division.getStateMachine() instanceof Authenticator machine
         ? Optional.of(machine)

@@ -11,8 +11,8 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 
-/// The MAC of a configuration entry in Pawl's own log, stored in a protobuf field unknown to Ratis.
-/// It covers the group and the whole entry: its term, its index, its members and its [Link].
+/// The MAC of a configuration entry, which is stored in a protobuf field unknown to Ratis. It
+/// covers the group and the whole entry: its term, its index, its members and its [Link].
 public final class ConfigurationMac {
   private static final int FIELD = 20_546;
   private static final byte[] LABEL = "pawl.configuration.v1".getBytes(US_ASCII);

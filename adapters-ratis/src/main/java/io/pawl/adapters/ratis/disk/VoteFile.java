@@ -17,7 +17,8 @@ import java.util.Properties;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 
 /// The file in which a member keeps its current term and its vote, in Ratis' format. Its first line
-/// is a comment with the CRC-32C of the others. The oldest files lack that line.
+/// is a comment with the CRC-32C of the others. A file without that line, as Ratis itself writes
+/// it, is accepted too.
 public record VoteFile(Path file) {
   private static final int MAX_BYTES = 4096;
   private static final String CHECKSUM_PREFIX = "#crc32c=";

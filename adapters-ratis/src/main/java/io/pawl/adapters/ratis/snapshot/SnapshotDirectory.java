@@ -126,7 +126,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     }
   }
 
-  /// This is best effort, because a startup that finds no digest computes it.
+  /// Only logs a failure, because a startup that finds no digest computes it.
   private static void recordDigest(FileInfo file) {
     try {
       DurableFile.replace(

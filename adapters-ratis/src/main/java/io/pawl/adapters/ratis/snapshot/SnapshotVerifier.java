@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// known to be authentic, so its digest is enough to check it.
 ///
 /// A damaged snapshot is [marked][SnapshotDirectory#markDamaged], and the member must restart. That
-/// startup authenticates the whole file, and replaces it.
+/// startup authenticates the whole file, and replaces it with a snapshot of the store.
 public final class SnapshotVerifier {
   private final SnapshotDirectory directory;
   private final Snapshots snapshots;

@@ -167,7 +167,7 @@ public final class Snapshotter implements AutoCloseable {
   }
 
   /// Counts the entries since the latest snapshot twice. Their rows may add to the next snapshot,
-  /// and may still be in the store's write buffer, which a snapshot flushes.
+  /// and may still be in the store's memtables, which a snapshot flushes.
   public long nextSnapshotBytes() {
     return sizeOf(directory.getLatestSnapshot()) + 2 * bytesAfterSnapshot.get();
   }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// The delayed tasks of all logs in the JVM. Many of them cannot be canceled, so they are run early
 /// once the last log has closed. It uses the monotonic clock. Thread-safe.
 public final class SharedTimer {
-  /// Ratis has as many timers, because its timeouts may wait for the server's lock.
+  /// As many as Ratis' own timer has, because a timeout may wait for the server's lock.
   private static final int TIMEOUT_THREADS = TimeoutExecutor.MAXIMUM_POOL_SIZE;
 
   @GuardedBy("SharedTimer.class")

@@ -26,7 +26,8 @@ public sealed interface Backup permits SnapshotFile, Release5Backup {
   /// @param kek must stay open for as long as the rows are read
   /// @param progress receives the number of bytes that have been read
   /// @throws Fault `SNAPSHOT_MALFORMED`, `SNAPSHOT_VERSION_UNKNOWN`, `KEK_MISMATCH`,
-  ///   `RELEASE_TOO_OLD`, `CLUSTER_TOO_OLD`, or `TABLE_UNKNOWN` for a backup of the secret store
+  ///   `RELEASE_TOO_OLD`, `CLUSTER_TOO_OLD`, or `TABLE_UNKNOWN` if it has a table that this release
+  ///   lacks
   static Backup open(Path file, Kek kek, LongConsumer progress) {
     Bytes start = SnapshotHeader.readStart(file);
     return Release5Backup.startsWithHeader(start)

@@ -39,7 +39,7 @@ public final class DiskLocation implements StoreLocation {
   private final Engine engine;
   private final Supplier<Path> directory;
 
-  /// Not read again while the store is open, so that losing the file cannot get it deleted.
+  /// Read only once, so that [#deleteOthers] spares the open generation even if the file is lost.
   private volatile OptionalLong current = OptionalLong.empty();
 
   /// @param directory is asked before each use of the files, so that it can refuse once another
@@ -59,9 +59,9 @@ public final class DiskLocation implements StoreLocation {
     return files.map(engine::open);
   }
 
-  /// Without `current`, a generation may be unfinished, but it may also have the only copy of some
-  /// rows. A corrupt store is kept until the snapshot and the log have proved to replace it, which
-  /// suits both cases.
+  /// A generation without the file `current` may be unfinished, but it may also have the only copy
+  /// of some rows. Reporting it as corrupt is safe in both cases, because a repair deletes it only
+  /// once it has checked that the snapshot and the log can rebuild the store.
   private void requireNoGeneration() {
     Path root = directory.get();
     try {

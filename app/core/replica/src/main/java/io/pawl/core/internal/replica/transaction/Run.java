@@ -193,7 +193,8 @@ public final class Run {
     }
   }
 
-  /// Counts the rows that a read is loading. A transaction's record counts all of its rows.
+  /// Reserves memory for the rows that a read-only run is about to return. Any other run has
+  /// already reserved it, in its [ReadWriteSet].
   private void reservePage(long bytes) {
     if (context.access() == Access.READ_ONLY) {
       reserve(0, (int) bytes);
@@ -204,7 +205,7 @@ public final class Run {
     return context.access() == Access.READ_ONLY && bytes > TransactionLimits.MAX_READ_BYTES;
   }
 
-  /// A read can last for minutes, so it must not keep memory that transactions need.
+  /// A read-only run can last for minutes, so it must not keep memory that transactions need.
   private void releasePage() {
     if (context.access() == Access.READ_ONLY) {
       context.memory().release();
