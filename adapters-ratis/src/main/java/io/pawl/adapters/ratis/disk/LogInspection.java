@@ -5,12 +5,11 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import com.google.common.collect.Iterables;
 import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import com.google.common.primitives.Longs;
 import io.pawl.adapters.ratis.disk.SegmentReader.End;
-import io.pawl.adapters.ratis.disk.SegmentReader.Phase;
+import io.pawl.adapters.ratis.disk.SegmentReader.Finding;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.wire.Bytes;
@@ -55,7 +54,7 @@ public final class LogInspection {
   private final OptionalLong mark;
   private final List<Segment> segments;
 
-  /// The consecutive entries that can stay in the log, with at most one run per segment.
+  /// The consecutive entries that can stay in the log, with at most one stretch per segment.
   private final List<Stretch> usable = new ArrayList<>();
 
   /// The last defect found in each damaged segment, up to the first lost entry.
@@ -71,8 +70,8 @@ public final class LogInspection {
   /// The highest index that is assumed to be in a bad sector.
   private long highestUnreadable = -1;
 
-  /// Intact, consecutive entries in one segment, and the offsets of their bytes. A run that starts
-  /// at 0 includes the header.
+  /// Intact, consecutive entries in one segment, and the offsets of their bytes. A stretch that
+  /// starts at 0 includes the header.
   private record Stretch(Segment segment, long first, long last, long start, long end) {}
 
   private LogInspection(StoredLog log, long held) throws IOException {
@@ -115,10 +114,10 @@ public final class LogInspection {
             add(new Stretch(segment, first, last, start, end.offset()), continues);
           }
         }
-        if (isUsable && (end.state() != Phase.COMPLETE || isMisnamed(segment, last))) {
+        if (isUsable && (end.finding() != Finding.COMPLETE || isMisnamed(segment, last))) {
           recordFlaw(segment, end, last + 1);
         }
-      } while (end.state() != Phase.COMPLETE && skipFlaw(segment, reader, end));
+      } while (end.finding() != Finding.COMPLETE && skipFlaw(segment, reader, end));
     }
   }
 
@@ -126,7 +125,7 @@ public final class LogInspection {
   private boolean skipFlaw(Segment segment, SegmentReader reader, End end) throws IOException {
     long flawed = reader.nextIndex();
     boolean hasMore = reader.skipToIntactEntry();
-    if (end.state() == Phase.UNREADABLE_ENTRY) {
+    if (end.finding() == Finding.UNREADABLE_ENTRY) {
       highestUnreadable = Longs.max(highestUnreadable, flawed, reader.nextIndex() - 1);
       if (!hasMore && segment.isOpen() && mark.isEmpty()) {
         // Without a sync mark, the end of the log is unknown. Assume that the bad sector hides an
@@ -138,15 +137,14 @@ public final class LogInspection {
   }
 
   private boolean continuesUsable(Segment segment, long index) {
-    Stretch previous = Iterables.getLast(usable, null);
-    return previous != null && previous.last() + 1 == index && !previous.segment().equals(segment);
+    return !usable.isEmpty() && last() + 1 == index && !usable.getLast().segment().equals(segment);
   }
 
-  private void add(Stretch run, boolean continues) {
+  private void add(Stretch stretch, boolean continues) {
     if (!continues) {
       usable.clear();
     }
-    usable.add(run);
+    usable.add(stretch);
   }
 
   private static boolean isMisnamed(Segment segment, long last) {
@@ -158,7 +156,7 @@ public final class LogInspection {
         end.reason().isEmpty() ? "Entry %s is cut short.".formatted(index) : end.reason();
     latestFlaw = "%s, at offset %s: %s".formatted(segment.file(), end.offset(), reason);
     flaws.put(segment, latestFlaw);
-    if (end.state().isUnreadable()) {
+    if (end.finding().isUnreadable()) {
       withBadSector.add(segment);
     }
   }
@@ -215,14 +213,15 @@ public final class LogInspection {
   public void repair() throws IOException {
     Files.deleteIfExists(replacement());
     for (Segment segment : segments) {
-      Optional<Stretch> run = usable.stream().filter(it -> it.segment().equals(segment)).findAny();
+      Optional<Stretch> stretch =
+          usable.stream().filter(it -> it.segment().equals(segment)).findAny();
       if (flaws.containsKey(segment)) {
-        keepCutBytes(segment, run);
+        keepCutBytes(segment, stretch);
       }
-      if (run.isEmpty()) {
+      if (stretch.isEmpty()) {
         Files.delete(segment.file());
       } else if (flaws.containsKey(segment)) {
-        reduceTo(run.get());
+        reduceTo(stretch.get());
       }
       DurableFile.sync(segment.file().resolveSibling("."));
     }
@@ -231,12 +230,12 @@ public final class LogInspection {
     }
   }
 
-  private void keepCutBytes(Segment segment, Optional<Stretch> run) throws IOException {
+  private void keepCutBytes(Segment segment, Optional<Stretch> stretch) throws IOException {
     ByteSource content = ByteSource.wrap(SectorReader.readAll(segment.file()));
     ByteSource cut =
         ByteSource.concat(
-            content.slice(0, run.map(Stretch::start).orElse(0L)),
-            content.slice(run.map(Stretch::end).orElse(0L), content.size()));
+            content.slice(0, stretch.map(Stretch::start).orElse(0L)),
+            content.slice(stretch.map(Stretch::end).orElse(0L), content.size()));
     Path copy = log.discarded().keep(segment, cut);
     boolean isTornWrite =
         segment.isOpen() && first() <= segment.first() && !withBadSector.contains(segment);
@@ -250,20 +249,20 @@ public final class LogInspection {
 
   /// Cuts off a torn write in place, which needs no disk space. A file with a bad sector is
   /// replaced, so that it does not grow over that sector again.
-  private void reduceTo(Stretch run) throws IOException {
-    Path file = run.segment().file();
-    if (run.start() == 0 && !withBadSector.contains(run.segment())) {
+  private void reduceTo(Stretch stretch) throws IOException {
+    Path file = stretch.segment().file();
+    if (stretch.start() == 0 && !withBadSector.contains(stretch.segment())) {
       try (FileChannel channel = FileChannel.open(file, WRITE, NOFOLLOW_LINKS)) {
-        channel.truncate(run.end()).force(true);
+        channel.truncate(stretch.end()).force(true);
       }
     } else {
-      long start = Math.max(run.start(), StoredLog.SEGMENT_HEADER.length());
-      ByteSource entries = MoreFiles.asByteSource(file).slice(start, run.end() - start);
+      long start = Math.max(stretch.start(), StoredLog.SEGMENT_HEADER.length());
+      ByteSource entries = MoreFiles.asByteSource(file).slice(start, stretch.end() - start);
       DurableFile.create(
           replacement(), StoredLog.SEGMENT_HEADER.concat(Bytes.wrap(entries.read())));
       Files.move(replacement(), file, ATOMIC_MOVE);
     }
-    Files.move(file, run.segment().fileFor(run.first(), run.last()), ATOMIC_MOVE);
+    Files.move(file, stretch.segment().fileFor(stretch.first(), stretch.last()), ATOMIC_MOVE);
   }
 
   /// Returns the temporary file for a rewrite. Its name must not start like a segment's, or Ratis

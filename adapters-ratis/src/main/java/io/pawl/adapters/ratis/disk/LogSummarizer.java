@@ -26,13 +26,16 @@ public final class LogSummarizer {
 
   /// Reads the whole log, given the position of the latest snapshot.
   public static LogSummary read(StoredLog log, Optional<TermIndex> snapshot) throws IOException {
-    LogSummarizer scanner = new LogSummarizer();
-    snapshot.ifPresent(position -> scanner.advance(position.getTerm(), position.getIndex()));
-    scanner.readAppliedConfiguration(log);
+    LogSummarizer summarizer = new LogSummarizer();
+    snapshot.ifPresent(position -> summarizer.advance(position.getTerm(), position.getIndex()));
+    summarizer.readAppliedConfiguration(log);
     long held = snapshot.map(TermIndex::getIndex).orElse(RaftLog.INVALID_LOG_INDEX);
-    boolean isComplete = log.exists() && LogInspection.of(log, held, scanner::add).isComplete();
+    boolean isComplete = log.exists() && LogInspection.of(log, held, summarizer::add).isComplete();
     return new LogSummary(
-        scanner.last, scanner.members, scanner.oldMembers, isComplete && scanner.isIntact);
+        summarizer.last,
+        summarizer.members,
+        summarizer.oldMembers,
+        isComplete && summarizer.isIntact);
   }
 
   private void readAppliedConfiguration(StoredLog log) throws IOException {

@@ -51,7 +51,8 @@ final class SegmentReader implements Closeable {
     this.nextIndex = firstIndex;
   }
 
-  enum Phase {
+  /// What a read has found after the last intact entry.
+  enum Finding {
     COMPLETE,
     /// The last entry was only partially written.
     INCOMPLETE,
@@ -69,7 +70,7 @@ final class SegmentReader implements Closeable {
   /// Where and why reading stopped.
   ///
   /// @param offset the end of the last complete entry
-  record End(Phase state, long offset, String reason) {}
+  record End(Finding finding, long offset, String reason) {}
 
   /// The index that the next entry must have.
   long nextIndex() {
@@ -97,9 +98,9 @@ final class SegmentReader implements Closeable {
   private End unreadable() throws IOException {
     file.seek(offset);
     return file.read() == 0
-        ? new End(Phase.UNREADABLE_PADDING, offset, "The padding has a bad sector.")
+        ? new End(Finding.UNREADABLE_PADDING, offset, "The padding has a bad sector.")
         : new End(
-            Phase.UNREADABLE_ENTRY, offset, "Entry %s has a bad sector.".formatted(nextIndex));
+            Finding.UNREADABLE_ENTRY, offset, "Entry %s has a bad sector.".formatted(nextIndex));
   }
 
   /// After damage, moves on to the next entry that is intact. Returns false if there is none.
@@ -133,7 +134,7 @@ final class SegmentReader implements Closeable {
     int first = in.read();
     if (first <= 0) {
       return isAllZeros(in)
-          ? Optional.of(new End(Phase.COMPLETE, offset, ""))
+          ? Optional.of(new End(Finding.COMPLETE, offset, ""))
           : damaged("Unexpected data after the zero padding.");
     }
     byte[] message = {};
@@ -205,11 +206,11 @@ final class SegmentReader implements Closeable {
   }
 
   private Optional<End> incomplete() {
-    return Optional.of(new End(Phase.INCOMPLETE, offset, ""));
+    return Optional.of(new End(Finding.INCOMPLETE, offset, ""));
   }
 
   private Optional<End> damaged(String reason) {
-    return Optional.of(new End(Phase.DAMAGED, offset, reason.formatted(nextIndex)));
+    return Optional.of(new End(Finding.DAMAGED, offset, reason.formatted(nextIndex)));
   }
 
   private static boolean isAllZeros(InputStream rest) throws IOException {

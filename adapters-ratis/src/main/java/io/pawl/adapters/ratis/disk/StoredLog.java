@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis.disk;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.pawl.adapters.ratis.disk.SegmentReader.End;
-import io.pawl.adapters.ratis.disk.SegmentReader.Phase;
+import io.pawl.adapters.ratis.disk.SegmentReader.Finding;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.LogFiles;
 import io.pawl.ports.support.DurableFile;
@@ -206,12 +206,12 @@ public record StoredLog(Path directory) {
       visitor.segment(segment.name());
       End end = reader.read(entries);
       long previous = -1;
-      while (segment.isOpen() && end.state() == Phase.DAMAGED && end.offset() > previous) {
+      while (segment.isOpen() && end.finding() == Finding.DAMAGED && end.offset() > previous) {
         // The read may have raced with a write, which has finished by now.
         previous = end.offset();
         end = reader.read(entries);
       }
-      if (end.state() == Phase.DAMAGED || end.state().isUnreadable()) {
+      if (end.finding() == Finding.DAMAGED || end.finding().isUnreadable()) {
         visitor.damaged(end.offset(), end.reason());
       } else if (!segment.isOpen() && reader.nextIndex() <= segment.last()) {
         visitor.damaged(

@@ -70,7 +70,6 @@ final class MembershipChanges {
   /// once, and would otherwise leave no time for another join, a removal or a renewal.
   private static final long JOIN_PAUSE_MILLIS = 2_000;
 
-  private final RaftServer server;
   private final RaftServer.Division division;
   private final Followers followers;
 
@@ -99,12 +98,8 @@ final class MembershipChanges {
   }
 
   MembershipChanges(
-      RaftServer server,
-      RaftServer.Division division,
-      Followers followers,
-      Supplier<ClusterVersion> appliedVersion) {
+      RaftServer.Division division, Followers followers, Supplier<ClusterVersion> appliedVersion) {
     this.appliedVersion = appliedVersion;
-    this.server = server;
     this.division = division;
     this.followers = followers;
   }
@@ -138,6 +133,22 @@ final class MembershipChanges {
           "The cluster requires version %s, but %s supports only %s.",
           requiredVersion(), node.node(), applicant.supported());
     }
+    requireFreeName(applicant, current);
+    FailedChange failed = lastFailed;
+    if (failed != null && failed.pauses(joining)) {
+      throw changeInProgress(current);
+    }
+    if (isCompacting) {
+      throw LogError.MEMBERS_CHANGING.fault("The leader adds no node while it compacts its log.");
+    }
+    throw startChange(
+        current, ImmutableList.<RaftPeer>builder().addAll(current).add(joining).build());
+  }
+
+  /// Throws if a member has the applicant's name, or a name with the same slot. If that member is
+  /// the applicant's unreachable predecessor, this first starts its removal.
+  private void requireFreeName(Applicant applicant, List<RaftPeer> current) {
+    Member node = applicant.member();
     for (RaftPeer existing : current) {
       NodeName name = RaftPeers.member(existing).name();
       if (name.equals(node.name())) {
@@ -158,15 +169,6 @@ final class MembershipChanges {
             "The node names %s and %s hash to the same slot.", name.value(), node.name().value());
       }
     }
-    FailedChange failed = lastFailed;
-    if (failed != null && failed.pauses(joining)) {
-      throw changeInProgress(current);
-    }
-    if (isCompacting) {
-      throw LogError.MEMBERS_CHANGING.fault("The leader adds no node while it compacts its log.");
-    }
-    throw startChange(
-        current, ImmutableList.<RaftPeer>builder().addAll(current).add(joining).build());
   }
 
   /// Refuses an upgrade if its member list is outdated, or the membership is changing. Once an
@@ -324,7 +326,7 @@ final class MembershipChanges {
   /// would otherwise still appear reachable.
   private void requireQuorum(List<RaftPeer> current, List<RaftPeer> next) {
     long nanos = System.nanoTime();
-    long waited = millis(nanos - requestedAtNanos.getOrDefault(next, nanos));
+    long waited = TimeUnit.NANOSECONDS.toMillis(nanos - requestedAtNanos.getOrDefault(next, nanos));
     if (waited == 0 || waited > UNREACHABLE_AFTER_MILLIS) {
       requestedAtNanos.put(next, nanos);
       waited = 0;
@@ -346,10 +348,6 @@ final class MembershipChanges {
         names(current, hasResponded.negate()));
   }
 
-  private static long millis(long nanos) {
-    return TimeUnit.NANOSECONDS.toMillis(nanos);
-  }
-
   /// Starts a change, and returns the fault that tells the caller it is in progress.
   private Fault startChange(List<RaftPeer> current, List<RaftPeer> next) {
     requireQuorum(current, next);
@@ -367,7 +365,8 @@ final class MembershipChanges {
     pendingJoiners = joiners;
     try {
       pending =
-          server
+          division
+              .getRaftServer()
               .setConfigurationAsync(
                   new SetConfigurationRequest(
                       clientId,

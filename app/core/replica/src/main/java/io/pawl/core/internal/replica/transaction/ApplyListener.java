@@ -11,30 +11,19 @@ import java.util.Optional;
 /// Follows the changes to a member's store. It runs on the applier's thread, and must not block.
 public interface ApplyListener {
   /// For an applier that serves no transactions, such as that of an offline tool.
-  ApplyListener NONE =
-      new ApplyListener() {
-        @Override
-        public void aroundCommit(
-            List<Proposal> entry,
-            List<Result> results,
-            Map<Bytes, Optional<Bytes>> writes,
-            Runnable commit) {
-          commit.run();
-        }
-
-        @Override
-        public void afterInstallation() {}
-      };
+  ApplyListener NONE = new ApplyListener() {};
 
   /// Runs the commit of a log entry's writes.
   ///
   /// @param results one for each proposal
-  void aroundCommit(
+  default void aroundCommit(
       List<Proposal> entry,
       List<Result> results,
       Map<Bytes, Optional<Bytes>> writes,
-      Runnable commit);
+      Runnable commit) {
+    commit.run();
+  }
 
   /// Follows the installation of a snapshot, which may have changed any row.
-  void afterInstallation();
+  default void afterInstallation() {}
 }

@@ -170,15 +170,15 @@ public final class Run {
   public synchronized Optional<Bytes> get(Bytes key) {
     requireActive();
     Optional<Bytes> written = recorded.writes().get(key);
-    return written == null ? lookUp(key).map(it -> valueAsPage(key, it)) : written;
+    return written == null ? lookUp(key).map(it -> valueWithinLimit(key, it)) : written;
   }
 
-  private Bytes valueAsPage(Bytes key, Bytes row) {
+  private Bytes valueWithinLimit(Bytes key, Bytes row) {
     try {
-      reservePage(ReadWriteSet.sizeOf(key, row));
+      reserveResult(ReadWriteSet.sizeOf(key, row));
       return ApplicationRows.valueOf(row);
     } finally {
-      releasePage();
+      releaseResult();
     }
   }
 
@@ -187,32 +187,32 @@ public final class Run {
       Range<Bytes> range, Direction direction, int limit) {
     requireActive();
     try {
-      return scanPage(range, direction, limit);
+      return collect(range, direction, limit);
     } finally {
-      releasePage();
+      releaseResult();
     }
   }
 
   /// Reserves memory for the rows that a read-only run is about to return. Any other run has
   /// already reserved it, in its [ReadWriteSet].
-  private void reservePage(long bytes) {
+  private void reserveResult(long bytes) {
     if (context.access() == Access.READ_ONLY) {
       reserve(0, (int) bytes);
     }
   }
 
-  private boolean isPageTooLarge(long bytes) {
+  private boolean isResultTooLarge(long bytes) {
     return context.access() == Access.READ_ONLY && bytes > TransactionLimits.MAX_READ_BYTES;
   }
 
   /// A read-only run can last for minutes, so it must not keep memory that transactions need.
-  private void releasePage() {
+  private void releaseResult() {
     if (context.access() == Access.READ_ONLY) {
       context.memory().release();
     }
   }
 
-  private NavigableMap<Bytes, Bytes> scanPage(Range<Bytes> range, Direction direction, int limit) {
+  private NavigableMap<Bytes, Bytes> collect(Range<Bytes> range, Direction direction, int limit) {
     NavigableMap<Bytes, Bytes> rows = new TreeMap<>(direction.order());
     AtomicLong bytes = new AtomicLong();
     visit(
@@ -220,14 +220,14 @@ public final class Run {
         direction,
         (key, loader) -> {
           Bytes value = loader.get();
-          if (isPageTooLarge(bytes.addAndGet(ReadWriteSet.sizeOf(key, value)))) {
+          if (isResultTooLarge(bytes.addAndGet(ReadWriteSet.sizeOf(key, value)))) {
             return false;
           }
-          reservePage(bytes.get());
+          reserveResult(bytes.get());
           rows.put(key, value);
           return rows.size() < limit;
         });
-    if (isPageTooLarge(bytes.get())) {
+    if (isResultTooLarge(bytes.get())) {
       throw CoreError.TRANSACTION_TOO_LARGE.fault(
           "The rows of one scan exceed %s bytes. Use View.stream, or scan the range in smaller pages.",
           TransactionLimits.MAX_READ_BYTES);
@@ -272,7 +272,7 @@ public final class Run {
     if (!changes.hasTouched(key)) {
       // Only the size of the old row matters, so a change to it is no conflict.
       read(() -> reader().find(key))
-          .ifPresent(old -> voidOnFailure(() -> changes.addLoaded(key, old.valueLength())));
+          .ifPresent(old -> failRunOnFault(() -> changes.addLoaded(key, old.valueLength())));
     }
     changes.expect(value);
     check.run();
@@ -345,7 +345,7 @@ public final class Run {
 
   private Optional<Bytes> lookUp(Bytes key) {
     Optional<Bytes> row = read(() -> reader().find(key).map(reader()::load));
-    voidOnFailure(() -> recorded.addLookup(key, row));
+    failRunOnFault(() -> recorded.addLookup(key, row));
 
     return row;
   }
@@ -360,10 +360,10 @@ public final class Run {
   }
 
   private void reserve(int commitBytes, int readBytes) {
-    voidOnFailure(() -> context.memory().growTo(commitBytes, readBytes));
+    failRunOnFault(() -> context.memory().growTo(commitBytes, readBytes));
   }
 
-  private void voidOnFailure(Runnable step) {
+  private void failRunOnFault(Runnable step) {
     try {
       step.run();
     } catch (Fault fault) {
