@@ -36,7 +36,7 @@ final class SoakControlsTest {
   private static final Patch LEAKY_SNAPSHOTS =
       Patch.of(
           "StoreApplier",
-          "try (ReadView view = store.durableView()) {",
+          "try (ReadView view = rows.get()) {",
           """
           for (int i = 0; i < 4; i++) {
             try {
@@ -54,7 +54,7 @@ final class SoakControlsTest {
             }
           }
           org.slf4j.LoggerFactory.getLogger(getClass()).error("Something has failed.");
-          try (ReadView view = store.durableView()) {
+          try (ReadView view = rows.get()) {
           """);
 
   private static final Patch UNPURGED_LOG =
