@@ -83,17 +83,17 @@ final class VolumeTest {
 
   private void createMember(String volume) throws IOException {
     try (DataDirectory directory = open(volume)) {
-      MemberIdentity member = directory.allocateMember(new ClusterId(1, 2), true);
-      directory.adopt(member);
+      MemberIdentity member = directory.members().allocate(new ClusterId(1, 2), true);
+      directory.members().adopt(member);
       var engine = Engines.named("mvstore");
       engine.open(directory.filesOf(member).storeDirectory()).close();
-      directory.adopt(member.acceptedAt(member.listen()));
+      directory.members().adopt(member.acceptedAt(member.listen()));
     }
   }
 
   private boolean isCopy(String volume) throws IOException {
     try (DataDirectory directory = open(volume)) {
-      assertThat(directory.identity()).isPresent();
+      assertThat(directory.manifest().member()).isPresent();
       return directory.isCopy();
     }
   }

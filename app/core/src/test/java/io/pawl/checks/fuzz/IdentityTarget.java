@@ -28,7 +28,7 @@ final class IdentityTarget implements FuzzTarget {
     data = scratch;
     file = scratch.resolve("pawl.internal/node");
     try (DataDirectory directory = DataDirectories.open(data)) {
-      directory.adopt(directory.allocateMember(TestStates.CLUSTER, true));
+      directory.members().adopt(directory.members().allocate(TestStates.CLUSTER, true));
     }
     original = Bytes.wrap(Files.readAllBytes(file));
   }
@@ -57,7 +57,7 @@ final class IdentityTarget implements FuzzTarget {
       return;
     }
     try (DataDirectory directory = opened.get()) {
-      MemberIdentity member = directory.identity().orElseThrow().original();
+      MemberIdentity member = directory.manifest().member().orElseThrow().original();
       assertThat(member.clusterId()).isNotNull();
       assertThat(directory.filesOf(member).log().normalize()).startsWithRaw(data.toRealPath());
     }

@@ -55,7 +55,7 @@ public record FirstMembers(
   /// Creates the first member of a new, empty database.
   public MemberIdentity empty() {
     KekChoice.requireSingle(kek);
-    MemberIdentity first = directory.allocateMember(newClusterId(), /* isFirstMember= */ true);
+    MemberIdentity first = directory.members().allocate(newClusterId(), /* isFirstMember= */ true);
     directory.logOf(first).create();
     bindToKek(first);
     return first;
@@ -76,16 +76,16 @@ public record FirstMembers(
       Backup backup = Backup.open(file, kek);
       return fromBackup(backup.cluster().succeededBy(name(), random()), backup);
     } finally {
-      directory.deleteSource();
+      directory.backups().deleteRecovery();
     }
   }
 
   private MemberIdentity fromBackup(ClusterId cluster, Backup backup) {
-    MemberIdentity first = directory.allocateMember(cluster, /* isFirstMember= */ true);
+    MemberIdentity first = directory.members().allocate(cluster, /* isFirstMember= */ true);
     try {
       build(first, backup);
     } catch (RuntimeException e) {
-      directory.discard(first);
+      directory.members().delete(first.id());
       throw e;
     }
     return first;
@@ -96,10 +96,10 @@ public record FirstMembers(
     Extent extent = writeBackup(stopped, mode == RecoveryMode.FORCED);
     ClusterId cluster = mode.successorOf(stopped.clusterId(), name(), random());
     try {
-      MemberIdentity first = fromBackup(cluster, Backup.open(directory.source(), kek));
+      MemberIdentity first = fromBackup(cluster, Backup.open(directory.backups().recovery(), kek));
       return new Platform.Rebuilt(first, extent.applied(), extent.isComplete());
     } finally {
-      directory.deleteSource();
+      directory.backups().deleteRecovery();
     }
   }
 
@@ -140,14 +140,14 @@ public record FirstMembers(
   ///
   /// @param force whether to keep the entries before any damage in the log, instead of failing
   private Extent writeBackup(MemberIdentity member, boolean force) {
-    MemberIdentity scratch = directory.allocateMember(member.clusterId(), false);
+    MemberIdentity scratch = directory.members().allocate(member.clusterId(), false);
     try (LocalStore replayed = openStore(scratch);
         UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(member.clusterId()))) {
       StoreApplier replay = new StoreApplier(member.clusterId(), replayed, kek::unwrap);
       if (exportStore(member)) {
-        replay.readSnapshot(directory.source());
+        replay.readSnapshot(directory.backups().recovery());
       }
-      directory.deleteSource();
+      directory.backups().deleteRecovery();
       boolean isComplete = true;
       RaftCipher cipher = RaftCipher.of(keys, new State(replayed));
       try {
@@ -159,16 +159,16 @@ public record FirstMembers(
         LOG.warn("Recovering only up to entry {}. {}", replay.applied().index(), fault.detail());
         isComplete = false;
       }
-      replay.writeSnapshot(directory.source());
+      replay.writeSnapshot(directory.backups().recovery());
       if (!isComplete) {
-        directory.disown(member);
+        directory.members().disown(member.id());
         LOG.warn(
             "The entries that were not recovered remain in {}. Delete that directory when you no longer need them.",
             directory.filesOf(member).home());
       }
       return new Extent(replay.applied(), isComplete);
     } finally {
-      directory.discard(scratch);
+      directory.members().delete(scratch.id());
     }
   }
 
@@ -176,7 +176,8 @@ public record FirstMembers(
   /// unusable, in which case the state has to come from the member's snapshot and log.
   private boolean exportStore(MemberIdentity member) {
     try (LocalStore store = openStore(member)) {
-      new StoreApplier(member.clusterId(), store, kek::unwrap).writeSnapshot(directory.source());
+      new StoreApplier(member.clusterId(), store, kek::unwrap)
+          .writeSnapshot(directory.backups().recovery());
       return true;
     } catch (Fault fault) {
       if (UNUSABLE_STORE.contains(fault.sentinel()) || Damage.isDamage(fault)) {

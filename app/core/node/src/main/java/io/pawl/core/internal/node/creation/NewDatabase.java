@@ -69,13 +69,13 @@ public record NewDatabase(Dependencies dependencies, NodeSettings settings) {
       Kek kek = resources.add(new CachingKek(dependencies.kek().get()));
       DataDirectory directory =
           resources.add(DataDirectory.open(settings, dependencies.log(), this::requireNoDatabase));
-      directory.deleteDisposableMembers();
+      directory.members().deleteDisposable();
       MemberIdentity first =
           firstMember.apply(
               new FirstMembers(
                   settings, directory, kek, new SystemEntropy(), dependencies.wallClock()));
       directory.version().raiseTo(ClusterVersion.SUPPORTED);
-      directory.adopt(first);
+      directory.members().adopt(first);
       DatabaseId id = first.clusterId().database();
       LOG.info("Wrote database {} to {}.", id, settings.data());
       return id;

@@ -30,11 +30,7 @@ public record CopyMarker(Path file) {
 
   /// Returns whether this is the very file that had the given fingerprint.
   public boolean matches(String fingerprint) {
-    try {
-      return !Files.notExists(file) && fingerprint().equals(fingerprint);
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(file, e);
-    }
+    return DiskFaults.get(file, () -> !Files.notExists(file) && fingerprint().equals(fingerprint));
   }
 
   public String fingerprint() throws IOException {

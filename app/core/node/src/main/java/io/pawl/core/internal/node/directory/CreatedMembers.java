@@ -3,47 +3,92 @@ package io.pawl.core.internal.node.directory;
 
 import static io.pawl.core.internal.node.directory.MemberFiles.deleteTree;
 
-import com.google.common.io.MoreFiles;
+import com.google.common.collect.Sets;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.store.WriterRegistryStore.Engine;
+import io.pawl.ports.log.Member;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// The record of the members that Pawl has created in a data directory, and of those that it may
-/// delete.
+/// Creates the members of a data directory, and deletes those that are no longer needed.
 ///
 /// A member's files are no proof that they may be deleted, and neither is their absence from the
-/// manifest: an operator may have copied them here. A member is *disposable* only until it is first
-/// confirmed, and again once this directory's manifest has replaced it.
-record CreatedMembers(Layout layout, Engine engine) {
+/// manifest: an operator may have copied them here. Pawl therefore records each member that it
+/// creates, and deletes only those that it has marked as *disposable*:
+///
+/// ```
+/// allocate           records a new member, which is disposable
+/// adopt              names it in the manifest, and makes the members that it replaces disposable
+/// deleteDisposable   deletes the disposable members, and unmarks those in the manifest instead
+/// disown             erases a member's record, which leaves its files to the operator
+/// ```
+public final class CreatedMembers {
+  private final NodeSettings settings;
+  private final Layout layout;
+  private final NodeManifest manifest;
+  private final VersionMarker version;
 
-  List<String> ids() throws IOException {
-    return MoreFiles.listFiles(layout.created()).stream()
-        .map(marker -> String.valueOf(marker.getFileName()))
-        .toList();
+  CreatedMembers(
+      NodeSettings settings, Layout layout, NodeManifest manifest, VersionMarker version) {
+    this.settings = settings;
+    this.layout = layout;
+    this.manifest = manifest;
+    this.version = version;
   }
 
-  MemberFiles filesOf(String id) {
-    return new MemberFiles(layout, id, engine);
+  /// Returns the ids of all members that this directory holds, even damaged or copied ones.
+  public List<String> ids() {
+    List<String> recorded = layout.namesIn(layout.created());
+    return List.copyOf(Sets.union(manifest.ids(), Set.copyOf(recorded)));
   }
 
-  /// Records a new, disposable member, and returns its fingerprint. Call this before creating its
-  /// files, so that a crash cannot leave unrecorded ones.
-  String add(String id) throws IOException {
-    markDisposable(id);
-    deleteTree(layout.scratch());
-    String fingerprint = layout.marker(id).create(Files.createDirectory(layout.scratch()));
-    deleteTree(layout.scratch());
-    return fingerprint;
+  /// Records a new member. Call this before creating its files, so that a crash cannot leave
+  /// unrecorded ones.
+  public MemberIdentity allocate(ClusterId cluster, boolean isFirstMember) {
+    String id = Member.id(settings.name(), new SecureRandom().nextInt());
+    String listen = settings.listen().advertised().toString();
+    try {
+      markDisposable(id);
+      deleteTree(layout.scratch());
+      String fingerprint = layout.marker(id).create(Files.createDirectory(layout.scratch()));
+      deleteTree(layout.scratch());
+      return MemberIdentity.of(id, cluster, isFirstMember, listen, fingerprint);
+    } catch (IOException e) {
+      // If the directory was replaced meanwhile, the layout throws that cause instead.
+      throw DiskFaults.unavailable(layout.root(), e);
+    }
   }
 
-  /// Makes a member disposable, unless it has been disowned.
-  void release(String id) throws IOException {
+  /// Durably makes this the directory's current member. Does nothing if it is that already.
+  public void adopt(MemberIdentity member) {
+    if (manifest.holds(member)) {
+      return;
+    }
+    if (!member.bootstrapper() && !manifest.ids().contains(member.id())) {
+      // Keeps an earlier release from opening the directory of a member that is still joining.
+      version.raiseTo(ClusterVersion.OLDEST_OPENABLE);
+    }
+    DiskFaults.run(
+        layout.root(),
+        () -> {
+          for (String replaced : Sets.difference(manifest.ids(), NodeManifest.idsOf(member))) {
+            markDisposableUnlessDisowned(replaced);
+          }
+          manifest.write(member);
+        });
+  }
+
+  private void markDisposableUnlessDisowned(String id) throws IOException {
     if (Files.exists(layout.marker(id).file())) {
       markDisposable(id);
     }
@@ -60,38 +105,51 @@ record CreatedMembers(Layout layout, Engine engine) {
     return layout.disposable().resolve(id);
   }
 
-  /// Deletes the disposable members, except for the given ones, which stop being disposable.
-  void deleteDisposable(Set<String> kept) throws IOException {
+  /// Deletes the members that were replaced, and those that were never adopted.
+  public void deleteDisposable() {
     if (Files.notExists(layout.disposable())) {
       return;
     }
-    for (Path file : MoreFiles.listFiles(layout.disposable())) {
-      String id = String.valueOf(file.getFileName());
-      if (kept.contains(id)) {
-        Files.delete(disposableFile(id));
+    for (String id : layout.namesIn(layout.disposable())) {
+      if (manifest.ids().contains(id)) {
+        DiskFaults.run(layout.root(), () -> Files.delete(disposableFile(id)));
       } else {
         delete(id);
       }
     }
   }
 
-  /// Keeps the member disposable until the end, so that an interrupted deletion is finished later.
-  void delete(String id) throws IOException {
-    filesOf(id).delete();
-    Files.deleteIfExists(layout.marker(id).file());
-    Files.deleteIfExists(disposableFile(id));
+  /// Deletes a member that is not in the manifest. It stays disposable until the end, so that an
+  /// interrupted deletion is finished later.
+  public void delete(String id) {
+    DiskFaults.run(
+        layout.root(),
+        () -> {
+          new MemberFiles(layout, id, settings.engine()).delete();
+          Files.deleteIfExists(layout.marker(id).file());
+          Files.deleteIfExists(disposableFile(id));
+        });
   }
 
-  /// Forgets a member, whose files then belong to the operator.
-  void disown(String id) throws IOException {
-    Files.deleteIfExists(disposableFile(id));
-    Files.deleteIfExists(layout.marker(id).file());
+  /// Leaves a member's files to the operator. Pawl will neither use nor delete them.
+  public void disown(String id) {
+    DiskFaults.run(
+        layout.root(),
+        () -> {
+          Files.deleteIfExists(disposableFile(id));
+          Files.deleteIfExists(layout.marker(id).file());
+        });
   }
 
-  /// Removes others' access, which a copy or Kubernetes' fsGroup may have added.
-  void restrictToOwner() throws IOException {
-    for (String id : ids()) {
-      FileSystemChecks.restrictToOwner(layout.member(id));
+  /// Disowns every other member that has a log, and returns their directories.
+  public List<Path> disownAllExcept(List<MemberIdentity> own) {
+    List<Path> disowned = new ArrayList<>();
+    for (String id : layout.namesIn(layout.created())) {
+      if (own.stream().noneMatch(it -> it.id().equals(id)) && Files.exists(layout.log(id))) {
+        disown(id);
+        disowned.add(layout.member(id));
+      }
     }
+    return disowned;
   }
 }

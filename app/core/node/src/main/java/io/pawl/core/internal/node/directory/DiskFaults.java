@@ -15,10 +15,24 @@ public final class DiskFaults {
     void run() throws IOException;
   }
 
+  @FunctionalInterface
+  interface FileQuery<T> {
+    T get() throws IOException;
+  }
+
   /// Runs an operation, and reports its failure as one of the given file.
   static void run(Path file, FileOperation operation) {
     try {
       operation.run();
+    } catch (IOException e) {
+      throw unavailable(file, e);
+    }
+  }
+
+  /// Like [#run], for an operation with a result.
+  static <T> T get(Path file, FileQuery<T> query) {
+    try {
+      return query.get();
     } catch (IOException e) {
       throw unavailable(file, e);
     }

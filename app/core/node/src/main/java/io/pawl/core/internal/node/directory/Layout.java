@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.directory;
 
+import com.google.common.io.MoreFiles;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
 
 /// The paths in a data directory.
@@ -13,22 +15,30 @@ import java.util.function.Supplier;
 /// pawl.internal/created/ID     a CopyMarker for each member directory that Pawl created
 /// pawl.internal/disposable/ID  allows member ID to be deleted, unless the manifest names it
 /// pawl.internal/scratch/       temporary files, while a marker is being created
-/// pawl.internal/backup         a backup that is being downloaded
+/// pawl.internal/backup         a backup that is being downloaded, see BackupFiles
 /// pawl.internal/scheduled      a backup that is being copied to the backup directory
 /// pawl.internal/published      the ledger of the scheduled backups that this node has written
-/// pawl.internal/source         a backup that a new cluster is being built from
+/// pawl.internal/source         a backup that a recovery builds its new cluster from
 /// pawl.internal/lock           excludes other processes
 /// ```
-///
-/// @param root is asked again for each path, so that it can refuse once the directory has been
-///   replaced
-record Layout(Supplier<Path> root) {
+final class Layout {
   // Not a dotfile, or `rm -r *` would delete a member's log and votes but keep its identity.
   static final String INTERNAL = "pawl.internal";
   static final String LOCK = "lock";
 
+  private final Supplier<Path> root;
+
+  /// @param root is called for each path, so that it can throw once the directory has been replaced
+  Layout(Supplier<Path> root) {
+    this.root = root;
+  }
+
+  Path root() {
+    return root.get();
+  }
+
   Path member(String id) {
-    return root.get().resolve(id);
+    return root().resolve(id);
   }
 
   Path log(String id) {
@@ -36,7 +46,7 @@ record Layout(Supplier<Path> root) {
   }
 
   Path internal() {
-    return root.get().resolve(INTERNAL);
+    return root().resolve(INTERNAL);
   }
 
   Path manifest() {
@@ -68,19 +78,9 @@ record Layout(Supplier<Path> root) {
     return internal().resolve("scratch");
   }
 
-  Path backup() {
-    return internal().resolve("backup");
-  }
-
-  Path scheduledBackup() {
-    return internal().resolve("scheduled");
-  }
-
-  Path backupLedger() {
-    return internal().resolve("published");
-  }
-
-  Path source() {
-    return internal().resolve("source");
+  /// Lists a directory within the data directory.
+  List<String> namesIn(Path directory) {
+    List<Path> entries = DiskFaults.get(root(), () -> MoreFiles.listFiles(directory));
+    return entries.stream().map(entry -> String.valueOf(entry.getFileName())).toList();
   }
 }

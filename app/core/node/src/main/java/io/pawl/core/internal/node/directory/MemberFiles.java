@@ -3,6 +3,7 @@ package io.pawl.core.internal.node.directory;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
@@ -64,16 +65,23 @@ public final class MemberFiles {
         .toList();
   }
 
-  /// Returns the stores of other engines, including those of engines that are no longer installed.
-  List<Path> unusedStores() throws IOException {
-    Path used = store(engine.name());
-    return MoreFiles.listFiles(home()).stream()
-        .filter(
-            path -> String.valueOf(path.getFileName()).startsWith("store-") && !path.equals(used))
-        .toList();
+  /// Returns the data in the directory that this member does not use: its stores of other engines,
+  /// even of those that are no longer installed, and the directories of other members.
+  public List<Path> unusedData() {
+    Stream<Path> stores =
+        layout.namesIn(home()).stream()
+            .filter(name -> name.startsWith("store-"))
+            .map(home()::resolve)
+            .filter(path -> !path.equals(store(engine.name())));
+    Stream<Path> members =
+        layout.namesIn(layout.root()).stream()
+            .filter(name -> MemberIdentity.isValidId(name) && !name.equals(id))
+            .filter(other -> new MemberFiles(layout, other, engine).exist())
+            .map(layout::member);
+    return Stream.concat(stores, members).toList();
   }
 
-  boolean exist() {
+  private boolean exist() {
     return ownedPaths().stream().anyMatch(Files::exists);
   }
 

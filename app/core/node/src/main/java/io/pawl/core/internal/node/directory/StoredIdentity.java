@@ -31,11 +31,7 @@ public final class StoredIdentity {
   ///
   /// @throws Fault `FILE_UNREADABLE` or `STORE_UNAVAILABLE`
   public static StoredIdentity read(Path directory, LogEngine logs) {
-    try {
-      return new StoredIdentity(new Layout(() -> directory), logs);
-    } catch (IOException e) {
-      throw DiskFaults.unavailable(directory, e);
-    }
+    return DiskFaults.get(directory, () -> new StoredIdentity(new Layout(() -> directory), logs));
   }
 
   /// Finds the member that the manifest names. If the manifest is missing or damaged, or that
@@ -123,7 +119,7 @@ public final class StoredIdentity {
   ///
   /// @throws Fault `NODE_NOT_READY`
   public void requireNoUnrecordedMember() {
-    Path root = layout.root().get();
+    Path root = layout.root();
     try {
       for (Path entry : entriesOf(root)) {
         String id = String.valueOf(entry.getFileName());

@@ -82,7 +82,7 @@ public final class StoreErasure implements StoreEraser {
   public void erase(LogMaintenance log) {
     try {
       rewrite(log);
-      directory.deleteStagedBackups();
+      directory.backups().deleteOutgoing();
       requireNoOtherData();
     } catch (RuntimeException e) {
       if (!Failures.isDueToShutdown(e)) {
@@ -94,7 +94,7 @@ public final class StoreErasure implements StoreEraser {
   }
 
   private void requireNoOtherData() {
-    List<Path> others = directory.dataNotUsedBy(member);
+    List<Path> others = directory.filesOf(member).unusedData();
     if (!others.isEmpty()) {
       throw ClusterError.COMPACTION_INCOMPLETE.fault(
           "This data directory contains the files of another member or storage engine, which may hold old keys. Delete or move them: %s.",

@@ -151,7 +151,8 @@ public final class MemberAssembly {
     MemberMonitor monitor =
         new MemberMonitor(readiness, tasks::latestSurvey, this::whyUnreachable, reclaimer::pause);
     MemberBackups backups = new MemberBackups(settings, kek, replica, disk);
-    ServedMember served = new ServedMember(replica, directory::backup, settings::diskSpace);
+    ServedMember served =
+        new ServedMember(replica, directory.backups()::download, settings::diskSpace);
 
     // 4. The periodic work.
     List<Task> periodic = new ArrayList<>(tasks.list());

@@ -60,7 +60,7 @@ public record JoinClient(
 
   /// Does not advise the removal of a member that is up.
   private Optional<String> conflictWith(MemberApi.MemberReport namesake) {
-    return Applicant.refusalToReplace(namesake.id(), directory.memberIds())
+    return Applicant.refusalToReplace(namesake.id(), directory.members().ids())
         .map(refusal ->
             namesake.cluster().isPresent()
                 ? LogError.NAME_IN_USE.fault(
@@ -153,7 +153,7 @@ public record JoinClient(
 
   private List<String> predecessorsOf(MemberIdentity self) {
     return self.isJoining()
-        ? directory.memberIds().stream().filter(id -> !id.equals(self.id())).toList()
+        ? directory.members().ids().stream().filter(id -> !id.equals(self.id())).toList()
         : List.of();
   }
 

@@ -154,7 +154,8 @@ public final class NodeStatus {
 
   private Optional<DatabaseId> newDatabase() {
     return directory
-        .identity()
+        .manifest()
+        .member()
         .map(member -> member.clusterId().database())
         .filter(actual -> !settings.database().orElse(actual).equals(actual));
   }

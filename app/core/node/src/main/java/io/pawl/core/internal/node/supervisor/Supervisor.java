@@ -122,7 +122,8 @@ public final class Supervisor implements Standby, AutoCloseable {
   /// @throws Fault if the node cannot continue
   public void startStoredMember() {
     directory
-        .identity()
+        .manifest()
+        .member()
         .ifPresent(self -> request(new Event.DirectoryOpened(self, directory.isCopy())));
   }
 
@@ -339,7 +340,7 @@ public final class Supervisor implements Standby, AutoCloseable {
     /// Creates the log before the member is recorded, so that a missing log always means data loss.
     @Override
     public MemberIdentity allocate(ClusterId cluster) {
-      MemberIdentity member = directory.allocateMember(cluster, /* isFirstMember= */ false);
+      MemberIdentity member = directory.members().allocate(cluster, /* isFirstMember= */ false);
       directory.logOf(member).create();
       return member;
     }
@@ -351,12 +352,12 @@ public final class Supervisor implements Standby, AutoCloseable {
 
     @Override
     public void discard(MemberIdentity member) {
-      directory.discard(member);
+      directory.members().delete(member.id());
     }
 
     @Override
     public void disownAllExcept(List<MemberIdentity> members) {
-      for (Path kept : directory.disownAllExcept(members)) {
+      for (Path kept : directory.members().disownAllExcept(members)) {
         LOG.warn(
             "{} may have writes that were not recovered. Delete it when you no longer need them.",
             kept);
@@ -365,13 +366,13 @@ public final class Supervisor implements Standby, AutoCloseable {
 
     @Override
     public void writeManifest(Optional<MemberIdentity> member) {
-      member.ifPresentOrElse(directory::adopt, directory::clear);
+      member.ifPresentOrElse(directory.members()::adopt, directory.manifest()::delete);
     }
 
     @Override
     public void cleanUp() {
-      directory.deleteDisposableMembers();
-      directory.deleteSource();
+      directory.members().deleteDisposable();
+      directory.backups().deleteRecovery();
     }
 
     @Override

@@ -55,9 +55,9 @@ final class DataDirectoryTest {
     Path file = write(data.resolve(name));
 
     try (DataDirectory directory = open()) {
-      Files.writeString(directory.backup(), "uploaded");
+      Files.writeString(directory.backups().download(), "uploaded");
       replaceMember(directory);
-      Files.delete(directory.backup());
+      Files.delete(directory.backups().download());
     }
     open().close();
 
@@ -68,7 +68,7 @@ final class DataDirectoryTest {
   void joining_deletes_the_previous_member_but_not_copies_of_it() throws IOException {
     try (DataDirectory directory = open()) {
       MemberIdentity previous = createMember(directory);
-      directory.deleteDisposableMembers();
+      directory.members().deleteDisposable();
       List<Path> copies =
           List.of(data.resolve("n1-deadbeef"), data.resolve(previous.id() + ".bak"));
       for (Path copy : copies) {
@@ -79,7 +79,7 @@ final class DataDirectoryTest {
       assertThat(directory.filesOf(previous).log())
           .as("until the cluster accepts its successor")
           .exists();
-      directory.deleteDisposableMembers();
+      directory.members().deleteDisposable();
 
       assertThat(directoryOf(previous)).doesNotExist();
       assertThat(directory.filesOf(current).log()).isNotEmptyDirectory();
@@ -94,9 +94,9 @@ final class DataDirectoryTest {
       MemberIdentity recovered = createMember(directory);
       MemberIdentity first = createMember(directory);
 
-      assertThat(directory.disownAllExcept(List.of(recovered, first)))
+      assertThat(directory.members().disownAllExcept(List.of(recovered, first)))
           .containsExactly(directoryOf(unread).toRealPath());
-      directory.deleteDisposableMembers();
+      directory.members().deleteDisposable();
 
       assertThat(directory.filesOf(unread).log()).isNotEmptyDirectory();
       assertThat(directoryOf(recovered)).doesNotExist();
@@ -108,7 +108,7 @@ final class DataDirectoryTest {
     MemberIdentity foreign;
     try (DataDirectory directory = open()) {
       foreign = createMember(directory);
-      directory.deleteDisposableMembers();
+      directory.members().deleteDisposable();
     }
     Path home = Files.move(directoryOf(foreign), elsewhere.resolve("member"));
     TestDirectories.delete(data.resolve("pawl.internal"));
@@ -136,14 +136,14 @@ final class DataDirectoryTest {
 
       assertThat(
               List.<ThrowingCallable>of(
-                  directory::deleteDisposableMembers,
-                  directory::clear,
-                  directory::deleteSource,
-                  directory::backupLedger,
-                  () -> directory.adopt(replaced),
-                  () -> directory.discard(replaced),
-                  () -> directory.disown(replaced),
-                  () -> directory.allocateMember(CLUSTER, false),
+                  directory.members()::deleteDisposable,
+                  directory.manifest()::delete,
+                  directory.backups()::deleteRecovery,
+                  directory.backups()::ledger,
+                  () -> directory.members().adopt(replaced),
+                  () -> directory.members().delete(replaced.id()),
+                  () -> directory.members().disown(replaced.id()),
+                  () -> directory.members().allocate(CLUSTER, false),
                   () -> directory.version().raiseTo(next),
                   files::quarantineStore,
                   files::deleteQuarantinedStore,
@@ -194,7 +194,7 @@ final class DataDirectoryTest {
     Path victim = write(data.resolve("elsewhere/log/syslog"));
     try (DataDirectory directory = open()) {
       Files.createSymbolicLink(
-          directoryOf(directory.allocateMember(CLUSTER, false)), data.resolve("elsewhere"));
+          directoryOf(directory.members().allocate(CLUSTER, false)), data.resolve("elsewhere"));
 
       replaceMember(directory);
     }
@@ -208,11 +208,11 @@ final class DataDirectoryTest {
     MemberIdentity failedRestore;
     try (DataDirectory directory = open()) {
       failedJoin = createMember(directory);
-      directory.clear();
-      Files.writeString(directory.backup(), "uploaded");
-      failedRestore = directory.allocateMember(CLUSTER, true);
+      directory.manifest().delete();
+      Files.writeString(directory.backups().download(), "uploaded");
+      failedRestore = directory.members().allocate(CLUSTER, true);
       ENGINE.open(directory.filesOf(failedRestore).storeDirectory()).close();
-      directory.allocateMember(CLUSTER, true); // Fails before it has a directory.
+      directory.members().allocate(CLUSTER, true); // Fails before it has a directory.
     }
 
     try (DataDirectory directory = open()) {
@@ -220,7 +220,7 @@ final class DataDirectoryTest {
 
       assertThat(directoryOf(failedJoin)).doesNotExist();
       assertThat(directoryOf(failedRestore)).doesNotExist();
-      assertThat(directory.backup()).doesNotExist();
+      assertThat(directory.backups().download()).doesNotExist();
     }
   }
 
@@ -229,7 +229,7 @@ final class DataDirectoryTest {
     Path foreign = Files.createDirectory(data.resolve("n1-deadbeef"));
     List<Path> own;
     try (DataDirectory directory = open()) {
-      Files.createSymbolicLink(directoryOf(directory.allocateMember(CLUSTER, false)), foreign);
+      Files.createSymbolicLink(directoryOf(directory.members().allocate(CLUSTER, false)), foreign);
       own =
           List.of(
               data.resolve("pawl.internal"),
@@ -254,7 +254,8 @@ final class DataDirectoryTest {
       @Nullable String versionFile) throws IOException {
     try (DataDirectory directory = open()) {
       createMember(directory);
-      Files.writeString(directory.backup(), "deleted by any startup that gets far enough");
+      Files.writeString(
+          directory.backups().download(), "deleted by any startup that gets far enough");
     }
     Layout layout = new Layout(() -> data);
     write(layout.kind().resolve("application"));
@@ -279,7 +280,7 @@ final class DataDirectoryTest {
     Files.delete(new Layout(() -> data).version());
 
     try (DataDirectory directory = open()) {
-      assertThat(directory.identity()).contains(member);
+      assertThat(directory.manifest().member()).contains(member);
     }
   }
 
@@ -310,8 +311,8 @@ final class DataDirectoryTest {
 
   /// Creates a member with a store and a log, which the cluster has not accepted yet.
   private static MemberIdentity createMember(DataDirectory directory) throws IOException {
-    MemberIdentity member = directory.allocateMember(CLUSTER, false);
-    directory.adopt(member);
+    MemberIdentity member = directory.members().allocate(CLUSTER, false);
+    directory.members().adopt(member);
     ENGINE.open(directory.filesOf(member).storeDirectory()).close();
     Files.createFile(Files.createDirectory(directory.filesOf(member).log()).resolve("segment"));
     return member;
@@ -319,7 +320,7 @@ final class DataDirectoryTest {
 
   private static void replaceMember(DataDirectory directory) throws IOException {
     createMember(directory);
-    directory.deleteDisposableMembers();
+    directory.members().deleteDisposable();
   }
 
   private Path directoryOf(MemberIdentity member) {
