@@ -13,6 +13,7 @@ import io.pawl.domain.fault.Faults;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.kek.Kek;
@@ -37,10 +38,11 @@ public record NewDatabase(Dependencies dependencies, NodeSettings settings) {
     return write(FirstMembers::empty);
   }
 
+  /// Creates a database that has the state of a backup, and a new ID.
   public DatabaseId restore(Path backup) {
     Path file = readableFile(backup);
     try {
-      return write(members -> members.fromBackup(file));
+      return write(members -> members.fromBackup(file, ClusterId::succeededBy));
     } catch (Fault fault) {
       // The usual remedy is to restart the node, which would find no database.
       throw fault.sentinel().isAnyOf(StoreError.STORE_UNAVAILABLE, LogError.LOG_FAILED)
@@ -70,10 +72,9 @@ public record NewDatabase(Dependencies dependencies, NodeSettings settings) {
       DataDirectory directory =
           resources.add(DataDirectory.open(settings, dependencies.log(), this::requireNoDatabase));
       directory.members().deleteDisposable();
-      MemberIdentity first =
-          firstMember.apply(
-              new FirstMembers(
-                  settings, directory, kek, new SystemEntropy(), dependencies.wallClock()));
+      FirstMembers members =
+          new FirstMembers(settings, directory, kek, new SystemEntropy(), dependencies.wallClock());
+      MemberIdentity first = firstMember.apply(members);
       directory.version().raiseTo(ClusterVersion.SUPPORTED);
       directory.members().adopt(first);
       DatabaseId id = first.clusterId().database();

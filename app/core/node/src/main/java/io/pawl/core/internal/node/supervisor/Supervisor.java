@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.core.internal.node.creation.FirstMembers;
+import io.pawl.core.internal.node.creation.RecoveryReplay;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.lifecycle.Damage;
 import io.pawl.core.internal.node.lifecycle.Event;
@@ -78,7 +78,7 @@ public final class Supervisor implements Standby, AutoCloseable {
   private final DataDirectory directory;
   private final PeerClient peers;
   private final NodeStatus status;
-  private final FirstMembers firstMembers;
+  private final RecoveryReplay replay;
   private final MemberAssembly memberAssembly;
   private final Executor thread;
   private final LocalPlatform platform = new LocalPlatform();
@@ -97,14 +97,14 @@ public final class Supervisor implements Standby, AutoCloseable {
       DataDirectory directory,
       PeerClient peers,
       NodeStatus status,
-      FirstMembers firstMembers,
+      RecoveryReplay replay,
       MemberAssembly memberAssembly,
       Executor thread) {
     this.settings = settings;
     this.directory = directory;
     this.peers = peers;
     this.status = status;
-    this.firstMembers = firstMembers;
+    this.replay = replay;
     this.memberAssembly = memberAssembly;
     this.thread = thread;
     Lifecycle initial =
@@ -347,7 +347,7 @@ public final class Supervisor implements Standby, AutoCloseable {
 
     @Override
     public Rebuilt replay(MemberIdentity stopped, RecoveryMode mode) {
-      return firstMembers.fromMember(stopped, mode);
+      return replay.run(stopped, mode);
     }
 
     @Override
