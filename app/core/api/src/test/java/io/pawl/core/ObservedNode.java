@@ -53,7 +53,7 @@ final class ObservedNode {
   }
 
   boolean isSuspended() {
-    return running.routeContext().standby().storedMember().isPresent();
+    return running.routeContext().standby().suspendedStatus().isPresent();
   }
 
   /// Checks now, whereas [Node#health] returns the result of an earlier check.

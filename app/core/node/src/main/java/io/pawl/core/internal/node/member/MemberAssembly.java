@@ -14,9 +14,9 @@ import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.monitor.MemberMonitor;
 import io.pawl.core.internal.node.monitor.Readiness;
 import io.pawl.core.internal.node.monitor.ReadinessProblem;
+import io.pawl.core.internal.node.peers.BackupSpool;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.peers.PeerFailure;
-import io.pawl.core.internal.node.peers.ServedMember;
 import io.pawl.core.internal.node.repair.Scrubber;
 import io.pawl.core.internal.node.repair.StoreOpener;
 import io.pawl.core.internal.node.settings.Dependencies;
@@ -151,14 +151,15 @@ public final class MemberAssembly {
     MemberMonitor monitor =
         new MemberMonitor(readiness, tasks::latestSurvey, this::whyUnreachable, reclaimer::pause);
     MemberBackups backups = new MemberBackups(settings, kek, replica, disk);
-    ServedMember served =
-        new ServedMember(replica, directory.backups()::download, settings::diskSpace);
+    BackupSpool spool =
+        new BackupSpool(directory.backups()::download, replica.applier(), settings::diskSpace);
 
     // 4. The periodic work.
     List<Task> periodic = new ArrayList<>(tasks.list());
     periodic.addAll(
         new Housekeeping(kek, replica, monitor, resumesJoin).list(erasure, reclaimer, disk));
-    periodic.add(served.spoolCleanup());
+    periodic.add(
+        new Task(BackupSpool.CHECK_INTERVAL, () -> spool.discardIfAbandoned(System.nanoTime())));
     if (schedule.isPresent()) {
       schedule.get().recheck();
       periodic.add(new Task(ScheduledBackups.TICK_INTERVAL, () -> schedule.get().tick(backups)));
@@ -173,7 +174,7 @@ public final class MemberAssembly {
     Member self = settings.self(identity.id());
     DivergenceCheck divergence = new DivergenceCheck(replica.consensus().cluster());
     return new RunningMember(
-        self, replica, served, admission, monitor, backups, divergence, failure, resources);
+        self, replica, spool, admission, monitor, backups, divergence, failure, resources);
   }
 
   private Replica.Settings replicaSettings(

@@ -2,7 +2,7 @@
 package io.pawl.core.internal.node.member;
 
 import io.pawl.core.internal.node.monitor.MemberMonitor;
-import io.pawl.core.internal.node.peers.ServedMember;
+import io.pawl.core.internal.node.peers.BackupSpool;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.core.internal.replica.cluster.DivergenceCheck;
@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 public record RunningMember(
     Member self,
     Replica replica,
-    ServedMember served,
+    BackupSpool spool,
     Admission admission,
     MemberMonitor monitor,
     MemberBackups backups,

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +27,10 @@ import java.util.function.Supplier;
 
 /// Keeps a member's latest backup in a file until an operator has downloaded it, part by part. Its
 /// methods block.
-final class BackupSpool {
+public final class BackupSpool {
+  /// How often to call [#discardIfAbandoned].
+  public static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
+
   static final int MAX_PART_BYTES = 1 << 20;
   private static final long MAX_IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -41,7 +45,7 @@ final class BackupSpool {
   private long lastUsedNanos;
 
   /// @param path returns the file, or throws if its directory no longer belongs to this node
-  BackupSpool(Supplier<Path> path, StoreApplier applier, Supplier<DiskSpace> disk) {
+  public BackupSpool(Supplier<Path> path, StoreApplier applier, Supplier<DiskSpace> disk) {
     this.path = path;
     this.applier = applier;
     this.disk = disk;
@@ -125,7 +129,7 @@ final class BackupSpool {
   /// Frees the space of a backup that its operator has abandoned.
   ///
   /// @param nowNanos the time on the [System#nanoTime] clock
-  void discardIfAbandoned(long nowNanos) {
+  public void discardIfAbandoned(long nowNanos) {
     if (!lock.tryLock()) {
       return;
     }

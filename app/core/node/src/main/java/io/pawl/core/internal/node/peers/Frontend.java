@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.peers;
 
-import io.pawl.core.internal.node.routes.Initializer;
+import static java.util.stream.Collectors.joining;
+
 import io.pawl.core.internal.node.routes.PeerCall;
 import io.pawl.core.internal.node.routes.PeerRoute;
 import io.pawl.core.internal.node.routes.RouteContext;
-import io.pawl.core.internal.node.routes.Standby;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
-import io.pawl.core.internal.replica.call.Calls;
+import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Faults;
 import io.pawl.domain.fault.RequestError;
@@ -18,6 +18,7 @@ import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
 import io.pawl.ports.support.WarningLimit;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -27,16 +28,26 @@ import org.slf4j.LoggerFactory;
 /// of anyone with a certificate from the members' CA. An operator's certificate is client-only, and
 /// may use a peer route only for monitoring.
 ///
-/// A node runs one member at a time, and starts another after each repair. The frontend outlives
-/// them all, and responds even while none is serving.
-public record Frontend(
-    NodeSettings settings,
-    boolean servesOperators,
-    Supplier<Optional<ServedMember>> serving,
-    Standby standby,
-    Initializer initializer,
-    Calls calls) {
+/// The frontend outlives the node's members, and responds even while none is serving.
+public final class Frontend implements PeerListener.Handler {
   private static final Logger LOG = LoggerFactory.getLogger(Frontend.class);
+
+  private final NodeSettings settings;
+  private final boolean servesOperators;
+  private final Supplier<RouteContext> node;
+  private final OperatorRequests operators;
+  private final WarningLimit warnings = new WarningLimit();
+
+  public Frontend(
+      NodeSettings settings,
+      boolean servesOperators,
+      Supplier<RouteContext> node,
+      OperatorRequests operators) {
+    this.settings = settings;
+    this.servesOperators = servesOperators;
+    this.node = node;
+    this.operators = operators;
+  }
 
   /// Starts to accept requests over HTTP.
   ///
@@ -44,91 +55,89 @@ public record Frontend(
   /// @param resources closed when the node stops, before its member does
   public void listen(
       Optional<MemberCredentials> credentials, ThreadOwner threads, ResourceStack resources) {
-    resources
-        .add(
-            new PeerListener(
-                credentials.map(MemberCredentials::membersAndOperators),
-                new Routes(),
-                threads.pool(ThreadRole.PEER, ThreadOwner.UNLIMITED)))
-        .listen(settings.http());
+    Executor workers = threads.pool(ThreadRole.PEER, ThreadOwner.UNLIMITED);
+    PeerListener listener =
+        new PeerListener(credentials.map(MemberCredentials::membersAndOperators), this, workers);
+    resources.add(listener).listen(settings.http());
   }
 
-  /// The node as a request from a member sees it at this moment.
-  public RouteContext routeContext() {
-    return new RouteContext(standby, initializer, serving.get().map(member -> member.replica));
+  @Override
+  public Record respond(PeerListener.Request request) {
+    return PeerRoute.find(request.method(), request.path(), request)
+        .map(route -> respondToMember(route, request))
+        .orElseGet(() -> respondToOperator(request));
   }
 
-  private final class Routes implements PeerListener.Handler {
-    private final WarningLimit warnings = new WarningLimit();
-    private final OperatorRequests operators =
-        new OperatorRequests(
-            calls, initializer, () -> serving.get().orElseThrow(standby::refusal).backups);
+  private Record respondToMember(PeerRoute route, PeerListener.Request request) {
+    return Responder.respond(node.get(), route, request, call -> admit(route, call, request));
+  }
 
-    @Override
-    public Record respond(PeerListener.Request request) {
-      return PeerRoute.find(request.method(), request.path(), request)
-          .map(route -> respondToMember(route, request))
-          .orElseGet(() -> respondToOperator(request));
+  /// Throws unless the sender may make the call, and logs a change before it starts.
+  private void admit(PeerRoute route, PeerCall call, PeerListener.Request request) {
+    if (request.isFromOperator() && !call.isMonitoring()) {
+      throw refuseOperator(call, request);
     }
-
-    private Record respondToMember(PeerRoute route, PeerListener.Request request) {
-
-      return Responder.respond(routeContext(), route, request, call -> admit(route, call, request));
+    // A member repeats its join every few seconds.
+    if (route.writes() && route != PeerRoute.JOIN) {
+      LOG.info("Member {} has requested {}.", request.describeSender(), route.path());
     }
+    call.sender().ifPresent(request::requireFrom);
+  }
 
-    /// Throws unless the sender may make the call, and logs a change before it starts.
-    private void admit(PeerRoute route, PeerCall call, PeerListener.Request request) {
-      if (request.isFromOperator() && !call.isMonitoring()) {
-        throw refuseOperator(call, request);
-      }
-      // A member repeats its join every few seconds.
-      if (route.writes() && route != PeerRoute.JOIN) {
-        LOG.info("Member {} has requested {}.", request.describeSender(), route.path());
-      }
-      call.sender().ifPresent(request::requireFrom);
+  private Fault refuseOperator(PeerCall call, PeerListener.Request request) {
+    if (warnings.permits(request.describeSender())) {
+      LOG.warn(
+          "Refused {} from operator {}. Only members send it, so check who has that certificate.",
+          call.name(),
+          request.describeSender());
     }
+    return notPermitted(
+        "Only a member may send this request, and a client-only certificate is an operator's.",
+        "Give a member a certificate that allows both serverAuth and clientAuth.");
+  }
 
-    private Fault refuseOperator(PeerCall call, PeerListener.Request request) {
-      if (warnings.permits(request.describeSender())) {
-        LOG.warn(
-            "Refused {} from operator {}. Only members send it, so check who has that certificate.",
-            call.name(),
-            request.describeSender());
-      }
-      return notPermitted(
-          "Only a member may send this request, and a client-only certificate is an operator's.",
-          "Give a member a certificate that allows both serverAuth and clientAuth.");
+  private Record respondToOperator(PeerListener.Request request) {
+    Supplier<Record> operation = operators.find(request).orElseThrow(this::unknownRoute);
+    if (!servesOperators) {
+      throw notPermitted(
+          "The application has turned off the routes for operators.",
+          "Use the application's own means of administration, or have it turn the routes on.");
     }
-
-    private Record respondToOperator(PeerListener.Request request) {
-      Supplier<Record> operation = operators.find(request).orElseThrow(this::unknownRoute);
-      if (!servesOperators) {
-        throw notPermitted(
-            "The application has turned off the routes for operators.",
-            "Use the application's own means of administration, or have it turn the routes on.");
-      }
-      if (request.sender().isEmpty()) {
-        throw notPermitted(
-            "This node runs without TLS, so it cannot authenticate an operator.",
-            "Give every node, and the operator, a certificate from the members' CA.");
-      }
-      return operation.get();
+    if (request.sender().isEmpty()) {
+      throw notPermitted(
+          "This node runs without TLS, so it cannot authenticate an operator.",
+          "Give every node, and the operator, a certificate from the members' CA.");
     }
+    return operation.get();
+  }
 
-    private static Fault notPermitted(String reason, String remedy) {
-      return Faults.withRemedy(RequestError.NOT_PERMITTED.fault(reason), remedy);
-    }
+  private static Fault notPermitted(String reason, String remedy) {
+    return Faults.withRemedy(RequestError.NOT_PERMITTED.fault(reason), remedy);
+  }
 
-    @Override
-    public Fault unknownRoute() {
-      return RequestError.REQUEST_MALFORMED.fault(
-          "%s does not serve this request.", settings.name().value());
-    }
+  @Override
+  public Fault unknownRoute() {
+    return RequestError.REQUEST_MALFORMED.fault(
+        "%s does not serve this request.", settings.name().value());
+  }
 
-    @Override
-    public void addHeaders(BiConsumer<String, Object> response) {
-      response.accept(OperatorApi.APPLICATION_HEADER, true);
-      serving.get().ifPresent(member -> member.headers.addTo(response));
+  @Override
+  public void addHeaders(BiConsumer<String, Object> response) {
+    response.accept(OperatorApi.APPLICATION_HEADER, true);
+    node.get().serving().ifPresent(replica -> addClusterHeaders(replica, response));
+  }
+
+  /// Tells an operator's client the revision, the cluster's ID and the URLs of its members.
+  private static void addClusterHeaders(Replica replica, BiConsumer<String, Object> response) {
+    long revision = replica.applier().revision();
+    response.accept("Pawl-Revision", revision);
+    // Omit the cluster while the state is empty, because this member may yet join another one.
+    if (revision > 0) {
+      String urls =
+          replica.consensus().log().members().stream()
+              .map(replica.ports().peers()::url)
+              .collect(joining(","));
+      response.accept("Pawl-Cluster", replica.clusterId() + " " + urls);
     }
   }
 }

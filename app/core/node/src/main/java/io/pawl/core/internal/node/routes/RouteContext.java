@@ -16,14 +16,10 @@ public record RouteContext(Standby standby, Initializer initializer, Optional<Re
   public CompletableFuture<List<Report>> survey() {
     return serving
         .map(member -> member.consensus().cluster().memberStatuses())
-        .orElseGet(() -> storedMember().survey());
+        .orElseGet(standby::surveyWhileSuspended);
   }
 
   Replica replica() {
     return serving.orElseThrow(standby::refusal);
-  }
-
-  Standby.StoredMember storedMember() {
-    return standby.storedMember().orElseThrow(standby::refusal);
   }
 }

@@ -10,20 +10,18 @@ import java.util.concurrent.CompletableFuture;
 
 /// What a node can report while no member is serving. Its methods do not block.
 public interface Standby {
-  /// A member that is not running, as found in the data directory.
-  interface StoredMember {
-    MemberStatus status();
-
-    /// Asks the other members for their status. Fails with `ALREADY_RECOVERED` if they have moved
-    /// on to a new cluster, because they would otherwise appear to be down.
-    CompletableFuture<List<Report>> survey();
-  }
-
   /// Whether the running member has yet to record that its Raft address has changed.
   boolean isMoving();
 
   /// Why the node refuses requests. Unauthenticated clients can see this error.
   Fault refusal();
 
-  Optional<StoredMember> storedMember();
+  /// The status of this node's member, if it is suspended.
+  Optional<MemberStatus> suspendedStatus();
+
+  /// Asks the peers of the suspended member for their status. Fails with `ALREADY_RECOVERED` if
+  /// they have moved on to a new cluster, because they would otherwise appear to be down.
+  ///
+  /// @throws Fault the [#refusal], if no member is suspended
+  CompletableFuture<List<Report>> surveyWhileSuspended();
 }

@@ -30,7 +30,6 @@ import io.pawl.core.internal.node.routes.Standby;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -245,14 +244,25 @@ public final class Supervisor implements Standby, AutoCloseable {
         : Optional.empty();
   }
 
-  /// Returns the replica of the member that is [#serving], or throws why there is none.
-  public Replica servingReplica() {
-    return serving().orElseThrow(this::refusal).replica();
+  /// Returns the member that is [#serving], or throws why there is none.
+  public RunningMember requireServing() {
+    return serving().orElseThrow(this::refusal);
   }
 
   @Override
-  public Optional<StoredMember> storedMember() {
-    return lifecycle().state().suspended().map(SuspendedMember::new);
+  public Optional<MemberStatus> suspendedStatus() {
+    return lifecycle().state().suspended().map(status::ofSuspended);
+  }
+
+  /// Asks the members, and also the configured peers in case members have moved.
+  @Override
+  public CompletableFuture<List<Report>> surveyWhileSuspended() {
+    Suspension member = lifecycle().state().suspended().orElseThrow(this::refusal);
+    MemberStatus self = status.ofSuspended(member);
+    List<Member> known = member.log().members();
+    return peers
+        .statuses(settings.addressesOf(known))
+        .thenApply(responses -> Survey.of(self, known, responses).requireNotRecovered().reports());
   }
 
   /// Handles a request, and returns the lifecycle after it.
@@ -443,30 +453,6 @@ public final class Supervisor implements Standby, AutoCloseable {
     @Override
     public void log(Level level, String message) {
       LOG.atLevel(level).log(message);
-    }
-  }
-
-  private final class SuspendedMember implements StoredMember {
-    private final Suspension member;
-
-    SuspendedMember(Suspension member) {
-      this.member = member;
-    }
-
-    @Override
-    public MemberStatus status() {
-      return status.ofSuspended(member);
-    }
-
-    /// Asks the members, and also the configured peers in case members have moved.
-    @Override
-    public CompletableFuture<List<Report>> survey() {
-      MemberStatus self = status();
-      List<Member> known = member.log().members();
-      return peers
-          .statuses(settings.addressesOf(known))
-          .thenApply(
-              responses -> Survey.of(self, known, responses).requireNotRecovered().reports());
     }
   }
 }
