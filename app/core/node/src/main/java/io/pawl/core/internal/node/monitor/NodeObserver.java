@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.monitor;
 
+import static java.util.Objects.requireNonNull;
+
+import io.pawl.domain.fault.Fault;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
 import java.time.Duration;
@@ -24,8 +27,13 @@ public final class NodeObserver {
   ///
   /// @param problems why the node fails its readiness probe
   /// @param cluster empty while no member is serving
-  public record Observation(
-      List<ReadinessProblem> problems, Optional<ClusterObservation> cluster) {}
+  public record Observation(List<ReadinessProblem> problems, Optional<ClusterObservation> cluster) {
+    public static Observation notServing(Fault refusal) {
+      String reason = requireNonNull(refusal.getMessage());
+      return new Observation(
+          List.of(ReadinessProblem.Kind.NOT_SERVING.because(reason)), Optional.empty());
+    }
+  }
 
   private final Supplier<Observation> node;
   private final Consumer<Error> onError;

@@ -21,10 +21,6 @@ import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.core.internal.node.member.MemberAssembly;
 import io.pawl.core.internal.node.member.RunningMember;
-import io.pawl.core.internal.node.monitor.NodeObserver;
-import io.pawl.core.internal.node.monitor.ReadinessProblem;
-import io.pawl.core.internal.node.monitor.ReadinessProblem.Kind;
-import io.pawl.core.internal.node.monitor.Vitals;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.routes.Standby;
 import io.pawl.core.internal.node.settings.NodeSettings;
@@ -69,7 +65,7 @@ import org.slf4j.event.Level;
 /// Event.Started          -->  the member is serving, so calls reach it
 /// ```
 ///
-/// Queries only read the latest state, so probes respond while an event is being handled.
+/// Queries only read the latest state, so they do not wait for an event to be handled.
 public final class Supervisor implements Standby, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
@@ -191,50 +187,6 @@ public final class Supervisor implements Standby, AutoCloseable {
       return shuttingDown();
     }
     return lifecycle().refusal();
-  }
-
-  /// Observes the serving member, or why there is none. May wait for a quorum or for the disk.
-  public NodeObserver.Observation observe() {
-    return serving()
-        .map(member -> member.monitor().observe())
-        .orElseGet(() ->
-            new NodeObserver.Observation(
-                List.of(Kind.NOT_SERVING.because(requireNonNull(refusal().getMessage()))),
-                Optional.empty()));
-  }
-
-  /// Observes the node now, and returns the problems in its [#vitals].
-  public List<ReadinessProblem> checkReadiness() {
-    Optional<RunningMember> observed = serving();
-    try {
-      observed.ifPresent(member -> member.monitor().observe());
-    } catch (RuntimeException e) {
-      // A member that has just failed or stopped can throw anything, and the vitals tell why.
-      if (serving().equals(observed)) {
-        throw e;
-      }
-    }
-    return vitals().problems();
-  }
-
-  /// Like [#observe], but reuses the latest observation, and so never blocks.
-  public Vitals vitals() {
-    return serving()
-        .filter(any -> !halted.isDone())
-        .map(member -> member.monitor().latest())
-        .map(latest -> status.shutdown().map(latest::withProblem).orElse(latest))
-        .orElseGet(() -> Vitals.notServing(whyNotServing()));
-  }
-
-  /// Describes why no member is serving. Omits the refusal's remedy, which is meant for the sender
-  /// of a request.
-  private ReadinessProblem whyNotServing() {
-    Fault refusal = refusal();
-    String reason =
-        refusal.detail().isEmpty() ? refusal.sentinel().description() : refusal.detail();
-    return haltCause()
-        .map(cause -> Kind.HALTED.because("This node has halted. " + cause.getMessage()))
-        .orElse(Kind.NOT_SERVING.because(reason));
   }
 
   /// The member that may serve requests. One that has failed may not, even before it has stopped.
