@@ -30,8 +30,16 @@ import org.slf4j.LoggerFactory;
 ///
 /// The database exists once its manifest does, and the manifest is written last. Until then, all
 /// files belong to disposable members, which the next attempt deletes.
-public record NewDatabase(Dependencies dependencies, NodeSettings settings) {
+public final class NewDatabase {
   private static final Logger LOG = LoggerFactory.getLogger(NewDatabase.class);
+
+  private final Dependencies dependencies;
+  private final NodeSettings settings;
+
+  public NewDatabase(Dependencies dependencies, NodeSettings settings) {
+    this.dependencies = dependencies;
+    this.settings = settings;
+  }
 
   /// Creates an empty database, which generates its data keys when it first starts.
   public DatabaseId create() {

@@ -25,7 +25,6 @@ import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.replica.BackgroundTasks;
 import io.pawl.core.internal.replica.Replica;
-import io.pawl.core.internal.replica.cluster.DivergenceCheck;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.commit.ApplicationRows;
@@ -149,7 +148,8 @@ public final class MemberAssembly {
             () -> reporter.problem(replica.status()),
             reporter::unconfirmed);
     MemberMonitor monitor =
-        new MemberMonitor(readiness, tasks::latestSurvey, this::whyUnreachable, reclaimer::pause);
+        new MemberMonitor(
+            replica, readiness, tasks::latestSurvey, this::whyUnreachable, reclaimer::pause);
     MemberBackups backups = new MemberBackups(settings, kek, replica, disk);
     BackupSpool spool =
         new BackupSpool(directory.backups()::download, replica.applier(), settings::diskSpace);
@@ -172,9 +172,7 @@ public final class MemberAssembly {
         .start(threads, scrubThread, settings.limits().scrubInterval());
 
     Member self = settings.self(identity.id());
-    DivergenceCheck divergence = new DivergenceCheck(replica.consensus().cluster());
-    return new RunningMember(
-        self, replica, spool, admission, monitor, backups, divergence, failure, resources);
+    return new RunningMember(self, replica, spool, admission, monitor, backups, failure, resources);
   }
 
   private Replica.Settings replicaSettings(

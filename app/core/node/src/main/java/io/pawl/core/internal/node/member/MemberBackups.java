@@ -20,8 +20,18 @@ import java.util.Optional;
 import java.util.UUID;
 
 /// Writes and verifies the backups of a running member.
-public record MemberBackups(NodeSettings settings, Kek kek, Replica replica, MemberDisk disk)
-    implements ScheduledBackups.Source {
+final class MemberBackups implements ScheduledBackups.Source {
+  private final NodeSettings settings;
+  private final Kek kek;
+  private final Replica replica;
+  private final MemberDisk disk;
+
+  MemberBackups(NodeSettings settings, Kek kek, Replica replica, MemberDisk disk) {
+    this.settings = settings;
+    this.kek = kek;
+    this.replica = replica;
+    this.disk = disk;
+  }
 
   @Override
   public Optional<ClusterId> catchUp() {
@@ -49,7 +59,7 @@ public record MemberBackups(NodeSettings settings, Kek kek, Replica replica, Mem
   }
 
   /// Writes a backup to a new file, which appears once it is verified.
-  public void publish(Path file) {
+  void publish(Path file) {
     Path partial = file.resolveSibling(UUID.randomUUID() + ".partial");
     try {
       replica.applier().writeBackup(partial, settings.diskSpace().margin());

@@ -11,25 +11,73 @@ import io.pawl.ports.log.Member;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.support.ResourceStack;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// A member of a cluster in this process: a [Replica] on the real adapters. [MemberAssembly] builds
 /// and starts it.
-///
-/// @param failure completes with the first reason why this member cannot continue. Callbacks must
-///   not block
-public record RunningMember(
-    Member self,
-    Replica replica,
-    BackupSpool spool,
-    Admission admission,
-    MemberMonitor monitor,
-    MemberBackups backups,
-    DivergenceCheck divergence,
-    CompletableFuture<Fault> failure,
-    ResourceStack resources)
-    implements AutoCloseable {
+public final class RunningMember implements AutoCloseable {
+  private final Member self;
+  private final Replica replica;
+  private final BackupSpool spool;
+  private final Admission admission;
+  private final MemberMonitor monitor;
+  private final MemberBackups backups;
+  private final DivergenceCheck divergence;
+  private final CompletableFuture<Fault> failure;
+  private final ResourceStack resources;
+
+  RunningMember(
+      Member self,
+      Replica replica,
+      BackupSpool spool,
+      Admission admission,
+      MemberMonitor monitor,
+      MemberBackups backups,
+      CompletableFuture<Fault> failure,
+      ResourceStack resources) {
+    this.self = self;
+    this.replica = replica;
+    this.spool = spool;
+    this.admission = admission;
+    this.monitor = monitor;
+    this.backups = backups;
+    this.divergence = new DivergenceCheck(replica.consensus().cluster());
+    this.failure = failure;
+    this.resources = resources;
+  }
+
+  public Member self() {
+    return self;
+  }
+
+  public Replica replica() {
+    return replica;
+  }
+
+  public BackupSpool spool() {
+    return spool;
+  }
+
+  public Admission admission() {
+    return admission;
+  }
+
+  public MemberMonitor monitor() {
+    return monitor;
+  }
+
+  /// Writes a backup to a new file, which appears once it is verified.
+  public void backUp(Path file) {
+    backups.publish(file);
+  }
+
+  /// Completes with the first reason why this member cannot continue. Any thread may complete it,
+  /// so callbacks must not block.
+  public CompletableFuture<Fault> failure() {
+    return failure;
+  }
 
   public RunningLog log() {
     return replica.consensus().log();

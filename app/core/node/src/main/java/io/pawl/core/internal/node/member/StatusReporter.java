@@ -19,12 +19,25 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Adds what the node knows about a running member to the status of its replica.
-record StatusReporter(
-    NodeStatus node,
-    MemberIdentity identity,
-    MemberDisk disk,
-    CapacityCheck capacity,
-    Supplier<Lifecycle> lifecycle) {
+final class StatusReporter {
+  private final NodeStatus node;
+  private final MemberIdentity identity;
+  private final MemberDisk disk;
+  private final CapacityCheck capacity;
+  private final Supplier<Lifecycle> lifecycle;
+
+  StatusReporter(
+      NodeStatus node,
+      MemberIdentity identity,
+      MemberDisk disk,
+      CapacityCheck capacity,
+      Supplier<Lifecycle> lifecycle) {
+    this.node = node;
+    this.identity = identity;
+    this.disk = disk;
+    this.capacity = capacity;
+    this.lifecycle = lifecycle;
+  }
 
   MemberStatus status(ReplicaStatus replica) {
     return node.of(

@@ -31,13 +31,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /// The requests with which a node finds its cluster and joins it. Most methods block.
-public record JoinClient(
-    NodeSettings settings, DataDirectory directory, Kek kek, PeerClient peers) {
-
+public final class JoinClient {
   /// Errors that are reported even if a node that is asked later fails for another reason.
   private static final Set<Sentinel> MOST_TELLING =
       Set.of(
           LogError.STATE_MISMATCH, LogError.MEMBER_DATA_MISSING, ClusterError.REMOVAL_UNCONFIRMED);
+
+  private final NodeSettings settings;
+  private final DataDirectory directory;
+  private final Kek kek;
+  private final PeerClient peers;
+
+  public JoinClient(NodeSettings settings, DataDirectory directory, Kek kek, PeerClient peers) {
+    this.settings = settings;
+    this.directory = directory;
+    this.kek = kek;
+    this.peers = peers;
+  }
 
   /// Returns the status of the given members and of the configured peers, omitting those that do
   /// not respond.

@@ -47,15 +47,16 @@ public final class MemberMonitor {
   /// @param whyUnreachable returns a phrase for a member's address, if the reason is known
   /// @param pausedWork see [ClusterObservation#pausedWork]
   public MemberMonitor(
+      Replica replica,
       Readiness readiness,
       Supplier<List<Report>> survey,
       Function<String, Optional<String>> whyUnreachable,
       Supplier<Optional<String>> pausedWork) {
-    this.pausedWork = pausedWork;
-    this.replica = readiness.replica();
+    this.replica = replica;
     this.readiness = readiness;
     this.survey = survey;
     this.whyUnreachable = whyUnreachable;
+    this.pausedWork = pausedWork;
     this.latest =
         new AtomicReference<>(
             new Sample(

@@ -27,19 +27,32 @@ import org.slf4j.LoggerFactory;
 
 /// Turns the requests to recover a cluster into events of the lifecycle. It consults the peers on
 /// the caller's thread, so that a slow peer does not hold up the lifecycle.
-public record ClusterRecovery(
-    NodeSettings settings,
-    DataDirectory directory,
-    PeerClient peers,
-    NodeStatus status,
-    Supervisor supervisor)
-    implements Initializer {
+public final class ClusterRecovery implements Initializer {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterRecovery.class);
 
   private static final int MAX_MORE_PEERS = 64;
 
   /// Excludes a path or a query, which would let the caller send any request as this member.
   private static final Pattern ADDRESS = Pattern.compile("[\\w.:\\[\\]-]+:\\d+");
+
+  private final NodeSettings settings;
+  private final DataDirectory directory;
+  private final PeerClient peers;
+  private final NodeStatus status;
+  private final Supervisor supervisor;
+
+  public ClusterRecovery(
+      NodeSettings settings,
+      DataDirectory directory,
+      PeerClient peers,
+      NodeStatus status,
+      Supervisor supervisor) {
+    this.settings = settings;
+    this.directory = directory;
+    this.peers = peers;
+    this.status = status;
+    this.supervisor = supervisor;
+  }
 
   @Override
   public ClusterId recover(boolean force, List<String> morePeers) {

@@ -17,9 +17,15 @@ import java.util.function.Supplier;
 
 /// Rereads a store's files when its engine reports `STORE_UNAVAILABLE`, and reports
 /// `STORE_CORRUPTED` instead if one has a bad sector. No engine needs to tell the two apart.
-record DiagnosingEngine(Engine engine) implements Engine {
+final class DiagnosingEngine implements Engine {
   /// Lets operations that fail together share one pass over the files.
   private static final Duration DIAGNOSIS_TTL = Duration.ofSeconds(1);
+
+  private final Engine engine;
+
+  DiagnosingEngine(Engine engine) {
+    this.engine = engine;
+  }
 
   @Override
   public String name() {

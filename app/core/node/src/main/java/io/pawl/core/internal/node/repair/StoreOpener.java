@@ -38,8 +38,18 @@ import java.util.function.LongSupplier;
 /// data. Before the quarantine, the KEK must authenticate the snapshot or the log, if the member
 /// has either, so that starting with a wrong KEK changes nothing. Before the quarantined store is
 /// deleted, the snapshot and the log must prove to be authentic and complete.
-public record StoreOpener(
-    NodeSettings settings, DataDirectory directory, Kek kek, Entropy entropy) {
+public final class StoreOpener {
+  private final NodeSettings settings;
+  private final DataDirectory directory;
+  private final Kek kek;
+  private final Entropy entropy;
+
+  public StoreOpener(NodeSettings settings, DataDirectory directory, Kek kek, Entropy entropy) {
+    this.settings = settings;
+    this.directory = directory;
+    this.kek = kek;
+    this.entropy = entropy;
+  }
 
   /// Opens the store of a member that is about to run.
   ///
