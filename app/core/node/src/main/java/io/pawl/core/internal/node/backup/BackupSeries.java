@@ -4,7 +4,6 @@ package io.pawl.core.internal.node.backup;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 
-import com.google.common.collect.Streams;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import io.pawl.domain.key.ClusterId;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -73,7 +73,7 @@ final class BackupSeries {
 
   /// The newest of this node's own backups.
   Optional<Entry> latest() throws IOException {
-    return Streams.findLast(own().values().stream());
+    return Optional.ofNullable(own().lastEntry()).map(Map.Entry::getValue);
   }
 
   /// Copies a file into the series. It appears under its name only once it is durable and verified,
@@ -134,9 +134,9 @@ final class BackupSeries {
   }
 
   /// This node's own backups, oldest first, by their lines in the ledger.
-  private Map<String, Entry> own() throws IOException {
+  private SequencedMap<String, Entry> own() throws IOException {
     List<Entry> files = all();
-    Map<String, Entry> own = new LinkedHashMap<>();
+    SequencedMap<String, Entry> own = new LinkedHashMap<>();
     for (String line : ledgerLines()) {
       files.stream().filter(it -> matches(line, it.file())).forEach(it -> own.put(line, it));
     }
@@ -164,7 +164,7 @@ final class BackupSeries {
   private static boolean matches(String line, Path file) {
     try {
       return line.endsWith(" " + file.getFileName()) && line.startsWith(fingerprint(file));
-    } catch (IOException unreadable) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -192,7 +192,7 @@ final class BackupSeries {
     try {
       return Optional.of(
           new Entry(file, Long.parseLong(name.group(1)), TIME.parse(name.group(2), Instant::from)));
-    } catch (DateTimeParseException foreign) {
+    } catch (DateTimeParseException _) {
       return Optional.empty();
     }
   }

@@ -148,7 +148,7 @@ public final class MemberFiles {
     ownedPaths().forEach(MemberFiles::deleteTree);
     try {
       Files.delete(home());
-    } catch (DirectoryNotEmptyException e) {
+    } catch (DirectoryNotEmptyException _) {
       LOG.info("Keeping {}: it contains files that Pawl did not create.", home());
     }
   }

@@ -301,7 +301,7 @@ public final class Recovery {
                 .formatted(String.join(", ", leftOut), voters.equals(members) ? "" : IF_LOST));
       }
     }
-    List<String> unfenced = membersWithout(members, promises, any -> true);
+    List<String> unfenced = membersWithout(members, promises, _ -> true);
     if (2 * unfenced.size() >= members.size()) {
       return Optional.of(
           "Half of the members cannot be reached, and could be recovered separately: %s."

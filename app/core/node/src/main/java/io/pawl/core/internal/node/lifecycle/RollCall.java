@@ -10,6 +10,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Makes sure before a recovery that the other nodes are gone, and not merely slow or restarting.
 /// It keeps asking until every address has responded, or the time is up.
@@ -55,7 +56,7 @@ public final class RollCall {
     String unknown;
     do {
       network.ask().forEach(record);
-      unknown = describe(responses, any -> true);
+      unknown = describe(responses, _ -> true);
     } while (!unknown.isEmpty() && network.waitFor(unknown));
 
     if (!unknown.isEmpty()) {
@@ -80,8 +81,8 @@ public final class RollCall {
   /// Returns the statuses among some responses.
   public static List<MemberStatus> statuses(Map<String, Response> responses) {
     return responses.values().stream()
-        .filter(Present.class::isInstance)
-        .map(response -> ((Present) response).status())
+        .flatMap(
+            it -> it instanceof Present(MemberStatus status) ? Stream.of(status) : Stream.empty())
         .toList();
   }
 

@@ -21,31 +21,34 @@ import io.pawl.domain.fault.LogError;
 /// Puts the state of a [Lifecycle] into words, for clients and for the operator.
 record StateDescription(NodeState state, Repairs repairs) {
   private static final String WAIT_FOR_JOIN = "Wait until it has joined, or use another member.";
+  private static final String REPAIRING = "This member is restarting to repair damaged files.";
 
   Fault refusal() {
-    if (state instanceof AwaitingKek waiting) {
-      return KekError.KEK_UNAVAILABLE.fault("Waiting for the KEK. " + waiting.outage().detail());
-    } else if (state instanceof Empty empty) {
-      return notInitialized(
-          empty.progress(), "If this node has had data, first check its path and its volume.");
-    } else if (state instanceof Halted) {
-      return ClusterError.MEMBER_SUSPENDED.fault("This node is stopping. Its log says why.");
-    } else if (state instanceof Suspended && !repairs.allowsRejoin()) {
-      return ClusterError.MEMBER_SUSPENDED.fault(
-          "This member's data keeps being damaged. Replace its disk, and restart the node. Keep the old disk, which may have the only copy of some writes.");
-    } else if (state.suspended().isPresent()) {
-      String more = state instanceof Suspended suspended ? suspended.obstacle() : joinProgress();
-      Suspension member = state.suspended().get();
-      return ClusterError.MEMBER_SUSPENDED.fault((member.explain() + " " + more).strip());
-    } else if (state instanceof Joining) {
-      return notInitialized("This node is creating its member.", WAIT_FOR_JOIN);
-    } else if (state instanceof Active active && active.self().isJoining()) {
-      return notInitialized(progressOf(active.self()), WAIT_FOR_JOIN);
-    } else if (state instanceof Repairing || (state instanceof Starting && repairs.local() > 0)) {
-      return ClusterError.MEMBER_SUSPENDED.fault(
-          "This member is restarting to repair damaged files.");
-    }
-    return ClusterError.MEMBER_SUSPENDED.fault("This member is restarting.");
+    return switch (state) {
+      case AwaitingKek waiting ->
+          KekError.KEK_UNAVAILABLE.fault("Waiting for the KEK. " + waiting.outage().detail());
+      case Empty(String progress) ->
+          notInitialized(
+              progress, "If this node has had data, first check its path and its volume.");
+      case Halted _ -> suspended("This node is stopping. Its log says why.");
+      case Suspended _ when !repairs.allowsRejoin() ->
+          suspended(
+              "This member's data keeps being damaged. Replace its disk, and restart the node. Keep the old disk, which may have the only copy of some writes.");
+      case Suspended(Suspension member, String obstacle) ->
+          suspended(member.explain() + " " + obstacle);
+      case NodeState _ when state.suspended().isPresent() ->
+          suspended(state.suspended().get().explain() + " " + joinProgress());
+      case Joining _ -> notInitialized("This node is creating its member.", WAIT_FOR_JOIN);
+      case Active active when active.self().isJoining() ->
+          notInitialized(progressOf(active.self()), WAIT_FOR_JOIN);
+      case Repairing _ -> suspended(REPAIRING);
+      case Starting _ when repairs.local() > 0 -> suspended(REPAIRING);
+      default -> suspended("This member is restarting.");
+    };
+  }
+
+  private static Fault suspended(String reason) {
+    return ClusterError.MEMBER_SUSPENDED.fault(reason.strip());
   }
 
   /// The usual remedy is to create a database, which a node that has peers must not do lightly.

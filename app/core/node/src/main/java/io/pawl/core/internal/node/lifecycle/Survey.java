@@ -34,7 +34,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         members,
         responses.stream()
             .filter(it -> !it.member().equals(self.member()))
-            .collect(toMap(MemberStatus::member, it -> it, (a, b) -> a, LinkedHashMap::new))
+            .collect(toMap(MemberStatus::member, it -> it, (first, _) -> first, LinkedHashMap::new))
             .values()
             .stream()
             .toList());
@@ -113,7 +113,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
   public Optional<String> advice() {
     // A cluster that still has a leader was not fenced, so the recovery has split it instead.
     return earlierRecovery()
-        .filter(any -> self.leader().isEmpty())
+        .filter(_ -> self.leader().isEmpty())
         .map(Fault::detail)
         .or(() -> foreigners().stream().findFirst().map(this::describeForeigner));
   }

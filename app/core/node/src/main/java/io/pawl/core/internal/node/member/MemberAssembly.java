@@ -187,7 +187,7 @@ public final class MemberAssembly {
         reporter::status,
         erasure,
         disk::compactStore,
-        /* onJobFailure= */ any -> {});
+        /* onJobFailure= */ _ -> {});
   }
 
   private RunningLog startLog(

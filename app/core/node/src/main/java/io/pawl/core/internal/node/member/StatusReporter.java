@@ -63,7 +63,7 @@ final class StatusReporter {
     return lifecycle
         .get()
         .unconfirmedRemoval()
-        .filter(any -> replica.leader().isEmpty())
+        .filter(_ -> replica.leader().isEmpty())
         .map(Fault::getMessage);
   }
 

@@ -63,7 +63,7 @@ public final class JoinClient {
           .filter(member -> member.name().equals(settings.name().value()))
           .findFirst()
           .flatMap(this::conflictWith);
-    } catch (CompletionException unreachable) {
+    } catch (CompletionException _) {
       return Optional.of("Waiting for %s to list the members.".formatted(peer.member().node()));
     }
   }
@@ -113,7 +113,7 @@ public final class JoinClient {
       keys.load(ring);
       keys.kekChoice().requireOrder(ring);
       return true;
-    } catch (CompletionException unreachable) {
+    } catch (CompletionException _) {
       return false;
     }
   }
@@ -216,7 +216,7 @@ public final class JoinClient {
         .status(peer)
         .thenCompose(status ->
             status.member().id().equals(peer.id())
-                ? peers.join(peer.httpAddress(), request, List.of()).thenApply(accepted -> false)
+                ? peers.join(peer.httpAddress(), request, List.of()).thenApply(_ -> false)
                 : CompletableFuture.completedFuture(false))
         .exceptionally(failure ->
             Throwables.getRootCause(failure) instanceof Fault refusal

@@ -90,7 +90,7 @@ public final class Membership implements AutoCloseable {
       while (!isClosed) {
         Thread.sleep(poll().toMillis());
       }
-    } catch (InterruptedException | Fault closed) {
+    } catch (InterruptedException | Fault _) {
       // The node is closing. The supervisor refuses a report only after it has been closed.
     }
   }
@@ -100,21 +100,21 @@ public final class Membership implements AutoCloseable {
     Lifecycle lifecycle = supervisor.lifecycle();
     NodeState state = lifecycle.state();
     Optional<RunningMember> local =
-        supervisor.runningMember().filter(any -> state instanceof NodeState.Running);
+        supervisor.runningMember().filter(_ -> state instanceof NodeState.Running);
     try {
-      if (state instanceof NodeState.Running running && local.isPresent()) {
-        Optional<Event> superseded = surveyIfDue(running, local.get());
-        if (superseded.isEmpty()) {
-          local.get().admission().admitWrites();
-          return confirmMembership(lifecycle, running, local.get());
+      return switch (state) {
+        case NodeState.Running running when local.isPresent() ->
+            checkMember(lifecycle, running, local.get());
+        case NodeState.AwaitingKek _ -> {
+          supervisor.report(lifecycle, new Event.Retry());
+          yield KEK_RETRY_INTERVAL;
         }
-        supervisor.report(lifecycle, superseded.get());
-      } else if (state instanceof NodeState.AwaitingKek) {
-        supervisor.report(lifecycle, new Event.Retry());
-        return KEK_RETRY_INTERVAL;
-      } else if (state instanceof NodeState.Empty || state instanceof NodeState.Suspended) {
-        supervisor.report(lifecycle, findCluster(lifecycle));
-      }
+        case NodeState.Empty _, NodeState.Suspended _ -> {
+          supervisor.report(lifecycle, findCluster(lifecycle));
+          yield POLL_INTERVAL;
+        }
+        default -> POLL_INTERVAL;
+      };
     } catch (RuntimeException | Error e) {
       // A member that has failed or stopped can cause any exception. Reporting it is harmless,
       // because only the member's first failure is kept.
@@ -122,8 +122,8 @@ public final class Membership implements AutoCloseable {
       local.ifPresentOrElse(
           it -> it.failure().complete(fault),
           () -> supervisor.report(lifecycle, new Event.Failed(fault)));
+      return POLL_INTERVAL;
     }
-    return POLL_INTERVAL;
   }
 
   private Event findCluster(Lifecycle lifecycle) {
@@ -215,6 +215,21 @@ public final class Membership implements AutoCloseable {
             .collect(joining());
   }
 
+  /// Stops a member whose cluster has been superseded. Otherwise, lets it accept writes as a
+  /// leader.
+  private Duration checkMember(
+      Lifecycle lifecycle, NodeState.Running running, RunningMember local) {
+    boolean isDue = local.admission().awaitsSurvey() || scheduler.nanos() - nextSurveyNanos >= 0;
+    Optional<Event> superseded =
+        isDue ? Succession.detect(running, survey(running, local)) : Optional.empty();
+    if (superseded.isPresent()) {
+      supervisor.report(lifecycle, superseded.get());
+      return POLL_INTERVAL;
+    }
+    local.admission().admitWrites();
+    return confirmMembership(lifecycle, running, local);
+  }
+
   /// Advances the join, or confirms that this node is still a member.
   private Duration confirmMembership(
       Lifecycle lifecycle, NodeState.Running running, RunningMember local) {
@@ -242,12 +257,6 @@ public final class Membership implements AutoCloseable {
     return SETTLED_POLL_INTERVAL;
   }
 
-  /// Returns the event that stops the member, if it finds that the cluster has been superseded.
-  private Optional<Event> surveyIfDue(NodeState.Running running, RunningMember local) {
-    boolean isDue = local.admission().awaitsSurvey() || scheduler.nanos() - nextSurveyNanos >= 0;
-    return isDue ? Succession.detect(running, survey(running, local)) : Optional.empty();
-  }
-
   private Survey survey(NodeState.Running running, RunningMember local) {
     List<Member> known =
         Stream.concat(local.log().members().stream(), formerPeers(running).stream()).toList();
@@ -263,7 +272,7 @@ public final class Membership implements AutoCloseable {
   }
 
   private void watchLineage(Survey survey) {
-    foreignPeerAdvice = survey.advice().filter(any -> !survey.foreigners().isEmpty());
+    foreignPeerAdvice = survey.advice().filter(_ -> !survey.foreigners().isEmpty());
   }
 
   private static List<Member> formerPeers(NodeState state) {

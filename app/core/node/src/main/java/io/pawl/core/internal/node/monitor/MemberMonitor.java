@@ -111,7 +111,7 @@ public final class MemberMonitor {
   private OptionalLong countRows() {
     try {
       return OptionalLong.of(ApplicationRows.count(replica.state()));
-    } catch (Fault unreadable) {
+    } catch (Fault _) {
       return OptionalLong.empty();
     }
   }

@@ -169,7 +169,7 @@ record WarningRules(Instant startedAt) {
     if (configured.size() == 1 && !isOldKekNeeded) {
       return Optional.empty();
     }
-    String newKek = configured.get(0);
+    String newKek = configured.getFirst();
     boolean isRewrapped = ring.currentKek().toString().equals(newKek);
     return Optional.of(
         isRewrapped && !isOldKekNeeded

@@ -84,10 +84,10 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
     CompletableFuture<HttpResponse<byte[]>> exchange = http.send(built, BodyHandlers.ofByteArray());
     CompletableFuture<T> result =
         Timers.orTimeout(exchange, backstop.toNanos(), TimeUnit.NANOSECONDS)
-            .whenComplete((response, failure) -> logRefusal(built.uri().getAuthority(), failure))
+            .whenComplete((_, failure) -> logRefusal(built.uri().getAuthority(), failure))
             .thenApply(response -> bodyOrThrow(type, response));
     // A caller that gives up must not leave a thread and a socket behind.
-    result.whenComplete((body, failure) -> exchange.cancel(false));
+    result.whenComplete((_, _) -> exchange.cancel(false));
     return result;
   }
 

@@ -51,7 +51,7 @@ public final class InProcessTransport implements Transport {
   /// Refuses with a fault that has no cause, as if it had crossed a network.
   private Record respond(PeerRequest request) {
     try {
-      return Responder.respond(self.orElseThrow().get(), request.route(), request, call -> {});
+      return Responder.respond(self.orElseThrow().get(), request.route(), request, _ -> {});
     } catch (RuntimeException e) {
       Fault refusal = Failures.faultOf(e);
       throw new Fault(refusal.sentinel(), refusal.detail());

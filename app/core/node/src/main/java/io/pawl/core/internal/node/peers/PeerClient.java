@@ -69,10 +69,10 @@ public final class PeerClient implements Peers {
     List<CompletableFuture<Stream<MemberStatus>>> responses =
         addresses.stream()
             .map(address ->
-                status(address, timeout).handle((status, failure) -> Stream.ofNullable(status)))
+                status(address, timeout).handle((status, _) -> Stream.ofNullable(status)))
             .toList();
     return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
-        .thenApply(all -> responses.stream().flatMap(CompletableFuture::join).toList());
+        .thenApply(_ -> responses.stream().flatMap(CompletableFuture::join).toList());
   }
 
   public CompletableFuture<MemberStatus> status(String address, Duration timeout) {
@@ -140,7 +140,7 @@ public final class PeerClient implements Peers {
         () -> {
           if (!response.isDone()) {
             status(member.httpAddress(), SLOW_NODE_TIMEOUT)
-                .whenComplete((status, failure) -> {
+                .whenComplete((_, failure) -> {
                   if (failure == null) {
                     probeUntilDone(member, response);
                   } else {
@@ -181,7 +181,7 @@ public final class PeerClient implements Peers {
 
   /// Whether a peer's cluster has a quorum. Only then does the peer serve its key ring. Blocks.
   public boolean hasQuorum(MemberStatus peer) {
-    return keyRing(peer.member().httpAddress()).handle((ring, failure) -> failure == null).join();
+    return keyRing(peer.member().httpAddress()).handle((_, failure) -> failure == null).join();
   }
 
   public CompletableFuture<MemberApi.JoinResponse> join(

@@ -184,7 +184,7 @@ final class PeerListener implements AutoCloseable {
           protected void initChannel(SocketChannel channel) {
             InetAddress source = channel.remoteAddress().getAddress();
             anonymous.add(source, channel).ifPresent(Channel::close);
-            channel.closeFuture().addListener(closed -> anonymous.remove(source, channel));
+            channel.closeFuture().addListener(_ -> anonymous.remove(source, channel));
             context.map(PeerListener::requireCertificate).ifPresent(channel.pipeline()::addLast);
             channel
                 .pipeline()
@@ -288,8 +288,8 @@ final class PeerListener implements AutoCloseable {
   private FullHttpResponse respond(Request request) {
     try {
       Record body = handler.respond(request);
-      return body instanceof Download download
-          ? response(200, "application/octet-stream", download.content())
+      return body instanceof Download(Bytes content)
+          ? response(200, "application/octet-stream", content)
           : response(200, "application/json", Bytes.utf8(Json.write(body)));
     } catch (RuntimeException e) {
       return problem(Failures.faultOf(e));

@@ -99,11 +99,11 @@ public final class ClusterRecovery implements Initializer {
 
   /// A standalone node has no peers to wait for, so it either resumes or fails at once.
   public void resumeStandalone() {
-    NodeState state = supervisor.lifecycle().state();
-    if (state instanceof NodeState.Suspended suspended) {
-      resume(suspended.member());
-    } else if (state instanceof NodeState.Active active && active.self().isJoining()) {
-      throw notStandalone("a node that is joining a cluster");
+    switch (supervisor.lifecycle().state()) {
+      case NodeState.Suspended(Suspension member, _) -> resume(member);
+      case NodeState.Active active when active.self().isJoining() ->
+          throw notStandalone("a node that is joining a cluster");
+      default -> {}
     }
   }
 

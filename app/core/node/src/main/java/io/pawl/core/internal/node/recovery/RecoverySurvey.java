@@ -185,8 +185,10 @@ final class RecoverySurvey implements RollCall.Network {
   }
 
   private static boolean isAccountedFor(Response response, Survey survey) {
-    return response instanceof RollCall.Present present
-        ? survey.accountsFor(present.status())
-        : response instanceof RollCall.Empty;
+    return switch (response) {
+      case RollCall.Present(MemberStatus status) -> survey.accountsFor(status);
+      case RollCall.Empty _ -> true;
+      case RollCall.Unknown _ -> false;
+    };
   }
 }

@@ -108,7 +108,7 @@ public final class StoreOpener {
       // An entry under a retired key is left for the rebuild to reject. An attacker who can plant
       // one could just as well delete the store.
       RaftCipher cipher =
-          new RaftCipher(keys, () -> Optional.ofNullable(ring.get()), /* isRetired= */ id -> false);
+          new RaftCipher(keys, () -> Optional.ofNullable(ring.get()), /* isRetired= */ _ -> false);
       directory.logOf(member).verifyRebuild(verifySnapshot, cipher);
     }
   }

@@ -247,7 +247,7 @@ public final class Supervisor implements Standby, AutoCloseable {
             return task.get();
           },
           thread);
-    } catch (RejectedExecutionException closed) {
+    } catch (RejectedExecutionException _) {
       return CompletableFuture.failedFuture(shuttingDown());
     }
   }
@@ -294,7 +294,7 @@ public final class Supervisor implements Standby, AutoCloseable {
   public void close() {
     isClosed = true;
     haltNotice.cancel(false);
-    await(CompletableFuture.runAsync(platform::stop, thread).thenApply(stopped -> true));
+    await(CompletableFuture.runAsync(platform::stop, thread).thenApply(_ -> true));
   }
 
   /// Performs the lifecycle's effects on the data directory, the running member and the network.
