@@ -1,6 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 /// Runs a replica as a process with real files and connections. Start at
 /// [io.pawl.core.internal.node.NodeAssembly].
+///
+/// A *node* is one process with one data directory. A *member* is a participant in a Raft cluster,
+/// with its own id, log and store. A node runs at most one member at a time, and none before it has
+/// joined. To repair itself, it restarts its member or replaces it with a new one.
+///
+/// Three objects contain one another:
+///
+/// ```
+/// RunningNode        the directory, the threads and the listener, until the node is closed
+///   RunningMember    the real store, the Raft log and the periodic work, until the member stops
+///     Replica        the state machine and its keys, on ports only, so that a simulation can run it
+/// ```
+///
+/// Three values describe a member:
+///
+/// ```
+/// Member             its id and addresses, as the cluster's configuration lists them
+/// MemberIdentity     what its own data directory records about it
+/// MemberStatus       what it reports to its peers, even while it is suspended and must not run
+/// ```
+///
+/// Applications see none of these. The API's `Node` wraps a `RunningNode`, and its `Member` is an
+/// entry in the list that `Database.members` returns.
 @NullMarked
 package io.pawl.core.internal.node;
 

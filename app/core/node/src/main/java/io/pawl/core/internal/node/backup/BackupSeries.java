@@ -49,8 +49,9 @@ final class BackupSeries {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
-  /// Enough to tell backups of different states apart, because the first row is the last applied
-  /// entry. Backups of the same state are identical, even if different members have written them.
+  /// A fingerprint covers this much of a backup. That tells different states apart, because a
+  /// backup starts with the position of its last entry. It does not tell members apart, because
+  /// encryption is deterministic, and their backups of the same state are identical.
   private static final int FINGERPRINTED_BYTES = 64 << 10;
 
   private static final Pattern FINGERPRINT = Pattern.compile("\\p{XDigit}{64}");
@@ -119,7 +120,7 @@ final class BackupSeries {
       Files.deleteIfExists(requireNonNull(own.get(line)).file());
     }
     if (!oldest.isEmpty()) {
-      // If an operator later brings one of these back from an archive, it must stay.
+      // Forget these backups, so that a copy that an operator brings back is not pruned again.
       writeLedger(ledgerLines().stream().filter(line -> !oldest.contains(line)).toList());
     }
   }
@@ -128,7 +129,8 @@ final class BackupSeries {
     DurableFile.replace(ledger.get(), Bytes.utf8(String.join("\n", lines) + "\n"));
   }
 
-  /// Names the node too, because another member may be publishing an identical backup.
+  /// The temporary name of a backup. It includes the node, because another member may be publishing
+  /// an identical backup.
   private Path partial(String fingerprint) {
     return directory.resolve("." + node.value() + "-" + fingerprint + ".pawl-tmp");
   }
@@ -143,7 +145,8 @@ final class BackupSeries {
     return own;
   }
 
-  /// Also keeps the latest lines without a file, in case the backup disk is only missing for now.
+  /// Returns the lines of this node's own backups, and the most recent other lines. The files of
+  /// those may only seem to be gone, because the backup disk is not mounted.
   private List<String> linesToKeep() throws IOException {
     Set<String> own = own().keySet();
     List<String> lines = ledgerLines();

@@ -82,8 +82,8 @@ public final class ScheduledBackups {
 
   /// The suppliers throw once the data directory has been replaced.
   ///
-  /// @param staging on the data disk, because the store cannot close while a backup is written from
-  ///   it
+  /// @param staging the file that a backup is written to first. It is on the data disk, because the
+  ///   store cannot close during that write, and the backup disk may hang
   /// @param ledger the file on the data disk that lists the backups which this node has written
   public ScheduledBackups(
       BackupSchedule schedule,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Scheduled backups.
+/// Writes a node's backups on a schedule, and deletes its old ones.
 @NullMarked
 package io.pawl.core.internal.node.backup;
 

@@ -61,7 +61,8 @@ public final class MemberDisk {
   /// a copy, and will give it back, so it counts as free. Otherwise, using that room would stop
   /// writes. The reserve must really be free, however.
   public Headroom headroom() {
-    // Read these first, so that a file which is deleted meanwhile is not missing from both terms.
+    // Read the borrowed bytes first. In the other order, a file that is deleted between the two
+    // readings would count as neither free nor borrowed.
     long borrowed = borrowedBytes();
     DiskSpace disk = space.get();
     return new Headroom(

@@ -57,7 +57,7 @@ final class Layout {
     return internal().resolve("version");
   }
 
-  /// Only Pawl 5 created this path.
+  /// Only Pawl 5 created this path, so it identifies a directory that is too old to open.
   Path kind() {
     return internal().resolve("kind");
   }

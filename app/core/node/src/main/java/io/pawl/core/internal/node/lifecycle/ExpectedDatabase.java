@@ -7,8 +7,9 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DatabaseId;
 import java.util.Optional;
 
-/// Which database a node may open or join. An empty directory may be a typo or a missing volume, so
-/// it never asks for a new database. Only the ID can show that a full one is the wrong one.
+/// Which database a node may open or join. An empty directory never leads to a new database,
+/// because it may be a typo or a missing volume. A directory with data may belong to another
+/// database, which only the configured ID can reveal.
 ///
 /// @param id the configured ID. Without one, the node opens or joins any database
 public record ExpectedDatabase(Optional<DatabaseId> id) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 /// @param bootstrapper whether it bootstraps the cluster as its only member
 /// @param accepted whether the cluster has accepted it as a member
 /// @param listen the Raft address that the other members know it by
-/// @param fingerprint a fingerprint that distinguishes the directory from its copies
+/// @param fingerprint distinguishes the directory from its copies
 /// @param origin present if its cluster was recovered from another one without losing a write
 /// @param predecessor the suspended member that it replaces, until it has been accepted
 /// @param fence present once it has promised never to run again

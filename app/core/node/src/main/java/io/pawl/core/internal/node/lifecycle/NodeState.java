@@ -39,7 +39,7 @@ public sealed interface NodeState {
   record AwaitingKek(MemberIdentity self, Optional<Suspension> suspended, Fault outage)
       implements Active {}
 
-  /// The member takes part in Raft. It serves clients unless it is still replacing another.
+  /// The member takes part in Raft. It serves calls unless it is still replacing another.
   ///
   /// @param refusal the last response of the cluster, unless it has confirmed the member
   /// @param nameConflicts how often in a row the cluster has found its name in use

@@ -46,7 +46,8 @@ public final class Recovery {
   /// Limits the size of the manifest.
   private static final int MAX_RECOVERERS = 32;
 
-  /// Usually the dry run advises force. It cannot for a risk that shows only after fencing.
+  /// Advice for the risks that appear only after fencing. For all others, the dry run of `pawl
+  /// recover` gives it.
   private static final String IF_LOST =
       " Force the recovery only if each node named here is lost for good.";
 
@@ -98,7 +99,7 @@ public final class Recovery {
         .or(() -> findRisk(survey.members(), List.of(), survey.expectedPromises()));
   }
 
-  /// Fences this node's own member, now that the caller is authorized and the data is usable.
+  /// Fences this node's own member, now that the replay has shown its data to be usable.
   static Transition stepReplaying(Replaying state, Event.Replayed replayed) {
     Survey survey = state.request().survey();
     // Record any damage that the replay has found. Otherwise, peers would consider this log

@@ -18,7 +18,7 @@ import io.pawl.domain.fault.Faults;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
 
-/// Puts the state of a [Lifecycle] into words, for clients and for the operator.
+/// Puts the state of a [Lifecycle] into words, for the application and for the operator.
 record StateDescription(NodeState state, Repairs repairs) {
   private static final String WAIT_FOR_JOIN = "Wait until it has joined, or use another member.";
   private static final String REPAIRING = "This member is restarting to repair damaged files.";
@@ -51,7 +51,8 @@ record StateDescription(NodeState state, Repairs repairs) {
     return ClusterError.MEMBER_SUSPENDED.fault(reason.strip());
   }
 
-  /// The usual remedy is to create a database, which a node that has peers must not do lightly.
+  /// Replaces the usual remedy, which is to create a database. On a node that has peers, that would
+  /// start a second cluster.
   private static Fault notInitialized(String progress, String remedy) {
     return Faults.withRemedy(ClusterError.NOT_INITIALIZED.fault(progress), remedy);
   }

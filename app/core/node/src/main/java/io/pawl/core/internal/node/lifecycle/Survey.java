@@ -150,7 +150,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         || recoveredUpTo(self, node.cluster().toString()).isPresent();
   }
 
-  /// The client address of a reachable member.
+  /// The HTTP address of a reachable member.
   String addressOf(String id) {
     return reachable()
         .map(MemberStatus::member)

@@ -16,7 +16,7 @@ import java.util.Optional;
 /// can be compared and recovered, until a cluster has accepted a successor.
 ///
 /// @param role one of the roles of a suspended member
-/// @param reason why it is suspended, and what happens next. Unauthenticated clients can see it
+/// @param reason why it is suspended, and what happens next. A health check may publish it
 /// @param advice what an operator can do about it
 public record Suspension(
     MemberIdentity identity, LogSummary log, MemberRole role, String reason, String advice) {

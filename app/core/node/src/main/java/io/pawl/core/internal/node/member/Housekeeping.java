@@ -40,7 +40,8 @@ final class Housekeeping {
         new Task(INTERVAL, disk::tick));
   }
 
-  /// A rekey does not reach a node whose join was interrupted, although it already has rows.
+  /// Rewrites the files of a member that has resumed an interrupted join, once it is ready. It had
+  /// stored rows before it was a member, so a rekey may have missed them.
   private void eraseOnceJoined(StoreErasure erasure) {
     if (monitor.latest().problems().isEmpty() && isResumingJoin.getAndSet(false)) {
       erasure.rewriteSoon(replica.consensus().log());

@@ -211,8 +211,8 @@ public final class MemberAssembly {
         .start(log.build(), context.applier(), context.snapshots(), context.cipher(), fail);
   }
 
-  /// Closing a store may leave its latest commits to the log. If the log is damaged, the store may
-  /// have the only copy of them.
+  /// Syncs the store if the log or the snapshot is damaged. Closing a store may drop its latest
+  /// commits, because the next start normally replays them from the log.
   private static void syncBeforeRepair(LocalStore store, CompletableFuture<Fault> failure) {
     Fault cause = failure.getNow(null);
     if (cause != null && Damage.isDamage(cause) && cause.sentinel() != StoreError.STORE_CORRUPTED) {

@@ -68,7 +68,8 @@ public final class JoinClient {
     }
   }
 
-  /// Does not advise the removal of a member that is up.
+  /// Explains the conflict with a member of the same name. The usual remedy is to remove that
+  /// member, so one that is running gets another error.
   private Optional<String> conflictWith(MemberApi.MemberReport namesake) {
     return Applicant.refusalToReplace(namesake.id(), directory.members().ids())
         .map(refusal ->

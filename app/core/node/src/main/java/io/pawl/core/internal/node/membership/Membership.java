@@ -40,7 +40,6 @@ import java.util.stream.Stream;
 /// belongs to the cluster, has lost no entries, has not diverged from the others, and has not been
 /// superseded.
 public final class Membership implements AutoCloseable {
-
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration SETTLED_POLL_INTERVAL = Duration.ofSeconds(2);
   private static final Duration KEK_RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -136,9 +135,9 @@ public final class Membership implements AutoCloseable {
         suspended.isEmpty() ? client.lackOfSpace(joinable) : Optional.empty();
     try {
       for (MemberStatus peer : joinable) {
-        Optional<String> obstacle = client.nameConflict(peer).or(() -> lackOfSpace);
-        if (obstacle.isPresent()) {
-          return new Event.NotFound(obstacle.get());
+        Optional<String> problem = client.nameConflict(peer).or(() -> lackOfSpace);
+        if (problem.isPresent()) {
+          return new Event.NotFound(problem.get());
         }
         if (client.verify(peer)) {
           return new Event.Found(peer);
@@ -152,7 +151,7 @@ public final class Membership implements AutoCloseable {
     }
     if (suspended.isPresent()) {
       Survey survey = Survey.of(status.ofSuspended(suspended.get()), formerPeers, responses);
-      watchLineage(survey);
+      noteForeignPeers(survey);
       return new Event.NotFound(
           suspended.get().isSuperseded()
               ? Succession.describe(survey)
@@ -267,11 +266,11 @@ public final class Membership implements AutoCloseable {
     List<MemberStatus> responses = peers.statuses(settings.addressesOf(known), timeout).join();
     Survey survey = Survey.of(local.status(), known, responses);
     nextSurveyNanos = scheduler.nanos() + SURVEY_INTERVAL.toNanos();
-    watchLineage(survey);
+    noteForeignPeers(survey);
     return survey;
   }
 
-  private void watchLineage(Survey survey) {
+  private void noteForeignPeers(Survey survey) {
     foreignPeerAdvice = survey.advice().filter(_ -> !survey.foreigners().isEmpty());
   }
 

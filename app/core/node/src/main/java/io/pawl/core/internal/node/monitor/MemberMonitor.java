@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Observes a running member, and remembers what it saw last. Observing can wait for a quorum or
-/// for the disk, whereas probes and scrapes must get a response at once. Thread-safe.
+/// for the disk, whereas `Node.health` and `Node.metrics` must return at once. Thread-safe.
 public final class MemberMonitor {
   /// How long a member counts as ready without another observation. It exceeds the pause between
   /// two observations plus the timeout of a read barrier, so only a member that is stuck reaches

@@ -5,7 +5,7 @@ import java.util.List;
 
 /// A reason why a node is not ready.
 ///
-/// @param message says what is wrong. It is for people, and unauthenticated clients can see it
+/// @param message says what is wrong. It is for people, and a health check may publish it
 public record ReadinessProblem(Kind kind, String message) {
 
   /// What keeps a node from serving.

@@ -12,8 +12,7 @@ import javax.net.ssl.SSLException;
 
 /// Why a node has not reported its status.
 ///
-/// @param reason a phrase that unauthenticated clients can see, so it never quotes the node's
-///   response
+/// @param reason a phrase that a health check may publish, so it never quotes the node's response
 public record PeerFailure(String reason) {
   /// The node is running, and is waiting for a cluster too.
   public static final PeerFailure NO_CLUSTER = new PeerFailure("no cluster yet");
@@ -25,7 +24,8 @@ public record PeerFailure(String reason) {
         : Throwables.getCausalChain(failure).stream().anyMatch(PeerFailure::isTlsRefusal);
   }
 
-  /// Only its message tells a peer's alert from a connection that was closed in the handshake.
+  /// A peer's TLS alert and a connection that was closed during the handshake cause the same
+  /// exception, so this has to look at the message.
   private static boolean isTlsRefusal(Throwable cause) {
     return cause instanceof CertificateException
         || (cause instanceof SSLException

@@ -24,7 +24,7 @@ public final class Scrubber implements AutoCloseable {
   private static final int BYTES_PER_SECOND = 16 << 20;
   private static final int STEP_BYTES = 1 << 20;
 
-  /// Added to each row or entry for rate limiting, because small ones cost CPU time, not I/O.
+  /// Added to each page or entry for rate limiting, because small ones cost CPU time, not I/O.
   private static final int OVERHEAD_BYTES = 256;
 
   private final String member;

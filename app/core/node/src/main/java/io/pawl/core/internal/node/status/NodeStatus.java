@@ -98,7 +98,6 @@ public final class NodeStatus {
       ClusterVersion clusterVersion,
       Optional<String> notReadyReason,
       Headroom headroom) {
-
     return new MemberStatus(
         settings.self(member.id()),
         member.clusterId(),
