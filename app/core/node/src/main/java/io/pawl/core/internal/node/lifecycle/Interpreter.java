@@ -45,12 +45,34 @@ public final class Interpreter {
   public void step() {
     Effect effect = pending.remove();
     try {
-      switch (effect) {
-        case Effect.Query query -> apply(query.perform(platform));
-        case Effect.Action action -> action.perform(platform);
-      }
+      perform(effect);
     } catch (RuntimeException e) {
       apply(new Event.Failed(asFault(e)));
+    }
+  }
+
+  private void perform(Effect effect) {
+    switch (effect) {
+      case Effect.Allocate(var cluster) -> apply(new Event.Prepared(platform.allocate(cluster)));
+      case Effect.Replay(var member, var request) -> {
+        Platform.Rebuilt rebuilt = platform.replay(member, request.mode());
+        apply(new Event.Replayed(rebuilt, platform.summarize(member)));
+      }
+      case Effect.Start(var member) -> {
+        platform.start(member);
+        apply(new Event.Started());
+      }
+      case Effect.Inspect(var member) ->
+          apply(new Event.Inspected(platform.summarize(member), platform.canRebuildStore(member)));
+      case Effect.RequestPromise(var peer, var cluster) ->
+          apply(new Event.Promised(platform.requestPromise(peer, cluster)));
+      case Effect.Stop() -> platform.stop();
+      case Effect.WriteManifest(var member) -> platform.writeManifest(member);
+      case Effect.Discard(var member) -> platform.discard(member);
+      case Effect.DisownAllExcept(var members) -> platform.disownAllExcept(members);
+      case Effect.CleanUp() -> platform.cleanUp();
+      case Effect.QuarantineStore(var member) -> platform.quarantineStore(member);
+      case Effect.Log(var level, var message) -> platform.log(level, message);
     }
   }
 
