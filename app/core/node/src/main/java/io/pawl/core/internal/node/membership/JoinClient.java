@@ -49,12 +49,6 @@ public final class JoinClient {
     this.peers = peers;
   }
 
-  /// Returns the status of the given members and of the configured peers, omitting those that do
-  /// not respond.
-  List<MemberStatus> findPeers(List<Member> members) {
-    return peers.statuses(settings.addressesOf(members)).join();
-  }
-
   /// Returns why this node must not ask to join a peer's cluster under its name. The leader applies
   /// the same rule. Checking first also keeps an empty directory empty.
   Optional<String> nameConflict(MemberStatus peer) {

@@ -128,7 +128,7 @@ public final class Membership implements AutoCloseable {
   private Event findCluster(Lifecycle lifecycle) {
     Optional<Suspension> suspended = lifecycle.state().suspended();
     List<Member> formerPeers = formerPeers(lifecycle.state());
-    List<MemberStatus> responses = client.findPeers(formerPeers);
+    List<MemberStatus> responses = peers.statuses(settings.addressesOf(formerPeers)).join();
     List<MemberStatus> joinable = lifecycle.joinable(responses);
     // A suspended member only replaces itself, so it cannot cost the others their quorum.
     Optional<String> lackOfSpace =
