@@ -11,7 +11,7 @@
 /// ```
 /// RunningNode        the directory, the threads and the listener, until the node is closed
 ///   RunningMember    the real store, the Raft log and the periodic work, until the member stops
-///     Replica        the state machine and its keys, on ports only, so that a simulation can run it
+///     Replica        the state machine and its keys, which use only ports and can be simulated
 /// ```
 ///
 /// Three values describe a member:
