@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.joining;
 
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.MemberWarnings;
+import io.pawl.app.client.ClusterSurvey;
+import io.pawl.app.client.SurveyedCluster;
 import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.operator.ClusterSurvey;
-import io.pawl.operator.SurveyedCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -3,9 +3,9 @@ package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
-import io.pawl.operator.ClusterSurvey;
-import io.pawl.operator.OperatorClient;
-import io.pawl.operator.SurveyedCluster;
+import io.pawl.app.client.ClusterSurvey;
+import io.pawl.app.client.OperatorClient;
+import io.pawl.app.client.SurveyedCluster;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 

@@ -3,14 +3,14 @@ package io.pawl.app.cli;
 
 import static java.util.stream.Collectors.joining;
 
+import io.pawl.app.client.ClusterSurvey;
+import io.pawl.app.client.OperatorClient;
+import io.pawl.app.client.SurveyedCluster;
 import io.pawl.core.internal.node.lifecycle.Recovery;
 import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.operator.ClusterSurvey;
-import io.pawl.operator.OperatorClient;
-import io.pawl.operator.SurveyedCluster;
 import io.pawl.ports.log.Member;
 import io.pawl.ports.peers.MemberStatus;
 import java.net.URI;

@@ -3,8 +3,8 @@ package io.pawl.app.cli;
 
 import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
+import io.pawl.app.client.OperatorClient;
 import io.pawl.core.internal.protocol.OperatorApi;
-import io.pawl.operator.OperatorClient;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 

@@ -11,7 +11,7 @@ import static io.pawl.checks.architecture.Uses.neverDependOn;
 import com.tngtech.archunit.lang.ArchRule;
 import io.pawl.checks.architecture.ClientRules;
 
-/// What the operator's client and the `pawl` command may use.
+/// What the `pawl` command and its HTTP client may use.
 final class CommandRules {
   static final ArchRule modules_depend_only_on_lower_ones =
       layeredArchitecture()
@@ -36,14 +36,14 @@ final class CommandRules {
               "io.pawl.core.internal.replica..")
           .optionalLayer("registry")
           .definedBy("io.pawl.registry..")
-          .layer("operator")
-          .definedBy("io.pawl.operator..")
+          .layer("client")
+          .definedBy("io.pawl.app.client..")
           .layer("command")
-          .definedBy("io.pawl.app..")
-          .whereLayer("operator")
+          .definedBy("io.pawl.app", "io.pawl.app.cli..", "io.pawl.app.demo..")
+          .whereLayer("client")
           .mayOnlyAccessLayers("shared")
           .whereLayer("command")
-          .mayOnlyAccessLayers("shared", "node", "registry", "operator");
+          .mayOnlyAccessLayers("shared", "node", "registry", "client");
 
   /// The offline commands read a member's log.
   static final ArchRule only_the_subcommands_depend_on_adapters =
@@ -53,7 +53,7 @@ final class CommandRules {
           .should(neverDependOn(resideInAPackage("io.pawl.adapters..")));
 
   static final ArchRule the_client_does_not_reach_the_state_machine =
-      ClientRules.doNotReachTheStateMachine("io.pawl.operator..");
+      ClientRules.doNotReachTheStateMachine("io.pawl.app.client..");
 
   /// The launcher puts it on the class path only for `pawl certs`.
   static final ArchRule only_the_certs_command_uses_bouncy_castle =

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The architecture rules of the command and the operator's client.
+/// The architecture rules of the command.
 @NullMarked
 package io.pawl.app.architecture;
 

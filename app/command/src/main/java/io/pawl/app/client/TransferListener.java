@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.operator;
+package io.pawl.app.client;
 
 /// Follows the transfer of a file. It is called on the thread that has started the transfer.
 @FunctionalInterface

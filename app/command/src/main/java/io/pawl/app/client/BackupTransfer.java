@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.operator;
+package io.pawl.app.client;
 
 import io.pawl.core.internal.protocol.OperatorApi;
 import io.pawl.ports.support.DurableFile;

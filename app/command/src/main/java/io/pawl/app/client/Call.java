@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.operator;
+package io.pawl.app.client;
 
 import com.google.common.net.UrlEscapers;
 import io.pawl.core.internal.protocol.json.Json;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.operator;
+package io.pawl.app.client;
 
 import com.google.common.base.Throwables;
 import io.pawl.domain.fault.ClusterError;
