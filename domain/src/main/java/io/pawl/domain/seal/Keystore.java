@@ -43,7 +43,7 @@ public final class Keystore implements AutoCloseable {
     /// Each use of a MAC has a label of its own, so that a tag is valid for only one of them.
     HashFunction deriveMac(Bytes label) {
       byte[] key = toArray();
-      byte[] subkey = Hashing.hmacSha256(label.toArray()).hashBytes(key).asBytes();
+      byte[] subkey = Hkdf.extract(key, label);
       try {
         return Hashing.hmacSha256(subkey);
       } finally {

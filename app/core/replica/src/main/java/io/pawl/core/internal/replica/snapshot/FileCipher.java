@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.snapshot;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import com.google.common.annotations.VisibleForTesting;
 import com.google.crypto.tink.DeterministicAead;
 import com.google.crypto.tink.subtle.AesSiv;
-import com.google.crypto.tink.subtle.Hkdf;
+import io.pawl.domain.seal.Hkdf;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.ByteWriter;
@@ -37,7 +35,7 @@ final class FileCipher {
   static final int CHUNK_BYTES = 64 << 10;
   static final int TAG_BYTES = 16;
 
-  private static final byte[] KEY_LABEL = "pawl.file.v1".getBytes(US_ASCII);
+  private static final Bytes KEY_LABEL = Bytes.utf8("pawl.file.v1");
   private static final int SIV_KEY_BYTES = 64;
 
   private final DeterministicAead aead;
@@ -53,15 +51,11 @@ final class FileCipher {
   ///
   /// @param header the unencrypted start of the file, which every chunk authenticates
   static FileCipher of(SecretBytes storageKey, Bytes header) {
-    byte[] material = storageKey.toArray(SecretAccess.granted());
+    byte[] subkey = Hkdf.derive(storageKey, KEY_LABEL, SIV_KEY_BYTES, SecretAccess.granted());
     try {
-      byte[] subkey =
-          Hkdf.computeHkdf("HmacSha256", material, new byte[0], KEY_LABEL, SIV_KEY_BYTES);
       return new FileCipher(new AesSiv(subkey), header);
     } catch (GeneralSecurityException e) {
       throw bug(e);
-    } finally {
-      Arrays.fill(material, (byte) 0);
     }
   }
 

@@ -4,7 +4,7 @@ package io.pawl.core.internal.replica.store;
 import com.google.common.math.IntMath;
 import com.google.crypto.tink.DeterministicAead;
 import com.google.crypto.tink.subtle.AesSiv;
-import com.google.crypto.tink.subtle.Hkdf;
+import io.pawl.domain.seal.Hkdf;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
@@ -39,14 +39,11 @@ final class PageCipher {
   ///
   /// @param header the store's unencrypted header. Nothing decrypts if a byte of it has changed
   PageCipher(SecretBytes storageKey, Bytes header) {
-    byte[] material = storageKey.toArray(SecretAccess.granted());
-    byte[] info = KEY_LABEL.concat(header).toArray();
+    Bytes info = KEY_LABEL.concat(header);
     try {
-      aead = new AesSiv(Hkdf.computeHkdf("HmacSha256", material, new byte[0], info, SIV_KEY_BYTES));
+      aead = new AesSiv(Hkdf.derive(storageKey, info, SIV_KEY_BYTES, SecretAccess.granted()));
     } catch (GeneralSecurityException e) {
       throw bug(e);
-    } finally {
-      Arrays.fill(material, (byte) 0);
     }
   }
 
