@@ -26,9 +26,8 @@ public enum ClusterError implements Sentinel {
           + " database is not the one that you want, move the directory away and keep it."),
   WRONG_DATABASE_KIND(
       Kind.CONFLICT,
-      "This release does not support that kind of database. Nothing was changed.",
-      "Check that the address or the path leads to the right database. If the data is the"
-          + " secret store's, stay on Pawl 5.1.0, the last release that includes the secret store."),
+      "The server is not a Pawl node. Nothing was changed.",
+      "Check that the address is the HTTP address of a node."),
   NODE_NOT_READY(
       Kind.NOT_SERVING,
       "The node is not ready to serve.",

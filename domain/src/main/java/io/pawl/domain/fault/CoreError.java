@@ -68,13 +68,11 @@ public enum CoreError implements Sentinel {
           + " release and an empty directory. If 5.1 refuses the data too, first follow the advice"
           + " of that release. Stop the application's writes before the backup. Use `pawl backup"
           + " create` or `Node.backUp`, and then `pawl database restore` or `NodeBuilder.restore`."
-          + " Give every node the new database ID. If the data is the secret store's, stay on Pawl"
-          + " 5.1.0, the last release that includes the secret store."),
+          + " Give every node the new database ID."),
   TABLE_UNKNOWN(
       Kind.CONFLICT,
       "The data contains a table or a command that this release does not support.",
-      "Check the path, and which release of Pawl wrote the data. If the data is the secret"
-          + " store's, stay on Pawl 5.1.0, the last release that includes the secret store."),
+      "Check the path. Keep the data, and read it with the release of Pawl that wrote it."),
   TRANSACTION_CONFLICT(
       Kind.CONFLICT,
       "Rows that the transaction read changed before it could commit. It had no effect.",
@@ -139,8 +137,7 @@ public enum CoreError implements Sentinel {
   KEY_UNKNOWN(
       Kind.CONFLICT,
       "The cluster has no key with this id.",
-      "Use the id of a key in the key ring. Data that another cluster encrypted must be"
-          + " decrypted there. `pawl keys list` and `Keys.list` show the keys."),
+      "Use the id of a key in the key ring. `pawl keys list` and `Keys.list` show the keys."),
   KEY_CONFLICT(
       Kind.CONFLICT,
       "A new key is invalid, or conflicts with the existing keys.",

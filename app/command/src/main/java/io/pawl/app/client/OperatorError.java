@@ -18,7 +18,7 @@ public enum OperatorError implements Sentinel {
       "The TLS handshake failed.",
       "Pass the members' CA with --tls-ca, and use a host that the node's certificate names."
           + " The certificate in --tls-cert must be current, and from the same CA:"
-          + " `pawl certs generate` issues one with --application-operator."
+          + " `pawl certs generate` issues one with --operator."
           + " Also check that --addr has the HTTP port, and not Raft's.");
 
   private final Definition definition;

@@ -29,7 +29,7 @@ final class Responses {
   /// change, so a command that is pointed at another server fails before it changes anything there.
   static HttpResponse<byte[]> requireFromNode(HttpResponse<byte[]> response)
       throws UnknownServerException {
-    if (response.headers().firstValue(OperatorApi.APPLICATION_HEADER).isEmpty()) {
+    if (response.headers().firstValue(OperatorApi.NODE_HEADER).isEmpty()) {
       throw new UnknownServerException(response);
     }
     return response;

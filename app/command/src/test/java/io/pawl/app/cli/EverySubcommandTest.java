@@ -70,7 +70,7 @@ final class EverySubcommandTest {
   }
 
   private String createDatabase() {
-    runCerts("generate certs --members n1,n2 --application-operator alice");
+    runCerts("generate certs --members n1,n2 --operator alice");
     runCerts("renew certs members-ca n1 alice");
     run("kek", "generate", oldKek);
     assertThat(run("kek", "check", "--kek", oldKek).out()).contains("usable");

@@ -25,10 +25,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The secret store of Pawl 5.1 wrote files in the same formats as an application did. Whatever is
-/// given such a file refuses it, leaves it as it is, and says which release can read it.
+/// given such a file refuses it, leaves it as it is, and says to keep it.
 final class SecretStoreFilesTest {
   private static final Path GOLDEN = Path.of("src/test/golden/secret-store");
-  private static final String ADVICE = "stay on Pawl 5.1.0";
+
+  /// Part of the remedy for both errors, `CLUSTER_TOO_OLD` and `TABLE_UNKNOWN`.
+  private static final String ADVICE = "Keep the data";
 
   @TempDir Path home;
   private Map<Path, HashCode> contents = Map.of();

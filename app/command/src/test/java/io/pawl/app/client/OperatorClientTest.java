@@ -99,7 +99,7 @@ final class OperatorClientTest {
               () -> operator.backup(directory.resolve("backup"), (bytes, total) -> {}));
 
       for (ThrowingCallable request : requests) {
-        assertThatThrownBy(request).hasMessageContainingAll("WRONG_DATABASE_KIND", "Pawl 5.1.0");
+        assertThatThrownBy(request).hasMessageContainingAll("WRONG_DATABASE_KIND", "HTTP address");
       }
       assertThat(server.requests()).allMatch(request -> request.startsWith("GET "));
     }

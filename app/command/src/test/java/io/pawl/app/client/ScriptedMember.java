@@ -79,7 +79,7 @@ final class ScriptedMember implements AutoCloseable {
     boolean catchesUp = path.equals("/v1/revision");
     request.getResponseHeaders().set("Pawl-Revision", Long.toString(REVISION));
     if (identifiesItself) {
-      request.getResponseHeaders().set(OperatorApi.APPLICATION_HEADER, "true");
+      request.getResponseHeaders().set(OperatorApi.NODE_HEADER, "true");
     }
     if (catchesUp || path.equals("/v1/status")) {
       json(request, 200, catchesUp ? "{}" : status);

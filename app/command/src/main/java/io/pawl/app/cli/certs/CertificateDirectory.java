@@ -48,7 +48,7 @@ record CertificateDirectory(Path directory, Duration validity) {
   /// Whom a certificate identifies.
   enum Kind {
     MEMBER("a member (--members)"),
-    OPERATOR("an operator (--application-operator)");
+    OPERATOR("an operator (--operator)");
 
     private final String description;
 

@@ -83,7 +83,7 @@ public final class CertsCommand extends PawlCommand {
             + " each member and operator only their own key: only file permissions protect the"
             + " CA's key."
       },
-      footer = "pawl certs generate ./certs --members n1,n2,n3 --application-operator alice")
+      footer = "pawl certs generate ./certs --members n1,n2,n3 --operator alice")
   static final class Generate extends Issuing {
     @Parameters(
         paramLabel = "DIRECTORY",
@@ -112,7 +112,7 @@ public final class CertsCommand extends PawlCommand {
     private List<String> hosts = List.of();
 
     @Option(
-        names = "--application-operator",
+        names = "--operator",
         split = ",",
         hideParamSyntax = true,
         paramLabel = "NAME,...",

@@ -114,7 +114,7 @@ public sealed interface KekLocation {
     }
   }
 
-  /// A key in a service with Vault's transit API, such as Vault or another Pawl cluster.
+  /// A key in a service with Vault's transit API, such as Vault or OpenBao.
   ///
   /// @param key the key's URL, such as `https://vault:8200/v1/transit/keys/pawl`
   /// @param tokenFile a private file, which is read for each request

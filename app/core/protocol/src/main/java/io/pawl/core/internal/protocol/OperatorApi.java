@@ -3,8 +3,8 @@ package io.pawl.core.internal.protocol;
 
 /// The JSON bodies for upgrades, recoveries and backups. See [Api].
 public final class OperatorApi {
-  /// Every response of a node has this header. The operator's client refuses any other server.
-  public static final String APPLICATION_HEADER = "Pawl-Application";
+  /// Every response of a node has this header. The `pawl` command refuses any other server.
+  public static final String NODE_HEADER = "Pawl-Application";
 
   private OperatorApi() {}
 

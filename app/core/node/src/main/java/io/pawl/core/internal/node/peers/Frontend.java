@@ -123,7 +123,7 @@ public final class Frontend implements PeerListener.Handler {
 
   @Override
   public void addHeaders(BiConsumer<String, Object> response) {
-    response.accept(OperatorApi.APPLICATION_HEADER, true);
+    response.accept(OperatorApi.NODE_HEADER, true);
     node.get().serving().ifPresent(replica -> addClusterHeaders(replica, response));
   }
 
