@@ -6,7 +6,7 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.ClusterSurvey;
 import io.pawl.app.client.OperatorClient;
 import io.pawl.app.client.SurveyedCluster;
-import java.util.stream.Stream;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -17,9 +17,9 @@ import picocli.CommandLine.Command;
     footer = "pawl status")
 final class ClusterStatusCommand extends ClusterCommand {
   @Override
-  protected Stream<ClusterStatus> run(OperatorClient operator, Console console) {
+  protected List<ClusterStatus> run(OperatorClient operator, Console console) {
     ClusterSurvey survey = survey(operator);
     SurveyedCluster cluster = onlySide(survey, console, side -> ClusterStatus.of(side, survey));
-    return Stream.of(ClusterStatus.of(cluster, survey));
+    return List.of(ClusterStatus.of(cluster, survey));
   }
 }

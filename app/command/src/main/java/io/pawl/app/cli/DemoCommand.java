@@ -11,7 +11,6 @@ import io.pawl.app.demo.Line;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;
@@ -33,9 +32,9 @@ final class DemoCommand extends PawlCommand {
   private Dispatcher pawl;
 
   @Override
-  protected Stream<Line> run(Console console) throws IOException {
+  protected List<Line> run(Console console) throws IOException {
     Demo.play(this::capture, line -> show(console, line));
-    return Stream.empty();
+    return List.of();
   }
 
   private void show(Console console, Line line) {

@@ -17,7 +17,6 @@ import io.pawl.ports.support.SystemEntropy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -53,9 +52,9 @@ final class KekCommand extends PawlCommand {
     }
 
     @Override
-    protected Stream<Generated> run(Console console) {
+    protected List<Generated> run(Console console) {
       new KekLocation.InFile(file).generate();
-      return Stream.of(new Generated("file", file.toString()));
+      return List.of(new Generated("file", file.toString()));
     }
   }
 
@@ -74,11 +73,11 @@ final class KekCommand extends PawlCommand {
     }
 
     @Override
-    protected Stream<Checked> run(Console console) {
+    protected List<Checked> run(Console console) {
       KekLocation source = parseArgument(options::source);
       try (Kek kek = source.open()) {
         kek.all().forEach(each -> KeyGenerator.check(each, new SystemEntropy()));
-        return Stream.of(new Checked(kek.kind(), source.toString(), kek.id()));
+        return List.of(new Checked(kek.kind(), source.toString(), kek.id()));
       }
     }
   }
@@ -108,9 +107,9 @@ final class KekCommand extends PawlCommand {
     }
 
     @Override
-    protected Stream<Needed> run(OperatorClient operator, Console console) {
+    protected List<Needed> run(OperatorClient operator, Console console) {
       KeyApi.Keks keks = keksOf(operator);
-      return Stream.of(new Needed(keks.current(), keks.stillNeeded(), keks.released()));
+      return List.of(new Needed(keks.current(), keks.stillNeeded(), keks.released()));
     }
   }
 
@@ -150,13 +149,13 @@ final class KekCommand extends PawlCommand {
     }
 
     @Override
-    protected Stream<Replaced> run(OperatorClient operator, Console console) {
+    protected List<Replaced> run(OperatorClient operator, Console console) {
       KeyApi.Keks before = keksOf(operator);
       try (Progress display = new Progress(console, /* isVisible= */ true)) {
         operator.replaceKek(progress -> KeyCommands.Rekey.show(progress, display));
       }
       KeyApi.Keks after = keksOf(operator);
-      return Stream.of(
+      return List.of(
           new Replaced(
               after.equals(before) ? "unchanged" : "accepted",
               after.current(),

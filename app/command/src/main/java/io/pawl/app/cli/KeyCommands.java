@@ -99,8 +99,8 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<KeyList> run(OperatorClient operator, Console console) {
-      return Stream.of(KeyList.of(operator.keys()));
+    protected List<KeyList> run(OperatorClient operator, Console console) {
+      return List.of(KeyList.of(operator.keys()));
     }
   }
 
@@ -137,10 +137,10 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<Retired> run(OperatorClient operator, Console console) {
+    protected List<Retired> run(OperatorClient operator, Console console) {
       operator.retireKeys(parseArgument(() -> ids.stream().map(DekId::new).toList()));
       List<String> members = operator.members().stream().map(MemberApi.MemberReport::name).toList();
-      return ids.stream().map(id -> new Retired(id, members));
+      return ids.stream().map(id -> new Retired(id, members)).toList();
     }
   }
 
@@ -166,7 +166,7 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<Rekeyed> run(OperatorClient operator, Console console) {
+    protected List<Rekeyed> run(OperatorClient operator, Console console) {
       AtomicLong since = new AtomicLong();
       try (Progress display = new Progress(console, /* isVisible= */ true)) {
         operator.rekey(progress -> {
@@ -174,7 +174,7 @@ final class KeyCommands {
           show(progress, display);
         });
       }
-      return Stream.of(new Rekeyed(since.get()));
+      return List.of(new Rekeyed(since.get()));
     }
 
     static void show(KeyApi.RekeyProgress progress, Progress display) {
@@ -202,8 +202,8 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<Compacted> run(OperatorClient operator, Console console) {
-      return Stream.of(new Compacted(operator.compact().members()));
+    protected List<Compacted> run(OperatorClient operator, Console console) {
+      return List.of(new Compacted(operator.compact().members()));
     }
   }
 
@@ -244,12 +244,12 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<? extends Record> run(OperatorClient operator, Console console) {
+    protected List<? extends Record> run(OperatorClient operator, Console console) {
       if (purpose == null) {
-        return Stream.of(schedule(operator, requireNonNull(every)));
+        return List.of(schedule(operator, requireNonNull(every)));
       }
       KeyApi.RotateResponse rotated = operator.rotateKey(purpose);
-      return Stream.of(
+      return List.of(
           new Rotated("accepted", rotated.revision(), List.of(new NewKey(rotated.key(), purpose))));
     }
 
@@ -317,14 +317,14 @@ final class KeyCommands {
     }
 
     @Override
-    protected Stream<WriterList> run(OperatorClient operator, Console console) {
+    protected List<WriterList> run(OperatorClient operator, Console console) {
       Long keyId = dek;
       List<DekId> keys =
           keyId == null
               ? operator.keys().keys().stream().map(key -> new DekId(key.id())).toList()
               : List.of(parseArgument(() -> new DekId(keyId)));
       Stream<KeyApi.Writer> writers = keys.stream().flatMap(key -> operator.writers(key).stream());
-      return Stream.of(new WriterList(writers.map(Writer::of).toList()));
+      return List.of(new WriterList(writers.map(Writer::of).toList()));
     }
   }
 }

@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExitCodeGenerator;
@@ -209,11 +208,11 @@ final class MemberCommands {
     }
 
     @Override
-    protected Stream<ClusterStatus> run(OperatorClient operator, Console console) {
+    protected List<ClusterStatus> run(OperatorClient operator, Console console) {
       ClusterSurvey survey = survey(operator);
       SurveyedCluster cluster =
           onlySide(survey, console, side -> ClusterStatus.of(side.list(), survey.problems()));
-      return Stream.of(ClusterStatus.of(cluster.list(), survey.problems()));
+      return List.of(ClusterStatus.of(cluster.list(), survey.problems()));
     }
   }
 
@@ -240,9 +239,9 @@ final class MemberCommands {
     }
 
     @Override
-    protected Stream<Removed> run(OperatorClient operator, Console console) {
+    protected List<Removed> run(OperatorClient operator, Console console) {
       operator.removeMember(nameOrId);
-      return Stream.of(new Removed(nameOrId));
+      return List.of(new Removed(nameOrId));
     }
   }
 
@@ -258,10 +257,10 @@ final class MemberCommands {
     }
 
     @Override
-    protected Stream<SnapshotTaken> run(OperatorClient operator, Console console) {
+    protected List<SnapshotTaken> run(OperatorClient operator, Console console) {
       String member = operator.status().name();
       LogPosition position = operator.takeSnapshot();
-      return Stream.of(new SnapshotTaken(member, position.term(), position.index()));
+      return List.of(new SnapshotTaken(member, position.term(), position.index()));
     }
   }
 }

@@ -5,7 +5,7 @@ import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.OperatorClient;
 import io.pawl.core.internal.protocol.OperatorApi;
-import java.util.stream.Stream;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -27,8 +27,8 @@ final class UpgradeCommand extends ClusterCommand {
   }
 
   @Override
-  protected Stream<Upgraded> run(OperatorClient operator, Console console) {
+  protected List<Upgraded> run(OperatorClient operator, Console console) {
     OperatorApi.Upgraded upgraded = operator.upgrade();
-    return Stream.of(new Upgraded(upgraded.clusterVersion(), upgraded.raised()));
+    return List.of(new Upgraded(upgraded.clusterVersion(), upgraded.raised()));
   }
 }

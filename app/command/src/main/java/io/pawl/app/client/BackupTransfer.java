@@ -27,7 +27,7 @@ record BackupTransfer(HttpTransport transport) {
     try {
       try (OutputStream out = OwnerOnly.newOutputStream(partial)) {
         backup =
-            transport.readWithoutFailover(OperatorApi.Backup.class, Call.of("POST", "/v1/backup"));
+            transport.sendWithoutFailover(OperatorApi.Backup.class, Call.of("POST", "/v1/backup"));
         download(backup, out, listener);
       }
       DurableFile.sync(partial);

@@ -8,14 +8,10 @@ import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/// The endpoints of one cluster. Every response lists the current members, so a client keeps
-/// working even after all of its original endpoints have been replaced, one at a time. Thread-safe.
+/// The members to which a client can fail over: the addresses that it was given, and the members
+/// that the responses list. One address is therefore enough for a command to outlast that member.
 final class Endpoints {
-  /// The header with the cluster id and the members' URLs.
-  static final String HEADER = "Pawl-Cluster";
-
   private static final Splitter SEPARATOR = Splitter.onPattern("[ ,]");
 
   private final Connection connection;
@@ -24,52 +20,59 @@ final class Endpoints {
   /// The member that the next request goes to.
   private URI current;
 
-  /// The last header value seen. It rarely changes, so it is parsed only when it does.
-  private @Nullable String lastHeader;
+  /// The first cluster that has responded.
+  private Optional<ClusterId> cluster = Optional.empty();
 
   Endpoints(Connection connection) {
     this.connection = connection;
     this.urls = connection.members();
-    this.current = urls.get(0);
+    this.current = urls.getFirst();
   }
 
   /// Returns the cluster that a response is from, if it says so.
   static Optional<ClusterId> clusterOf(HttpHeaders headers) {
-    return headers
-        .firstValue(HEADER)
-        .map(header -> ClusterId.parse(SEPARATOR.splitToList(header).get(0)));
+    return clusterAndMembers(headers).map(parts -> ClusterId.parse(parts.getFirst()));
   }
 
-  synchronized URI current() {
+  /// Splits the header with the cluster's ID, which is followed by the members' URLs.
+  private static Optional<List<String>> clusterAndMembers(HttpHeaders headers) {
+    return headers.firstValue("Pawl-Cluster").map(SEPARATOR::splitToList);
+  }
+
+  URI current() {
     return current;
   }
 
-  synchronized int count() {
+  int count() {
     return urls.size();
   }
 
-  /// Fails over to the next member, unless another thread already has.
-  synchronized void failOver(URI failed) {
-    if (current.equals(failed)) {
-      current = urls.get((urls.indexOf(failed) + 1) % urls.size());
-    }
+  boolean hasReachedCluster() {
+    return cluster.isPresent();
   }
 
-  /// Updates the endpoints from a response. Returns false if it came from a different cluster.
-  synchronized boolean update(HttpHeaders headers) {
-    String header = headers.firstValue(HEADER).orElse(lastHeader);
-    if (header == null || header.equals(lastHeader)) {
+  void failOver() {
+    current = urls.get((urls.indexOf(current) + 1) % urls.size());
+  }
+
+  /// Learns the members from a response. Returns false if it came from a different cluster.
+  boolean update(HttpHeaders headers) {
+    Optional<ClusterId> sender = clusterOf(headers);
+    if (sender.isEmpty()) {
       return true;
     }
-    List<String> parts = SEPARATOR.splitToList(header);
-    if (lastHeader != null && !lastHeader.startsWith(parts.get(0))) {
+    if (cluster.isPresent() && !cluster.equals(sender)) {
       return false;
     }
-    lastHeader = header;
-    ImmutableSet.Builder<URI> updated = ImmutableSet.builder();
-    updated.addAll(connection.members()).add(current);
-    parts.stream().skip(1).map(URI::create).filter(connection::allows).forEach(updated::add);
-    urls = updated.build().asList();
+    cluster = sender;
+    ImmutableSet.Builder<URI> known = ImmutableSet.builder();
+    known.addAll(connection.members()).add(current);
+    clusterAndMembers(headers).orElseThrow().stream()
+        .skip(1)
+        .map(URI::create)
+        .filter(connection::allows)
+        .forEach(known::add);
+    urls = known.build().asList();
     return true;
   }
 }

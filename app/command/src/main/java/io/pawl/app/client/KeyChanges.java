@@ -82,10 +82,9 @@ record KeyChanges(HttpTransport transport) {
   }
 
   private <T extends Record> T post(Class<T> type, String target) {
-    // A short request first, which fails over to a member that can serve.
-    transport.revision();
+    transport.findServingMember();
 
-    return transport.readWithoutFailover(type, Call.of("POST", "/v1/keys/" + target));
+    return transport.sendWithoutFailover(type, Call.of("POST", "/v1/keys/" + target));
   }
 
   /// The timeout starts with the first failure, because the first attempt may take much longer.

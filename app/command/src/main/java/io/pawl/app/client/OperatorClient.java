@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Stopwatch;
 import com.google.errorprone.annotations.CheckReturnValue;
+import io.pawl.core.internal.protocol.Api;
 import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.OperatorApi;
@@ -20,21 +21,16 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Manages a cluster's members, keys and backups, and recovers it.
-///
-/// ```java
-/// try (OperatorClient operator = new OperatorClient(Connection.withTls(addresses, tls))) {
-///   operator.rotateKey(Purpose.STORAGE);
-/// }
-/// ```
+/// The requests with which the command manages a cluster's members, keys and backups, and recovers
+/// it. Not thread-safe.
 @CheckReturnValue
 public final class OperatorClient implements AutoCloseable {
   private static final String KEYS = "/v1/keys";
-  private static final String WRITERS = "/v1/writers";
 
   /// A recovery's timeout can be hours, which is too long to hide that a peer is down.
   private static final Duration MAX_WAIT_FOR_PEERS = Duration.ofMinutes(2);
@@ -57,7 +53,7 @@ public final class OperatorClient implements AutoCloseable {
 
   /// Returns the members that one node knows, each with the status that it reports.
   public List<MemberApi.MemberReport> members() {
-    return transport.read(MemberApi.MemberList.class, Call.get("/v1/members")).members();
+    return transport.send(MemberApi.MemberList.class, Call.get("/v1/members")).members();
   }
 
   /// Asks all of the client's addresses in parallel, and all members that they list. Waits for an
@@ -91,20 +87,20 @@ public final class OperatorClient implements AutoCloseable {
 
   /// Returns the status of the member that serves the request. Works without a quorum.
   public MemberApi.MemberReport status() {
-    return transport.read(MemberApi.MemberReport.class, Call.get("/v1/status"));
+    return transport.send(MemberApi.MemberReport.class, Call.get("/v1/status"));
   }
 
   /// Takes a snapshot on the member that serves the request, and compacts its log.
   public LogPosition takeSnapshot() {
-    return transport.readWithoutFailover(LogPosition.class, Call.of("POST", "/v1/snapshot"));
+    return transport.sendWithoutFailover(LogPosition.class, Call.of("POST", "/v1/snapshot"));
   }
 
   /// Makes every member replace its log entries and snapshots with one new snapshot.
   ///
   /// @throws Fault `COMPACTION_INCOMPLETE`, which names the members that did not
   public MemberApi.Compacted compact() {
-    findServingMember();
-    return transport.readWithoutFailover(
+    transport.findServingMember();
+    return transport.sendWithoutFailover(
         MemberApi.Compacted.class, Call.of("POST", "/v1/compaction"));
   }
 
@@ -114,8 +110,8 @@ public final class OperatorClient implements AutoCloseable {
   /// @throws Fault `UPGRADE_BLOCKED`, which names the members that are unreachable or run an older
   ///   release. The call is safe to repeat
   public OperatorApi.Upgraded upgrade() {
-    findServingMember();
-    return transport.readWithoutFailover(
+    transport.findServingMember();
+    return transport.sendWithoutFailover(
         OperatorApi.Upgraded.class, Call.of("POST", "/v1/cluster/upgrade"));
   }
 
@@ -125,22 +121,18 @@ public final class OperatorClient implements AutoCloseable {
   /// @throws Fault `CLUSTER_TOO_OLD`
   private void requireRecentCluster() {
     // Have the member catch up first, because it may not have applied a recent upgrade.
-    transport.revision();
+    transport.findServingMember();
 
     // The status of an old member may lack fields that this release requires.
     record Status(Optional<Integer> clusterVersion) {}
 
     ClusterVersion version =
         transport
-            .read(Status.class, Call.get("/v1/status"))
+            .send(Status.class, Call.get("/v1/status"))
             .clusterVersion()
             .map(ClusterVersion::new)
             .orElse(ClusterVersion.INITIAL);
-    try {
-      version.requireOpenable("The cluster");
-    } catch (Fault tooOld) {
-      throw tooOld;
-    }
+    version.requireOpenable("The cluster");
   }
 
   /// Removes a member, which may be down. Returns once the member has been removed.
@@ -158,33 +150,39 @@ public final class OperatorClient implements AutoCloseable {
                 OperatorError.MEMBER_UNKNOWN.fault("No member has the name or ID %s.", nameOrId));
     try (HttpTransport surveyed =
         new HttpTransport(transport.connection().withMembers(cluster.urls()))) {
-      surveyed.write(Call.of("DELETE", "/v1/members/" + removed.id()));
+      surveyed.send(Api.WriteResponse.class, Call.of("DELETE", "/v1/members/" + removed.id()));
     }
   }
 
   /// Returns the writers that are registered under a key, even a retired one, sorted by slot.
   public List<KeyApi.Writer> writers(DekId key) {
-    return transport
-        .pages(
-            KeyApi.WriterList.class, WRITERS + "?key=" + key + "&after=", KeyApi.WriterList::next)
-        .flatMap(page -> page.writers().stream())
-        .toList();
+    List<KeyApi.Writer> writers = new ArrayList<>();
+    Optional<String> after = Optional.of("");
+    while (after.isPresent()) {
+      String target = "/v1/writers?key=%s&after=%s".formatted(key, Call.encodeQuery(after.get()));
+      KeyApi.WriterList page = transport.send(KeyApi.WriterList.class, Call.get(target));
+      writers.addAll(page.writers());
+      after = page.next();
+    }
+    return writers;
   }
 
   /// Returns the cluster's data encryption keys and their usage, without key material.
   public KeyApi.KeyList keys() {
-    return transport.read(KeyApi.KeyList.class, Call.get(KEYS));
+    return transport.send(KeyApi.KeyList.class, Call.get(KEYS));
   }
 
   /// Generates a new key and makes it the active one for the given purpose.
   public KeyApi.RotateResponse rotateKey(Purpose purpose) {
-    return transport.read(
+    return transport.send(
         KeyApi.RotateResponse.class, Call.of("POST", KEYS, new KeyApi.RotateRequest(purpose)));
   }
 
   /// Makes the cluster rotate both active keys whenever they reach this age. Zero turns that off.
   public void scheduleRotation(Duration period) {
-    transport.write(Call.of("PUT", KEYS + "/schedule", new KeyApi.Schedule(period.toSeconds())));
+    transport.send(
+        Api.WriteResponse.class,
+        Call.of("PUT", KEYS + "/schedule", new KeyApi.Schedule(period.toSeconds())));
   }
 
   /// Removes keys from the cluster for good, and from every member's files.
@@ -232,7 +230,7 @@ public final class OperatorClient implements AutoCloseable {
   /// Returns the status of the member at the first address, whose data a recovery would use.
   public MemberApi.MemberReport recoveryTarget() {
     try (OperatorClient target = connectToRecoveryTarget()) {
-      return target.transport.readWithoutFailover(
+      return target.transport.sendWithoutFailover(
           MemberApi.MemberReport.class, Call.get("/v1/status?suspended=true"));
     }
   }
@@ -243,7 +241,7 @@ public final class OperatorClient implements AutoCloseable {
     Connection connection = transport.connection();
     return new OperatorClient(
         connection
-            .withMembers(connection.members().subList(0, 1))
+            .withMembers(List.of(connection.members().getFirst()))
             .withBulkTimeout(connection.bulkTimeout().plus(RECOVERY_GRACE_PERIOD)));
   }
 
@@ -252,10 +250,11 @@ public final class OperatorClient implements AutoCloseable {
     try {
       OperatorApi.Recovered response =
           Responses.bodyOrThrow(OperatorApi.Recovered.class, sendUntilPeersRespond(call));
-      transport.await(
-          () -> !keys().keys().isEmpty(),
-          "Cluster %s was created, but its leader has not generated its keys yet."
-              .formatted(response.cluster()));
+      if (transport.repeatWhile(() -> keys().keys(), List::isEmpty).isEmpty()) {
+        throw CoreError.OUTCOME_UNKNOWN.fault(
+            "Cluster %s was created, but its leader has not generated its keys yet.",
+            response.cluster());
+      }
       return response;
     } catch (Fault fault) {
       // The usual advice relies on an idempotency key, which this request does not have.
@@ -276,7 +275,7 @@ public final class OperatorClient implements AutoCloseable {
         response -> isNotReady(response) && waiting.elapsed().compareTo(MAX_WAIT_FOR_PEERS) < 0);
   }
 
-  private boolean isNotReady(HttpResponse<byte[]> response) {
+  private static boolean isNotReady(HttpResponse<byte[]> response) {
     return HttpTransport.RETRYABLE.contains(response.statusCode())
         && Responses.faultOf(response).sentinel() == ClusterError.NODE_NOT_READY;
   }
@@ -285,13 +284,8 @@ public final class OperatorClient implements AutoCloseable {
   /// registry and the wrapped keys, and includes every write that was acknowledged before this
   /// call.
   public OperatorApi.Backup backup(Path file, TransferListener listener) throws IOException {
-    findServingMember();
+    transport.findServingMember();
     return new BackupTransfer(transport).download(file, listener);
-  }
-
-  /// Fails over, if need be, before a request that stays with one member.
-  private void findServingMember() {
-    transport.revision();
   }
 
   @Override

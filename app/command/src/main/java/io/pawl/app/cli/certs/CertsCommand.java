@@ -121,7 +121,7 @@ public final class CertsCommand extends PawlCommand {
     private List<String> operators = List.of();
 
     @Override
-    protected Stream<Certificates> run(Console console) throws IOException {
+    protected List<Certificates> run(Console console) throws IOException {
       List<Member> nodes = members.stream().map(this::parseMember).toList();
       validateNames(Stream.concat(nodes.stream().map(Member::name), operators.stream()).toList());
       CertificateDirectory certificates = open(directory);
@@ -137,7 +137,7 @@ public final class CertsCommand extends PawlCommand {
       } catch (GeneralSecurityException e) {
         throw unusable(directory, e);
       }
-      return Stream.of(new Certificates(all));
+      return List.of(new Certificates(all));
     }
 
     /// Parses `NAME[=HOST]`. A port after the host is ignored.
@@ -190,7 +190,7 @@ public final class CertsCommand extends PawlCommand {
     private List<String> names = List.of();
 
     @Override
-    protected Stream<Certificates> run(Console console) throws IOException {
+    protected List<Certificates> run(Console console) throws IOException {
       CertificateDirectory certificates = open(directory);
       for (String name : names) {
         if (!certificates.contains(name)) {
@@ -201,7 +201,7 @@ public final class CertsCommand extends PawlCommand {
         Certificates renewed = new Certificates(certificates.renew(names));
         console.warn(
             "Renewing revokes nothing: an old key works until its certificate expires. If a key was lost, replace the CA.");
-        return Stream.of(renewed);
+        return List.of(renewed);
       } catch (GeneralSecurityException e) {
         throw unusable(directory, e);
       }

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -31,12 +30,12 @@ public final class CheckNoncesCommand extends PawlCommand {
   @Mixin private final KekOptions kek = new KekOptions();
 
   @Override
-  protected Stream<NonceReport> run(Console console) {
+  protected List<NonceReport> run(Console console) {
     for (Path path : paths) {
       if (!Files.exists(path)) {
         throw usageError("%s does not exist.".formatted(path));
       }
     }
-    return Stream.of(NonceReport.of(paths, parseArgument(kek::source)));
+    return List.of(NonceReport.of(paths, parseArgument(kek::source)));
   }
 }

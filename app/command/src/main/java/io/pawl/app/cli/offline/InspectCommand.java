@@ -11,7 +11,7 @@ import io.pawl.domain.fault.RequestError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -43,7 +43,7 @@ public final class InspectCommand extends PawlCommand {
   }
 
   @Override
-  protected Stream<Inspected> run(Console console) {
+  protected List<Inspected> run(Console console) {
     KekLocation kek = parseArgument(options::source);
     try (OfflineKeys keys = new OfflineKeys(kek)) {
       // Print each part at once, because a snapshot may not fit in memory.
@@ -53,6 +53,6 @@ public final class InspectCommand extends PawlCommand {
     } catch (IOException | UncheckedIOException e) {
       throw new Fault(RequestError.FILE_UNREADABLE, e + ".", e);
     }
-    return Stream.empty();
+    return List.of();
   }
 }
