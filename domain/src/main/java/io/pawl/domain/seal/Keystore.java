@@ -25,11 +25,24 @@ public final class Keystore implements AutoCloseable {
   private volatile boolean closed;
 
   /// An unwrapped key and its binding.
-  ///
-  /// @param macs by label. They are dropped together with the key
-  record Dek(KeyBinding binding, SecretBytes secret, Map<Bytes, HashFunction> macs) {
+  static final class Dek {
+    private final KeyBinding binding;
+    private final SecretBytes secret;
+
+    /// The derived MACs by label, which are dropped together with the key.
+    private final Map<Bytes, HashFunction> macs = new ConcurrentSkipListMap<>();
+
     Dek(KeyBinding binding, SecretBytes secret) {
-      this(binding, secret, new ConcurrentSkipListMap<>());
+      this.binding = binding;
+      this.secret = secret;
+    }
+
+    KeyBinding binding() {
+      return binding;
+    }
+
+    SecretBytes secret() {
+      return secret;
     }
 
     /// Returns a copy of the key, which the caller must zero.

@@ -12,7 +12,14 @@ import java.util.Optional;
 /// it works both before and after the cluster's keys are rewrapped. All other operations use the
 /// new KEK. A caller that must wrap with the cluster's KEK picks that from [#all].
 @Internal
-public record KekReplacement(Kek newKek, Kek oldKek) implements Kek {
+public final class KekReplacement implements Kek {
+  private final Kek newKek;
+  private final Kek oldKek;
+
+  public KekReplacement(Kek newKek, Kek oldKek) {
+    this.newKek = newKek;
+    this.oldKek = oldKek;
+  }
 
   @Override
   public String kind() {

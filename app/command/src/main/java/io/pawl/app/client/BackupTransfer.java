@@ -14,7 +14,12 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /// Downloads a backup in chunks.
-record BackupTransfer(HttpTransport transport) {
+final class BackupTransfer {
+  private final HttpTransport transport;
+
+  BackupTransfer(HttpTransport transport) {
+    this.transport = transport;
+  }
 
   /// Creates a backup and downloads it to a new file, which appears only once it is complete.
   OperatorApi.Backup download(Path file, TransferListener listener) throws IOException {

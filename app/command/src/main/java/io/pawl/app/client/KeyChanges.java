@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 
 /// The changes to the keys for which every member rewrites its files. Their requests can take
 /// minutes. They are idempotent, so they need no idempotency key, and any member can take a retry.
-record KeyChanges(HttpTransport transport) {
+final class KeyChanges {
   /// How long a rekey is retried at least, which allows for a member's restart.
   private static final Duration MIN_REKEY_TIMEOUT = Duration.ofSeconds(30);
 
@@ -43,6 +43,12 @@ record KeyChanges(HttpTransport transport) {
           ClusterError.KEY_IN_LOG,
           ClusterError.MEMBERS_NOT_READY,
           ClusterError.COMPACTION_INCOMPLETE);
+
+  private final HttpTransport transport;
+
+  KeyChanges(HttpTransport transport) {
+    this.transport = transport;
+  }
 
   void retire(List<DekId> keys) {
     for (int i = 0; i < keys.size(); i++) {

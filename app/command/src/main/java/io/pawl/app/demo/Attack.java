@@ -20,14 +20,25 @@ import javax.crypto.SecretKey;
 ///
 /// The victim is the [Writer] of `app/registry`. Unlike the library, it uses no salt, so nothing
 /// but a registry can protect it.
-///
-/// @param epochFile is all that the writer has on its disk
-/// @param startup what the writer asks for an epoch, which is all that a defense may change
-record Attack(Path epochFile, SecretKey key, Startup startup, Transcript transcript) {
+final class Attack {
   static final NodeName WRITER = new NodeName("alpha");
 
   private static final String PASSWORD = "tr0ub4dor&3";
   private static final String KNOWN = "hello world";
+
+  private final Path epochFile;
+  private final SecretKey key;
+  private final Startup startup;
+  private final Transcript transcript;
+
+  /// @param epochFile is all that the writer has on its disk
+  /// @param startup what the writer asks for an epoch, which is all that a defense may change
+  Attack(Path epochFile, SecretKey key, Startup startup, Transcript transcript) {
+    this.epochFile = epochFile;
+    this.key = key;
+    this.startup = startup;
+    this.transcript = transcript;
+  }
 
   /// Supplies the registry for one start of the writer, and shows that event.
   @FunctionalInterface

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 
 /// The demo's last part: a stopped leader, a key rotation, an engine swap and a tampered store. It
 /// makes the calls that an application would, and shows a result only after verifying it.
-record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript) {
+final class ClusterTour {
   private static final Table<String, String> NOTES = Table.of("note", Codec.UTF_8, Codec.UTF_8);
 
   /// The prefix of every value, which must never appear on disk.
@@ -53,6 +53,16 @@ record ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript
 
   private static final int ROWS = 100;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+  private final DemoCluster cluster;
+  private final Operator operator;
+  private final Transcript transcript;
+
+  ClusterTour(DemoCluster cluster, Operator operator, Transcript transcript) {
+    this.cluster = cluster;
+    this.operator = operator;
+    this.transcript = transcript;
+  }
 
   void play() throws IOException {
     storeRows();

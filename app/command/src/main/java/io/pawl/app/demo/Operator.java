@@ -11,7 +11,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Runs `pawl` commands against the demo's cluster, and parses their results.
-record Operator(Shell shell, DemoCluster cluster) {
+final class Operator {
+  private final Shell shell;
+  private final DemoCluster cluster;
+
+  Operator(Shell shell, DemoCluster cluster) {
+    this.shell = shell;
+    this.cluster = cluster;
+  }
 
   /// A running member, as `pawl members list` describes it.
   record ListedMember(String name, String id, String cluster, String engine) {}

@@ -5,7 +5,13 @@ import io.pawl.app.demo.Line.Tone;
 import java.util.function.Consumer;
 
 /// Lays out the demo's output, in at most 100 columns.
-record Transcript(Consumer<Line> listener) {
+final class Transcript {
+  private final Consumer<Line> listener;
+
+  Transcript(Consumer<Line> listener) {
+    this.listener = listener;
+  }
+
   void skipLine() {
     listener.accept(new Line(Tone.PLAIN, ""));
   }

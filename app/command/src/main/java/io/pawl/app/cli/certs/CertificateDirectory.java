@@ -34,9 +34,7 @@ import org.bouncycastle.util.io.pem.PemWriter;
 
 /// A directory with the members' CA and the certificates that it has issued, as `NAME.pem` and
 /// `NAME.key`. The CA's key is in `members-ca.p12`. Other files are left alone.
-///
-/// @param validity of the certificates that are issued to members and operators
-record CertificateDirectory(Path directory, Duration validity) {
+final class CertificateDirectory {
   /// The name of the CA that issues the certificates of members and of operators.
   static final String MEMBERS_CA = "members-ca";
 
@@ -44,6 +42,15 @@ record CertificateDirectory(Path directory, Duration validity) {
 
   /// A placeholder that PKCS#12 requires. The key is protected by file permissions instead.
   private static final String PASSWORD = "changeit";
+
+  private final Path directory;
+  private final Duration validity;
+
+  /// @param validity of the certificates that are issued to members and operators
+  CertificateDirectory(Path directory, Duration validity) {
+    this.directory = directory;
+    this.validity = validity;
+  }
 
   /// Whom a certificate identifies.
   enum Kind {

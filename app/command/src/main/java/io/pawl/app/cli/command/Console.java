@@ -12,9 +12,17 @@ import java.nio.charset.StandardCharsets;
 
 /// The standard output and error streams. Text is always written as UTF-8, because the platform
 /// charset could mangle it.
-///
-/// @param isErrTerminal whether standard error is a terminal, on which a line can be rewritten
-public record Console(OutputStream out, OutputStream err, boolean isErrTerminal) {
+public final class Console {
+  private final OutputStream out;
+  private final OutputStream err;
+  private final boolean isErrTerminal;
+
+  public Console(OutputStream out, OutputStream err, boolean isErrTerminal) {
+    this.out = out;
+    this.err = err;
+    this.isErrTerminal = isErrTerminal;
+  }
+
   /// Creates a console that is not a terminal.
   public Console(OutputStream out, OutputStream err) {
     this(out, err, /* isErrTerminal= */ false);
@@ -27,6 +35,15 @@ public record Console(OutputStream out, OutputStream err, boolean isErrTerminal)
         new FileOutputStream(FileDescriptor.out),
         new FileOutputStream(FileDescriptor.err),
         Boolean.getBoolean("pawl.stderr.terminal"));
+  }
+
+  public OutputStream err() {
+    return err;
+  }
+
+  /// Whether standard error is a terminal, on which a line can be rewritten.
+  boolean isErrTerminal() {
+    return isErrTerminal;
   }
 
   /// Prints a line to standard output, and flushes, because a command may not print again for a

@@ -21,27 +21,32 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /// Finds the envelopes of the sealed commands in log segments. No other file has registered nonces.
-///
-/// @param roots the paths that the user has named. Another kind of file is a problem only if it is
-///   one of them
-/// @param onEnvelope receives every occurrence of every envelope, with a description of its
-///   location
-record EnvelopeSearch(
-    List<Path> roots,
-    OfflineKeys keys,
-    BiConsumer<Envelope, String> onEnvelope,
-    Set<Path> visited,
-    List<Defect> problems) {
+final class EnvelopeSearch {
 
   /// The lock file in each log directory. Ratis holds it while the server is running.
   private static final String LOCK_FILE = "in_use.lock";
 
-  /// Searches the paths recursively and returns the problems encountered.
+  private final List<Path> roots;
+  private final OfflineKeys keys;
+  private final BiConsumer<Envelope, String> onEnvelope;
+  private final Set<Path> visited = new HashSet<>();
+  private final List<Defect> problems = new ArrayList<>();
+
+  private EnvelopeSearch(
+      List<Path> roots, OfflineKeys keys, BiConsumer<Envelope, String> onEnvelope) {
+    this.roots = roots;
+    this.keys = keys;
+    this.onEnvelope = onEnvelope;
+  }
+
+  /// Searches the paths recursively and returns the problems encountered. A file that is not a log
+  /// segment is skipped, unless the user has named it.
+  ///
+  /// @param onEnvelope receives every occurrence of every envelope, with its location
   static List<Defect> in(
       List<Path> paths, KekLocation kek, BiConsumer<Envelope, String> onEnvelope) {
     try (OfflineKeys keys = new OfflineKeys(kek)) {
-      EnvelopeSearch search =
-          new EnvelopeSearch(paths, keys, onEnvelope, new HashSet<>(), new ArrayList<>());
+      EnvelopeSearch search = new EnvelopeSearch(paths, keys, onEnvelope);
       paths.forEach(search::search);
       return search.problems;
     }

@@ -18,8 +18,14 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /// A KEK read from a file. The key stays in memory until [#close] zeroes it.
-record FileKek(SecretBytes kek) implements Kek {
+final class FileKek implements Kek {
   private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final SecretBytes kek;
+
+  private FileKek(SecretBytes kek) {
+    this.kek = kek;
+  }
 
   static FileKek open(Path file) {
     // Read one extra byte to detect a file that is too long.

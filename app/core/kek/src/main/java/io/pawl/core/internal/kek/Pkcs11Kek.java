@@ -10,7 +10,6 @@ import io.pawl.domain.seal.OpaqueBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.kek.Kek;
 import java.security.GeneralSecurityException;
-import java.security.ProviderException;
 import java.util.Optional;
 import javax.crypto.Cipher;
 
@@ -62,21 +61,16 @@ final class Pkcs11Kek implements Kek {
   }
 
   private String computeId() {
-    return execute(
-        key -> KeyWrap.id(Cipher.getInstance("AES/ECB/NoPadding", token.provider()), key));
+    return execute(key -> KeyWrap.id(token.cipher("AES/ECB/NoPadding"), key));
   }
 
   private Cipher gcm() throws GeneralSecurityException {
-    return Cipher.getInstance("AES/GCM/NoPadding", token.provider());
+    return token.cipher("AES/GCM/NoPadding");
   }
 
   private <T> T execute(KeyWrap.KeyOperation<T> operation) {
     requireOpen();
-    try {
-      return operation.run(token.key());
-    } catch (GeneralSecurityException | ProviderException e) {
-      throw Pkcs11Token.unavailable(token.location(), e);
-    }
+    return token.execute(operation);
   }
 
   private void requireOpen() {

@@ -4,6 +4,7 @@ package io.pawl.core.internal.kek;
 import com.google.common.base.Throwables;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
+import io.pawl.domain.seal.KeyWrap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,17 +16,28 @@ import java.security.ProviderException;
 import java.security.Security;
 import java.util.Arrays;
 import java.util.regex.Pattern;
+import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
 /// A PKCS#11 token and the KEK in it, accessed through the JDK's SunPKCS11 provider. The login is
 /// process-wide, and lasts until the process exits.
-record Pkcs11Token(Location location, Provider provider, SecretKey key) {
+final class Pkcs11Token {
   /// The provider exposes a key's size only through `toString`. For a key that already existed in
   /// the token, it prints the size in bytes but labels it bits.
   private static final Pattern HAS_256_BITS = Pattern.compile(" key, (32|256) bits");
 
   private static final Pattern EXPORTABLE = Pattern.compile(", (not sensitive|extractable)\\b");
+
+  private final Location location;
+  private final Provider provider;
+  private final SecretKey key;
+
+  private Pkcs11Token(Location location, Provider provider, SecretKey key) {
+    this.location = location;
+    this.provider = provider;
+    this.key = key;
+  }
 
   /// Logs in and looks up the key, which must be a sensitive, non-extractable AES-256 key.
   static Pkcs11Token open(Location location, Pin pin) {
@@ -43,6 +55,19 @@ record Pkcs11Token(Location location, Provider provider, SecretKey key) {
       throw KekError.KEK_INSECURE.fault("Key can be exported from its token: %s.", location);
     }
     return new Pkcs11Token(location, provider, secret);
+  }
+
+  Cipher cipher(String transformation) throws GeneralSecurityException {
+    return Cipher.getInstance(transformation, provider);
+  }
+
+  /// Runs an operation under the KEK, and reports any failure of the token as `KEK_UNAVAILABLE`.
+  <T> T execute(KeyWrap.KeyOperation<T> operation) {
+    try {
+      return operation.run(key);
+    } catch (GeneralSecurityException | ProviderException e) {
+      throw unavailable(location, e);
+    }
   }
 
   private static Provider provider(Location location) {
@@ -88,7 +113,7 @@ record Pkcs11Token(Location location, Provider provider, SecretKey key) {
     return true;
   }
 
-  static Fault unavailable(Location location, Exception e) {
+  private static Fault unavailable(Location location, Exception e) {
     Throwable root = Throwables.getRootCause(e);
     String reason = root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
     return KekError.KEK_UNAVAILABLE.fault(e, "%s: %s.", location, reason);

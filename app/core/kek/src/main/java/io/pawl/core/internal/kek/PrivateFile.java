@@ -22,7 +22,7 @@ import java.util.function.Function;
 /// Reads a secret from a regular file that [other users cannot access][#isPrivate]. A symbolic link
 /// is judged by its target. The target's attributes are compared before and after the read, to
 /// detect a file that was swapped in between.
-record PrivateFile(Path path, ChannelOpener opener) {
+final class PrivateFile {
   /// Includes ctime, which changes even if a file is renamed and then renamed back.
   private static final String ATTRIBUTES = "unix:mode,uid,dev,ino,ctime";
 
@@ -32,6 +32,14 @@ record PrivateFile(Path path, ChannelOpener opener) {
   private static final int GROUP_AND_OTHER_MASK = 077;
   private static final int GROUP_READ = 040;
   private static final int ROOT = 0;
+
+  private final Path path;
+  private final ChannelOpener opener;
+
+  PrivateFile(Path path, ChannelOpener opener) {
+    this.path = path;
+    this.opener = opener;
+  }
 
   /// Opens a file for reading. Lets tests swap the file between the check and the read.
   @FunctionalInterface

@@ -189,11 +189,14 @@ final class AwsKmsClient implements AutoCloseable {
 
   /// Uses a configured proxy only for HTTPS. The SDK would also proxy plain HTTP requests to a
   /// loopback address, which would expose the keys in them.
-  private record Transport(SdkHttpClient proxied, SdkHttpClient direct) implements SdkHttpClient {
+  private static final class Transport implements SdkHttpClient {
+    private final SdkHttpClient proxied;
+    private final SdkHttpClient direct;
+
     Transport(Duration timeout, AttributeMap defaults) {
-      this(
-          UrlConnectionHttpClient.builder().socketTimeout(timeout).buildWithDefaults(defaults),
-          UrlConnectionHttpClient.create(uri -> connectDirectly(uri, timeout)));
+      proxied =
+          UrlConnectionHttpClient.builder().socketTimeout(timeout).buildWithDefaults(defaults);
+      direct = UrlConnectionHttpClient.create(uri -> connectDirectly(uri, timeout));
     }
 
     private static HttpURLConnection connectDirectly(URI uri, Duration timeout) {
