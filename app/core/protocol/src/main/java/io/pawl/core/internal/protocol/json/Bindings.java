@@ -66,9 +66,6 @@ final class Bindings {
   }
 
   private Binding ofType(Type type, Component owner) {
-    if (type == Object.class && dialect.allowsUntypedValues()) {
-      return new UntypedBinding();
-    }
     if (isGeneric(type, List.class)) {
       return new ListBinding(ofType(argumentOf(type, 0), owner));
     }
@@ -109,18 +106,6 @@ final class Bindings {
 
   private static Type argumentOf(Type generic, int index) {
     return ((ParameterizedType) generic).getActualTypeArguments()[index];
-  }
-
-  private record UntypedBinding() implements Binding {
-    @Override
-    public Object toJson(@Nullable Object value, int depth) {
-      return Binding.expect(Object.class, value);
-    }
-
-    @Override
-    public Object fromJson(@Nullable Object json) {
-      return Binding.expect(Object.class, json);
-    }
   }
 
   private record ListBinding(Binding elements) implements Binding {

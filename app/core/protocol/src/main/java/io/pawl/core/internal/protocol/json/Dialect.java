@@ -5,9 +5,6 @@ package io.pawl.core.internal.protocol.json;
 /// address the sender of a request or the programmer of an application. The exceptions pass through
 /// the enclosing records, so none may be an [IllegalArgumentException].
 interface Dialect {
-  /// Whether a component of type `Object` may hold any JSON.
-  boolean allowsUntypedValues();
-
   /// Whether a sealed interface of records can take the place of a record.
   boolean allowsSealedInterfaces();
 

@@ -8,11 +8,6 @@ enum MessageDialect implements Dialect {
   /// Ignores unknown fields, which a newer server may add.
   RESPONSE;
 
-  @Override
-  public boolean allowsUntypedValues() {
-    return true;
-  }
-
   /// [Json#write] sees only a message's values, so it would not name their cases.
   @Override
   public boolean allowsSealedInterfaces() {

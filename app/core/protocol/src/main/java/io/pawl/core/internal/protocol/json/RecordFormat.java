@@ -39,12 +39,6 @@ public final class RecordFormat<T> {
   }
 
   private static final class RowDialect implements Dialect {
-    /// An untyped value would not come back as the type that it was put as.
-    @Override
-    public boolean allowsUntypedValues() {
-      return false;
-    }
-
     @Override
     public boolean allowsSealedInterfaces() {
       return true;

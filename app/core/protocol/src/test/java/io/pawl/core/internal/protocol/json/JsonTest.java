@@ -189,14 +189,6 @@ class JsonTest {
   }
 
   @Test
-  void a_component_of_type_object_holds_any_json() {
-    record Body(Object data) {}
-
-    assertThat(Json.read("{\"data\":{\"a\":[1]}}", Body.class).data())
-        .isEqualTo(Map.of("a", List.of(1L)));
-  }
-
-  @Test
   void unknown_fields_in_a_response_are_ignored() {
     byte[] newer = "{\"name\":\"a\",\"numbers\":[],\"added\":1}".getBytes(StandardCharsets.UTF_8);
     assertThat(Json.readResponse(newer, Inner.class)).isEqualTo(new Inner("a", List.of()));
