@@ -26,7 +26,8 @@ import io.pawl.domain.wire.Bytes;
 ///  every member      verifies that MAC, opens the command, and applies it
 /// ```
 ///
-/// The replica's `PendingRun` takes the first step, and its `RaftCipher` the other two.
+/// The member that runs a transaction calls [#seal]. The other two steps are those of `LogCipher`,
+/// which the library implements in `RaftCipher`.
 ///
 /// The associated data is the request id. Someone without the key can therefore neither forge a
 /// command, nor make one take effect twice by proposing it again under another id.

@@ -20,7 +20,7 @@ import java.util.Set;
 /// keeps its id and purpose until it is retired. Only replacing the KEK changes its wrapped bytes.
 ///
 /// @param keys in id order
-/// @param kek which KEK that is
+/// @param kek the KEK that wraps the keys, and its predecessors
 public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys, KekHistory kek) {
   public static final int MAX_KEYS = 4096;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// The limits determine which commands are refused, and all members must agree on that, so changing
 /// a limit needs a new cluster version.
 public final class WriteLimits {
-  /// The length of the longest key. The shortest has one byte.
+  /// The length of the longest key. A key must not be empty.
   public static final int MAX_KEY_BYTES = 960;
 
   /// The length of the largest row, which is enough for a full key ring.

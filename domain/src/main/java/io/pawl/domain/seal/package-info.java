@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /// Authenticated encryption and key wrapping. A [io.pawl.domain.seal.Sealer] never reuses a nonce,
-/// because its only way to obtain nonces for an existing key is a committed registration.
+/// because its only way to obtain nonces is a committed registration.
 ///
 /// Read in this order:
 ///

@@ -73,7 +73,7 @@ public final class OperatorClient implements AutoCloseable {
     }
   }
 
-  /// Like [#survey], but waits half a minute for a slow node.
+  /// Like [#survey()], but waits half a minute for a slow node.
   public ClusterSurvey surveyBeforeRecovery() {
     return survey(SLOW_NODE_GRACE_PERIOD);
   }

@@ -14,7 +14,7 @@ import java.net.http.HttpResponse;
 final class Responses {
   private Responses() {}
 
-  /// A response from a server that this client must not operate.
+  /// A response from a server that is not a Pawl node.
   static final class UnknownServerException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -7,8 +7,7 @@ import com.google.common.primitives.Longs;
 import java.util.List;
 import java.util.Optional;
 
-/// The query and the body of an HTTP request, whether it has crossed a network or not. The
-/// accessors throw if that part is malformed.
+/// The query and the body of an HTTP request. The accessors throw if that part is malformed.
 public interface HttpInput {
   /// Every value of a query parameter.
   List<String> parameters(String name);
@@ -25,7 +24,7 @@ public interface HttpInput {
     return parameters(name).stream().findFirst();
   }
 
-  /// A numeric query parameter. Some clients send an empty one to mean none.
+  /// A numeric query parameter. An empty one counts as missing.
   default Optional<Long> number(String name) {
     return parameter(name).filter(value -> !value.isEmpty()).map(present -> requiredNumber(name));
   }

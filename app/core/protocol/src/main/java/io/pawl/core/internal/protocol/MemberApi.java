@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol;
 
+import io.pawl.ports.log.Member;
 import com.google.common.base.Ascii;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.key.ClusterId;
@@ -130,7 +131,7 @@ public final class MemberApi {
           Optional.of(status.nextSnapshotBytes()));
     }
 
-    static MemberReport down(io.pawl.ports.log.Member member) {
+    static MemberReport down(Member member) {
       return new MemberReport(
           member.node(),
           member.id(),
@@ -165,7 +166,7 @@ public final class MemberApi {
     /// The inverse of [#of], for a member that is up.
     public MemberStatus toStatus() {
       return new MemberStatus(
-          new io.pawl.ports.log.Member(id, listen, address),
+          new Member(id, listen, address),
           ClusterId.parse(cluster.orElseThrow()),
           new ReplicatedLog.Status(
               MemberRole.valueOf(Ascii.toUpperCase(role.orElseThrow())),

@@ -3,7 +3,7 @@ package io.pawl.core.internal.protocol.json;
 
 /// Reports mismatches to the other side of a connection, which knows only the names in JSON.
 enum MessageDialect implements Dialect {
-  /// Rejects unknown fields, so that a misspelled condition is not ignored.
+  /// Rejects unknown fields, so that a misspelled field is not ignored.
   REQUEST,
   /// Ignores unknown fields, which a newer server may add.
   RESPONSE;

@@ -53,7 +53,7 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
         type.isEnum() ? ofEnum(type) : named(Primitives.unwrap(type).getTypeName()));
   }
 
-  /// A switch, because a map would make every short-lived client load all of these classes.
+  /// A switch, because a map would make every run of `pawl` load all of these classes.
   private static @Nullable ScalarBinding named(String type) {
     return switch (type) {
       case "boolean" ->

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// JSON binding for the client, the server and the records of applications. Start with
+/// JSON binding for HTTP messages and for the records of applications. Start with
 /// [io.pawl.core.internal.protocol.json.Json].
 @NullMarked
 package io.pawl.core.internal.protocol.json;
