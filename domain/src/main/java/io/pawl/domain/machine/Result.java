@@ -52,11 +52,10 @@ public sealed interface Result {
   ///
   /// @throws Fault if the request was refused, or its outcome is unknown
   default Done orThrow() {
-    if (this instanceof Done done) {
-      return done;
-    }
-    throw this instanceof Refused refused
-        ? new Fault(refused.sentinel(), refused.detail())
-        : CoreError.OUTCOME_UNKNOWN.fault("No member responded in time.");
+    return switch (this) {
+      case Done done -> done;
+      case Refused refused -> throw new Fault(refused.sentinel(), refused.detail());
+      case Unknown _ -> throw CoreError.OUTCOME_UNKNOWN.fault("No member responded in time.");
+    };
   }
 }

@@ -31,10 +31,10 @@ public sealed interface Decoded<T> {
 
   /// Returns the value, or the result of `otherwise` for malformed bytes.
   default T orElse(Function<Malformed<T>, T> otherwise) {
-    if (this instanceof Value<T> decoded) {
-      return decoded.value();
-    }
-    return otherwise.apply((Malformed<T>) this);
+    return switch (this) {
+      case Value<T> decoded -> decoded.value();
+      case Malformed<T> malformed -> otherwise.apply(malformed);
+    };
   }
 
   /// Returns the value.

@@ -49,7 +49,7 @@ public interface Kek extends AutoCloseable {
   /// @throws Fault `KEK_MISMATCH` if the result does not unwrap to the DEK
   default WrappedDek wrapAndVerify(OpaqueBinding binding, SecretBytes dek) {
     WrappedDek wrapped = wrap(binding, dek);
-    Optional<SecretBytes> unwrapped = all().get(0).unwrap(binding, wrapped);
+    Optional<SecretBytes> unwrapped = all().getFirst().unwrap(binding, wrapped);
     boolean isSame = unwrapped.filter(dek::isSameAs).isPresent();
     unwrapped.ifPresent(SecretBytes::close);
     if (!isSame) {

@@ -63,7 +63,11 @@ final class DemoCommand extends PawlCommand {
     int exitCode = pawl.dispatch(console, arguments.toArray(String[]::new));
     String output = out.toString(UTF_8);
     checkState(
-        exitCode == 0, "pawl %s has failed: %s%s", arguments.get(0), output, err.toString(UTF_8));
+        exitCode == 0,
+        "pawl %s has failed: %s%s",
+        arguments.getFirst(),
+        output,
+        err.toString(UTF_8));
     return output;
   }
 }

@@ -232,7 +232,7 @@ final class KeyCommands {
     private record Rotated(String outcome, long revision, List<NewKey> keys) {
       @Override
       public String toString() {
-        return "rotated: new key %s, revision %s".formatted(keys.get(0).id(), revision);
+        return "rotated: new key %s, revision %s".formatted(keys.getFirst().id(), revision);
       }
     }
 

@@ -29,15 +29,13 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
     // Members briefly remember a dead leader, so confirm a minority's claim with a read.
     Optional<String> claimed =
         cluster.reachable().stream().flatMap(it -> it.leader().stream()).findFirst();
-    return cluster.list().leader().or(() -> claimed.filter(any -> operator.hasQuorum(cluster)));
+    return cluster.list().leader().or(() -> claimed.filter(_ -> operator.hasQuorum(cluster)));
   }
 
   /// Returns a refusal if enough members are running to elect a leader.
   Optional<Fault> runningMajority() {
     return Survey.runningMajority(
-        cluster.list().members().stream()
-            .map(it -> it.cluster().map(up -> it.toStatus()))
-            .toList());
+        cluster.list().members().stream().map(it -> it.cluster().map(_ -> it.toStatus())).toList());
   }
 
   /// Checks that no other cluster has taken the place of this member's.
@@ -77,7 +75,7 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
 
   /// Lists a member's URL, and then the others that were asked, in the syntax of `--addr`.
   String urlsStartingWith(MemberStatus member) {
-    String first = cluster.urls().get(0).getScheme() + "://" + member.member().httpAddress();
+    String first = cluster.urls().getFirst().getScheme() + "://" + member.member().httpAddress();
     return Stream.concat(Stream.of(first), survey.urls().stream().map(URI::toString))
         .distinct()
         .collect(joining(","));

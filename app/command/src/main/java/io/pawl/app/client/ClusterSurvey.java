@@ -51,14 +51,14 @@ public final class ClusterSurvey {
   ///
   /// @throws Fault why that node has not listed its members
   public SurveyedCluster clusterAtFirstAddress() {
-    NodeResponse first = responses.get(0);
+    NodeResponse first = responses.getFirst();
     if (!first.listsMembers()) {
       throw first
           .failure()
           .orElseGet(() ->
               ClusterError.NODE_NOT_READY.fault("%s does not know its members yet.", first.url()));
     }
-    return clusters.get(0);
+    return clusters.getFirst();
   }
 
   /// The clusters between which an operator must choose, if there is more than one. The suspended
@@ -86,7 +86,7 @@ public final class ClusterSurvey {
     List<SurveyedCluster> addressed =
         sides().stream().filter(side -> !Collections.disjoint(side.urls(), urls)).toList();
     requireAtMostOne(addressed);
-    return addressed.isEmpty() ? clusters.get(0) : addressed.get(0);
+    return addressed.isEmpty() ? clusters.getFirst() : addressed.getFirst();
   }
 
   private static void requireAtMostOne(List<SurveyedCluster> sides) {
@@ -128,7 +128,7 @@ public final class ClusterSurvey {
   /// Whether to ask again, because the nodes may be starting, or are electing a leader.
   boolean isTransient() {
     if (isInformative()) {
-      return sides().size() == 1 && sides().get(0).list().isElecting();
+      return sides().size() == 1 && sides().getFirst().list().isElecting();
     }
     return failures().stream().noneMatch(ClusterSurvey::isFinal);
   }

@@ -116,7 +116,7 @@ final class Failures {
     } catch (SSLHandshakeException e) {
       // An untrusted certificate still proves that the server speaks TLS. Another EOF does not.
       return !(e.getCause() instanceof EOFException);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -163,7 +163,7 @@ final class HttpTransport implements AutoCloseable {
     }
     try {
       Thread.sleep(millis);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       // The next attempt will fail immediately.
       Thread.currentThread().interrupt();
     }

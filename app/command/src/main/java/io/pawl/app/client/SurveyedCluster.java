@@ -52,7 +52,7 @@ public final class SurveyedCluster {
   /// it. The list is empty if every node has refused the request.
   public MemberList list() {
     return new MemberList(
-        responses.get(0).list().members().stream()
+        responses.getFirst().list().members().stream()
             .map(member -> reached.getOrDefault(member.id(), member))
             .toList());
   }

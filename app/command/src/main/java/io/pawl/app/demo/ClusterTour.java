@@ -177,7 +177,7 @@ final class ClusterTour {
 
   private void inspectDisks() throws IOException {
     transcript.skipLine();
-    String memberId = members("n1").get(0).id();
+    String memberId = members("n1").getFirst().id();
     cluster.stop();
     // Raft stores the members' IDs unencrypted, so finding one shows that the search works.
     checkState(isOnDisk(memberId), "The search did not find the ID of a member.");
@@ -214,7 +214,7 @@ final class ClusterTour {
   }
 
   private String awaitLeaderSeenBy(String node) {
-    return await(() -> leadersSeenBy(node), leaders -> leaders.size() == 1).get(0);
+    return await(() -> leadersSeenBy(node), leaders -> leaders.size() == 1).getFirst();
   }
 
   private List<String> leadersSeenBy(String node) {

@@ -95,7 +95,7 @@ public final class Timers {
       CompletableFuture<?> future, Runnable action, long timeout, TimeUnit unit) {
     if (!future.isDone()) {
       Future<?> timer = TIMER.schedule(action, timeout, unit);
-      future.whenComplete((value, thrown) -> timer.cancel(false));
+      future.whenComplete((_, _) -> timer.cancel(false));
     }
   }
 }

@@ -71,7 +71,7 @@ public final class Console {
       err.write(
           (separators.trimAndCollapseFrom(message, ' ') + "\n").getBytes(StandardCharsets.UTF_8));
       err.flush();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // There is nowhere left to report this. The exit code still signals the original failure.
     }
   }

@@ -27,7 +27,7 @@ public final class TextTable {
     lines.add(Splitter.on(',').trimResults().splitToList(header));
     rows.forEach(row -> lines.add(cells.apply(row).stream().map(TextTable::formatCell).toList()));
     List<Integer> widths =
-        IntStream.range(0, lines.get(0).size())
+        IntStream.range(0, lines.getFirst().size())
             .mapToObj(n -> lines.stream().mapToInt(line -> line.get(n).length()).max().orElse(0))
             .toList();
     return lines.stream().map(line -> align(line, widths)).collect(Collectors.joining("\n"));

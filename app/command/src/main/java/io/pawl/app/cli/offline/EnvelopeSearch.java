@@ -91,7 +91,7 @@ final class EnvelopeSearch {
         if (file.tryLock(0, Long.MAX_VALUE, true) != null) {
           return;
         }
-      } catch (OverlappingFileLockException e) {
+      } catch (OverlappingFileLockException _) {
         // The lock is held by a server in this JVM.
       }
       throw StoreError.STORE_LOCKED.fault("%s is locked by a running server.", lock);

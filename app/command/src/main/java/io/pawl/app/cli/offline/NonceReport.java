@@ -125,8 +125,7 @@ public record NonceReport(
   /// Scans files and directories. Uses about 200 bytes of memory per envelope.
   public static NonceReport of(List<Path> paths, KekLocation kek) {
     Tally tally = new Tally();
-    List<Defect> problems =
-        EnvelopeSearch.in(paths, kek, (envelope, location) -> tally.add(envelope));
+    List<Defect> problems = EnvelopeSearch.in(paths, kek, (envelope, _) -> tally.add(envelope));
     if (tally.keys.isEmpty() && problems.isEmpty()) {
       problems.add(
           new Defect(
@@ -175,7 +174,7 @@ public record NonceReport(
   /// Locates the reused nonces in a second pass, because recording every location during the first
   /// would take much more memory.
   private static List<Repetition> locate(List<Use> reused, List<Path> paths, KekLocation kek) {
-    Map<Use, Map<Message, String>> locations = Maps.toMap(reused, use -> new LinkedHashMap<>());
+    Map<Use, Map<Message, String>> locations = Maps.toMap(reused, _ -> new LinkedHashMap<>());
     EnvelopeSearch.in(
         paths,
         kek,

@@ -89,17 +89,17 @@ final class KeyServiceClient implements AutoCloseable {
             .POST(HttpRequest.BodyPublishers.ofString(Json.write(fields)))
             .build();
     // Enforce the timeout on the future, because a request's own timeout does not cover the body.
-    Future<HttpResponse<String>> response = http.send(request, head -> truncatedBody());
+    Future<HttpResponse<String>> response = http.send(request, _ -> truncatedBody());
     try {
       return response.get(timeout.toNanos(), NANOSECONDS);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw unavailable(uri, "did not respond within %s seconds".formatted(timeout.toSeconds()));
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
       String reason =
           cause instanceof SSLException ? cause.toString() : cause.getClass().getSimpleName();
       throw unavailable(uri, "is unreachable (%s)".formatted(reason));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw unavailable(uri, "had not responded when the request was interrupted");
     } finally {
@@ -112,8 +112,8 @@ final class KeyServiceClient implements AutoCloseable {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     return BodySubscribers.mapping(
         BodySubscribers.ofByteArrayConsumer(chunk ->
-            chunk.filter(bytes -> body.size() < MAX_RESPONSE_BYTES).ifPresent(body::writeBytes)),
-        end -> body.toString(UTF_8));
+            chunk.filter(_ -> body.size() < MAX_RESPONSE_BYTES).ifPresent(body::writeBytes)),
+        _ -> body.toString(UTF_8));
   }
 
   /// Returns the body of a successful response.

@@ -119,13 +119,13 @@ final class PrivateFile {
   }
 
   static String reason(IOException e) {
-    if (e instanceof NoSuchFileException) {
-      return "no such file or directory";
-    }
-    if (e instanceof AccessDeniedException) {
-      return "permission denied";
-    }
-    String reason = e instanceof FileSystemException failure ? failure.getReason() : e.getMessage();
+    String reason =
+        switch (e) {
+          case NoSuchFileException _ -> "no such file or directory";
+          case AccessDeniedException _ -> "permission denied";
+          case FileSystemException failure -> failure.getReason();
+          default -> e.getMessage();
+        };
     return reason == null ? e.toString() : reason;
   }
 }

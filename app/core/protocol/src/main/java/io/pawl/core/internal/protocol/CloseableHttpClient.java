@@ -41,7 +41,7 @@ public final class CloseableHttpClient implements AutoCloseable {
     CompletableFuture<HttpResponse<T>> response = new CompletableFuture<>();
     pending.add(response);
     FutureTask<HttpResponse<T>> exchange = new FutureTask<>(() -> client.send(request, body));
-    response.whenComplete((value, failure) -> {
+    response.whenComplete((_, _) -> {
       pending.remove(response);
       exchange.cancel(/* mayInterruptIfRunning= */ true);
     });

@@ -26,7 +26,7 @@ public interface HttpInput {
 
   /// A numeric query parameter. An empty one counts as missing.
   default Optional<Long> number(String name) {
-    return parameter(name).filter(value -> !value.isEmpty()).map(present -> requiredNumber(name));
+    return parameter(name).filter(value -> !value.isEmpty()).map(_ -> requiredNumber(name));
   }
 
   default long requiredNumber(String name) {

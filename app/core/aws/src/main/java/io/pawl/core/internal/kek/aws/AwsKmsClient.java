@@ -85,7 +85,7 @@ final class AwsKmsClient implements AutoCloseable {
     endpoint.ifPresent(builder::endpointOverride);
     try {
       this.kms = builder.build();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       throw unavailable("the AWS configuration is invalid. Check ~/.aws and the AWS_* variables");
     }
   }
@@ -138,13 +138,13 @@ final class AwsKmsClient implements AutoCloseable {
     executor.execute(response);
     try {
       return response.get(timeout.toNanos(), NANOSECONDS);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw unavailable(
           "KMS or the source of credentials did not respond within %s seconds"
               .formatted(timeout.toSeconds()));
     } catch (ExecutionException e) {
       throw toFault(Throwables.getRootCause(e));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw unavailable("the request was interrupted");
     } finally {
@@ -156,7 +156,7 @@ final class AwsKmsClient implements AutoCloseable {
   private AwsCredentials resolveCredentials() {
     try {
       return credentials.resolveCredentials();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       throw unavailable("no AWS credentials. Test them with `aws sts get-caller-identity`");
     }
   }

@@ -83,9 +83,9 @@ final class JsonReader {
         throw malformedHere("Content after the end of the document");
       }
       return value;
-    } catch (StreamConstraintsException e) {
+    } catch (StreamConstraintsException _) {
       throw malformedHere("Document too large or too deeply nested, or name or number too long,");
-    } catch (JacksonException | NumberFormatException e) {
+    } catch (JacksonException | NumberFormatException _) {
       throw malformedHere("Syntax error");
     }
   }
@@ -131,7 +131,7 @@ final class JsonReader {
     try {
       var _ = Utf8.encodedLength(string);
       return string;
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw malformedHere("Unpaired surrogate");
     }
   }

@@ -71,7 +71,7 @@ public final class JsonRecord {
     public @Nullable Object heldBy(Object instance) {
       try {
         return storage.get(instance);
-      } catch (IllegalAccessException e) {
+      } catch (IllegalAccessException _) {
         throw new MismatchException(
             "%s is in a package that is not open. Add an 'opens' directive to its module.", this);
       }

@@ -56,7 +56,7 @@ final class RecordBinding implements DocumentBinding {
     Optional<?> content = field.isOptional() ? (Optional<?>) value : Optional.of(value);
     try {
       return content.map(present -> field.binding().toJson(present, depth + 1));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw dialect.invalid(field.component());
     }
   }
@@ -87,7 +87,7 @@ final class RecordBinding implements DocumentBinding {
     try {
       value =
           Optional.ofNullable(object.get(field.component().field())).map(field.binding()::fromJson);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw dialect.invalid(field.component());
     }
     return field.isOptional() ? value : value.orElseThrow(() -> dialect.missing(field.component()));

@@ -42,7 +42,7 @@ final class KeyFilePermissions {
 
   /// Returns the result of the latest check. It names no file, so anyone may see it.
   Optional<String> warning() {
-    return problem.map(it -> WARNING);
+    return problem.map(_ -> WARNING);
   }
 
   private Optional<String> findProblem() {
@@ -58,7 +58,7 @@ final class KeyFilePermissions {
   private static boolean isWorldReadable(Path file) {
     try {
       return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
-    } catch (IOException | UnsupportedOperationException e) {
+    } catch (IOException | UnsupportedOperationException _) {
       // Loading the key reports a missing file, and some file systems have no modes.
       return false;
     }

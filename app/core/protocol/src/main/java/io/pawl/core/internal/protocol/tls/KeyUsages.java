@@ -18,7 +18,7 @@ public final class KeyUsages {
     try {
       List<String> usages = certificate.getExtendedKeyUsage();
       return usages == null || usages.contains(SERVER_AUTH) || usages.contains(ANY_USAGE);
-    } catch (CertificateParsingException e) {
+    } catch (CertificateParsingException _) {
       return false;
     }
   }

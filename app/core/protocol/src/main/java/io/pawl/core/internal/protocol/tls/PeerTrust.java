@@ -48,7 +48,7 @@ final class PeerTrust {
     try {
       Certificate[] chain = session.getPeerCertificates();
       return Optional.of(Arrays.copyOf(chain, chain.length, X509Certificate[].class));
-    } catch (SSLPeerUnverifiedException e) {
+    } catch (SSLPeerUnverifiedException _) {
       return Optional.empty();
     }
   }
@@ -62,7 +62,7 @@ final class PeerTrust {
         validator.checkClientTrusted(chain, ANY_KEY_EXCHANGE);
       }
       return true;
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return false;
     }
   }

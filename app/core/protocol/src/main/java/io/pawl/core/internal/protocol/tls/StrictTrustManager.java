@@ -103,14 +103,13 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
     try {
       check.run();
     } catch (CertificateException e) {
-      Throwable reason = Throwables.getRootCause(e);
-      throw new CertificateException(
-          reason instanceof CertPathBuilderException
-              ? "The certificate is not signed by a trusted CA."
-              : reason instanceof CertificateExpiredException
-                  ? "The certificate has expired."
-                  : reason.getMessage(),
-          e);
+      String reason =
+          switch (Throwables.getRootCause(e)) {
+            case CertPathBuilderException _ -> "The certificate is not signed by a trusted CA.";
+            case CertificateExpiredException _ -> "The certificate has expired.";
+            case Throwable other -> other.getMessage();
+          };
+      throw new CertificateException(reason, e);
     }
   }
 

@@ -54,7 +54,7 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
   /// Reads and validates the files. A failure names the offending file and the reason.
   static TlsIdentity read(TlsFiles files, TrustedCas.Admitted admitted) {
     List<X509Certificate> chain = certificates(files.certificate());
-    X509Certificate leaf = chain.get(0);
+    X509Certificate leaf = chain.getFirst();
     PrivateKey key = key(files.key(), leaf.getPublicKey());
     if (!isKeyPair(key, leaf.getPublicKey())) {
       throw unusable(files.key(), "does not match the certificate in " + files.certificate());
@@ -75,7 +75,7 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
 
   /// The name of the member or operator.
   NodeName name() {
-    return commonName(chain.get(0)).orElseThrow();
+    return commonName(chain.getFirst()).orElseThrow();
   }
 
   /// Returns a copy that admits other peers of the same CAs.
@@ -136,7 +136,7 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
       return KeyFactory.getInstance(publicKey.getAlgorithm())
           .generatePrivate(
               new PKCS8EncodedKeySpec(pem.group(1) == null ? key : pkcs8(key, publicKey)));
-    } catch (IllegalArgumentException | GeneralSecurityException e) {
+    } catch (IllegalArgumentException | GeneralSecurityException _) {
       // Drop the cause, whose message could contain key material.
       throw unusable(
           file,
@@ -181,7 +181,7 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
       signer.initVerify(publicKey);
       signer.update(PROBE);
       return signer.verify(signature);
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return false;
     }
   }
@@ -197,10 +197,10 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
           names.addAll(Collections.list(values.getAll()));
         }
       }
-      return names.size() == 1 && names.get(0) instanceof String name
+      return names.size() == 1 && names.getFirst() instanceof String name
           ? Optional.of(new NodeName(name))
           : Optional.empty();
-    } catch (NamingException | IllegalArgumentException e) {
+    } catch (NamingException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }
@@ -250,6 +250,6 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
 
   @Override
   public String toString() {
-    return "TLS identity of " + chain.get(0).getSubjectX500Principal();
+    return "TLS identity of " + chain.getFirst().getSubjectX500Principal();
   }
 }

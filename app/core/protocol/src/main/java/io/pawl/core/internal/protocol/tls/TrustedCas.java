@@ -67,7 +67,7 @@ record TrustedCas(List<X509Certificate> all, Admitted admitted) {
     try {
       certificate.verify(key);
       return true;
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return false;
     }
   }
