@@ -7,8 +7,8 @@ import io.pawl.domain.machine.CommandHeader;
 import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.Opcode;
 import io.pawl.domain.machine.StoredResult;
-import io.pawl.domain.registry.RegistrationOutcome.Acceptance;
-import io.pawl.domain.registry.RegistrationOutcome.Accepted;
+import io.pawl.domain.registry.RegistrationOutcome.Advanced;
+import io.pawl.domain.registry.RegistrationOutcome.Inserted;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.Optional;
@@ -32,8 +32,8 @@ public record Register(Registration registration) implements Command {
 
     Optional<WriterRow> stored = WriterTable.get(tx, registration.rowKey());
     RegistrationOutcome outcome = WriterRegistry.decide(stored, registration);
-    if (outcome instanceof Accepted accepted && accepted.acceptance() != Acceptance.REPLAYED) {
-      WriterTable.put(tx, registration.rowKey(), accepted.row());
+    if (outcome instanceof Inserted || outcome instanceof Advanced) {
+      WriterTable.put(tx, registration.rowKey(), outcome.row());
     }
     return RegistrationResults.of(tx.newRevision(), registration, outcome);
   }

@@ -12,9 +12,12 @@ import io.pawl.domain.machine.Result.Refused;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.StoredResult;
 import io.pawl.domain.registry.RegistrationOutcome.Accepted;
+import io.pawl.domain.registry.RegistrationOutcome.Advanced;
 import io.pawl.domain.registry.RegistrationOutcome.Cloned;
 import io.pawl.domain.registry.RegistrationOutcome.Denied;
 import io.pawl.domain.registry.RegistrationOutcome.EpochRollback;
+import io.pawl.domain.registry.RegistrationOutcome.Inserted;
+import io.pawl.domain.registry.RegistrationOutcome.Replayed;
 import io.pawl.domain.registry.RegistrationOutcome.SlotCollision;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
@@ -42,10 +45,10 @@ public final class RegistrationResults {
 
   public static Result.Done of(long revision, Accepted outcome) {
     int kind =
-        switch (outcome.acceptance()) {
-          case INSERTED -> INSERTED;
-          case ADVANCED -> ADVANCED;
-          case REPLAYED -> REPLAYED;
+        switch (outcome) {
+          case Inserted _ -> INSERTED;
+          case Advanced _ -> ADVANCED;
+          case Replayed _ -> REPLAYED;
         };
     Bytes row = StoredRowCodec.encodeValue(outcome.row());
     return new Result.Done(revision, Optional.of(new Result.RegisteredWriter(kind, row)));
@@ -87,9 +90,9 @@ public final class RegistrationResults {
     Result.RegisteredWriter writer = result.writer().orElseThrow();
     WriterRow row = Rows.parse(writer.row(), StoredRowCodec::readValue);
     return switch (writer.kind()) {
-      case INSERTED -> new RegistrationOutcome.Inserted(row);
-      case ADVANCED -> new RegistrationOutcome.Advanced(row);
-      case REPLAYED -> new RegistrationOutcome.Replayed(row);
+      case INSERTED -> new Inserted(row);
+      case ADVANCED -> new Advanced(row);
+      case REPLAYED -> new Replayed(row);
       default -> throw new IllegalArgumentException("Not the result of a registration.");
     };
   }

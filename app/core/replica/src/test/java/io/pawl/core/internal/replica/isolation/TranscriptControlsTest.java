@@ -27,7 +27,7 @@ final class TranscriptControlsTest {
     return Stream.of(
         argumentSet(
             "a new row is not stored",
-            Patch.of("Register", "!= Acceptance.REPLAYED", "== Acceptance.ADVANCED"),
+            Patch.of("Register", "outcome instanceof Inserted || ", ""),
             "inserted.txt"),
         argumentSet(
             "the row keeps its old epoch",
