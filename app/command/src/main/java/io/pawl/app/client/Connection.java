@@ -104,9 +104,9 @@ public record Connection(
   }
 
   HttpClient.Builder httpClientBuilder() {
-    return HttpClient.newBuilder()
-        .version(HttpClient.Version.HTTP_1_1)
-        .sslContext(tls.orElseGet(DisabledSslContext::context));
+    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    tls.ifPresent(builder::sslContext);
+    return builder;
   }
 
   /// Returns a copy with the given timeout, which also limits bulk requests.
