@@ -11,7 +11,6 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.util.concurrent.Uninterruptibles;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.demo.Line.Tone;
 import io.pawl.core.Codec;
 import io.pawl.core.DataKey.Purpose;
@@ -33,8 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -160,7 +157,7 @@ final class ClusterTour {
             .filter(member -> member.name().equals("n1"))
             .collect(MoreCollectors.onlyElement());
     cluster.stop("n1");
-    StoreTampering store = StoreTampering.of(cluster.home().data("n1"), victim);
+    StoreTampering store = new StoreTampering(cluster.home().data("n1"), victim);
     store.deletePage();
     try (Kek kek = openKek()) {
       transcript.show(
@@ -214,7 +211,14 @@ final class ClusterTour {
   }
 
   private String awaitLeaderSeenBy(String node) {
-    return await(() -> leadersSeenBy(node), leaders -> leaders.size() == 1).getFirst();
+    Stopwatch elapsed = Stopwatch.createStarted();
+    List<String> leaders = leadersSeenBy(node);
+    while (leaders.size() != 1) {
+      checkState(elapsed.elapsed().compareTo(DemoCluster.TIMEOUT) < 0, "Timed out at: %s", leaders);
+      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
+      leaders = leadersSeenBy(node);
+    }
+    return leaders.getFirst();
   }
 
   private List<String> leadersSeenBy(String node) {
@@ -272,17 +276,5 @@ final class ClusterTour {
       }
       return false;
     }
-  }
-
-  @CanIgnoreReturnValue
-  private static <T> T await(Supplier<T> query, Predicate<T> isDone) {
-    Stopwatch elapsed = Stopwatch.createStarted();
-    T status = query.get();
-    while (!isDone.test(status)) {
-      checkState(elapsed.elapsed().compareTo(DemoCluster.TIMEOUT) < 0, "Timed out at: %s", status);
-      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
-      status = query.get();
-    }
-    return status;
   }
 }

@@ -18,6 +18,7 @@ import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -107,23 +109,16 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
 
   static List<X509Certificate> certificates(Path file) {
     try {
-      return certificates(content(file));
+      Collection<? extends Certificate> certificates =
+          CertificateFactory.getInstance("X.509")
+              .generateCertificates(new ByteArrayInputStream(content(file)));
+      if (certificates.isEmpty()) {
+        throw new CertificateException("No certificate data found");
+      }
+      return certificates.stream().map(X509Certificate.class::cast).toList();
     } catch (CertificateException e) {
       throw unusable(file, "contains no valid certificate: " + e.getMessage());
     }
-  }
-
-  static List<X509Certificate> certificates(byte[] pem) throws CertificateException {
-    List<X509Certificate> certificates =
-        CertificateFactory.getInstance("X.509")
-            .generateCertificates(new ByteArrayInputStream(pem))
-            .stream()
-            .map(X509Certificate.class::cast)
-            .toList();
-    if (certificates.isEmpty()) {
-      throw new CertificateException("No certificate data found");
-    }
-    return certificates;
   }
 
   private static PrivateKey key(Path file, PublicKey publicKey) {
