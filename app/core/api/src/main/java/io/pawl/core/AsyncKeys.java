@@ -7,7 +7,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.Lists;
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.call.KeyCalls;
-import io.pawl.core.internal.replica.keys.KeyLifecycle.KeyUsage;
+import io.pawl.core.internal.replica.keys.KeyListing.KeyUsage;
 import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KekHistory;
@@ -63,7 +63,7 @@ public final class AsyncKeys {
 
   /// See [Keys#retire].
   public CompletableFuture<Void> retire(long id) {
-    return Conversions.withoutValue(calls.retire(new DekId(id)));
+    return calls.retire(new DekId(id));
   }
 
   /// See [Keys#rekey()].
@@ -74,7 +74,7 @@ public final class AsyncKeys {
   /// See [Keys#rekey(Consumer)].
   public CompletableFuture<Void> rekey(Consumer<RekeyProgress> listener) {
     requireNonNull(listener);
-    return Conversions.withoutValue(calls.rekey(progress -> listener.accept(describe(progress))));
+    return calls.rekey(progress -> listener.accept(describe(progress)));
   }
 
   /// See [Keys#kekStatus].
@@ -90,8 +90,7 @@ public final class AsyncKeys {
   /// See [Keys#replaceKek(Consumer)].
   public CompletableFuture<Void> replaceKek(Consumer<RekeyProgress> listener) {
     requireNonNull(listener);
-    return Conversions.withoutValue(
-        calls.replaceKek(progress -> listener.accept(describe(progress))));
+    return calls.replaceKek(progress -> listener.accept(describe(progress)));
   }
 
   private static RekeyProgress describe(Rekey.Progress progress) {

@@ -23,15 +23,12 @@ final class SealedCommitControlsTest {
   /// A bug, the test that catches it, and a part of that test's failure.
   enum Bug {
     COPY_BEFORE_RETIRING(
-        Patch.of(
-                "keys/Rekey",
-                "after(retire(since, request),",
-                "after(erasure.eraseAll(request).thenCompose(erased -> retire(since, request)),")
+        Patch.of("keys/Rekey", "destruction.erase(context);", "")
             .and(
                 Patch.of(
                     "keys/Rekey",
-                    "erasure.eraseAll(request).thenApply(",
-                    "completedFuture(null).thenApply(")),
+                    "destruction.retire(old.getFirst()",
+                    "destruction.erase(context); destruction.retire(old.getFirst()")),
         home -> new RekeyTest().no_file_holds_an_old_key_or_a_removed_row("mvstore", home),
         "The data keys in the files"),
     UNAUTHENTICATED_REQUEST_ID(

@@ -65,6 +65,12 @@ final class ArchitectureTest extends ArchitectureContract {
   }
 
   @Test
+  void every_way_to_wait_under_a_lock_is_detected() {
+    assertThat(violationsOf(ThreadRules.classes_that_wait_take_no_lock))
+        .contains("InASynchronizedMethod", "InASynchronizedBlock", "InAnotherClass");
+  }
+
+  @Test
   void the_guide_lists_every_kind_of_thread() throws IOException {
     String guide =
         Files.readString(Path.of("../../docs/design/adr/0117-threads-have-one-owner.md"));

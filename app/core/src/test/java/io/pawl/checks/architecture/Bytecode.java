@@ -22,11 +22,12 @@ import java.util.regex.Pattern;
 ///
 /// @param casts the names of the types that the class casts to
 /// @param strings its string literals
-record Bytecode(List<String> casts, List<String> strings) {
+/// @param synchronizers the names of its methods that are `synchronized`, or have such a block
+record Bytecode(List<String> casts, List<String> strings, List<String> synchronizers) {
   private static final Pattern PAWL_CLASS = Pattern.compile("io/pawl/[\\w/$-]+");
 
   static Bytecode of(String className) {
-    Bytecode found = new Bytecode(new ArrayList<>(), new ArrayList<>());
+    Bytecode found = new Bytecode(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     new ClassReader(fileOf(className)).accept(found.new Collector(), ClassReader.SKIP_DEBUG);
     return found;
   }
@@ -74,7 +75,17 @@ record Bytecode(List<String> casts, List<String> strings) {
     @Override
     public MethodVisitor visitMethod(
         int access, String name, String descriptor, String signature, String[] exceptions) {
+      if ((access & Opcodes.ACC_SYNCHRONIZED) != 0) {
+        synchronizers.add(name);
+      }
       return new MethodVisitor(Opcodes.ASM9) {
+        @Override
+        public void visitInsn(int opcode) {
+          if (opcode == Opcodes.MONITORENTER) {
+            synchronizers.add(name);
+          }
+        }
+
         @Override
         public void visitTypeInsn(int opcode, String type) {
           if (opcode == Opcodes.CHECKCAST) {

@@ -43,19 +43,21 @@ record SimulatedPeers(
 
   @Override
   public CompletableFuture<?> erase(Member member) {
-    return callOnceCurrent(member, replica -> replica.keys().erasure().eraseLocally(member.id()));
+    return callOnceCurrent(
+        member, replica -> replica.keys().destruction().eraseLocally(member.id()));
   }
 
   @Override
   public CompletableFuture<?> checkErasure(Member member) {
-    return callOnceCurrent(member, replica -> replica.keys().erasure().checkLocally(member.id()));
+    return callOnceCurrent(
+        member, replica -> replica.keys().destruction().checkLocally(member.id()));
   }
 
   @Override
   public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
     return callOnceCurrent(
         member,
-        replica -> replica.keys().retirement().isNeededBy(member.id(), key, replica.state()));
+        replica -> replica.keys().destruction().isNeededBy(member.id(), key, replica.state()));
   }
 
   @Override

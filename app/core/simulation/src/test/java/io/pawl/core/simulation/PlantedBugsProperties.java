@@ -166,7 +166,8 @@ final class PlantedBugsProperties {
           throw new IllegalStateException("A bug.");
         };
     Job failsLater =
-        (state, now) -> Stream.of(propose -> failedFuture(new IllegalStateException("A bug.")));
+        (state, now) ->
+            Stream.of(context -> context.await(failedFuture(new IllegalStateException("A bug."))));
     for (Job job : List.of(cannotPlan, failsLater)) {
       Simulation withJob =
           simulation.onStart(

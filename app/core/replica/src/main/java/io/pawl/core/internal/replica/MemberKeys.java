@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica;
 
-import io.pawl.core.internal.replica.keys.Erasure;
 import io.pawl.core.internal.replica.keys.KekReplacer;
+import io.pawl.core.internal.replica.keys.KeyDestruction;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
-import io.pawl.core.internal.replica.keys.KeyLifecycle;
 import io.pawl.core.internal.replica.keys.KeyMaintenance;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.Rekey;
-import io.pawl.core.internal.replica.keys.Retirement;
+import io.pawl.core.internal.replica.keys.RingRotation;
 import io.pawl.core.internal.replica.keys.Sealers;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.keys.WriterSessions;
@@ -21,8 +20,7 @@ public record MemberKeys(
     WriterSessions sessions,
     Sealers sealers,
     KeyMaintenance maintenance,
-    KeyLifecycle lifecycle,
-    Retirement retirement,
-    Erasure erasure,
+    RingRotation rotation,
+    KeyDestruction destruction,
     Rekey rekey,
     KekReplacer kekReplacer) {}

@@ -30,6 +30,10 @@ public final class ScriptedPeers implements Peers {
   public static final class Peer {
     public Member member;
     public boolean isUp = true;
+
+    /// The node responds only once this has completed.
+    public CompletableFuture<?> delay = CompletableFuture.completedFuture(null);
+
     public MemberRole role = MemberRole.FOLLOWER;
     public long committed = 1;
     public Optional<String> notReadyReason = Optional.empty();
@@ -110,7 +114,7 @@ public final class ScriptedPeers implements Peers {
     return all.stream()
         .filter(peer -> peer.isUp && peer.member.address().equals(member.address()))
         .findFirst()
-        .map(CompletableFuture::completedFuture)
+        .map(peer -> peer.delay.thenApply(_ -> peer))
         .orElseGet(() -> failedFuture(new ConnectException()));
   }
 }

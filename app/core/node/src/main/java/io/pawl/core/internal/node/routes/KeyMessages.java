@@ -7,7 +7,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.Lists;
 import io.pawl.core.internal.protocol.HttpInput;
 import io.pawl.core.internal.protocol.KeyApi;
-import io.pawl.core.internal.replica.keys.KeyLifecycle;
+import io.pawl.core.internal.replica.keys.KeyListing;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.RingKey;
@@ -70,7 +70,7 @@ public final class KeyMessages {
         row.incarnation().toString());
   }
 
-  public static KeyApi.KeyList toResponse(KeyLifecycle.Listing listing) {
+  public static KeyApi.KeyList toResponse(KeyListing listing) {
     return new KeyApi.KeyList(
         listing.cluster().toString(),
         Lists.transform(listing.keys(), KeyMessages::describe),
@@ -78,7 +78,7 @@ public final class KeyMessages {
         listing.kek().map(KeyApi.Keks::of));
   }
 
-  private static KeyApi.Key describe(KeyLifecycle.KeyUsage usage) {
+  private static KeyApi.Key describe(KeyListing.KeyUsage usage) {
     RingKey key = usage.key();
     return new KeyApi.Key(
         key.id().value(),

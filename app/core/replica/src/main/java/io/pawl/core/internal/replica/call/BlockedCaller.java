@@ -32,7 +32,7 @@ final class BlockedCaller {
   private final Thread thread = Thread.currentThread();
   private final Executor executor;
 
-  /// Completes with the failure that an interrupt causes.
+  /// Completes with the failure that an interrupt, or the cancellation of a future, causes.
   private final CompletableFuture<Throwable> cancellation;
 
   private BlockedCaller(Executor executor, CompletableFuture<Throwable> cancellation) {
@@ -46,9 +46,9 @@ final class BlockedCaller {
   ///   operation. A [Fault] gets this thread's stack
   static <T> T await(
       ApplicationExecutors.Caller eventLoop,
+      CompletableFuture<Throwable> cancellation,
       Function<BlockedCaller, CompletableFuture<T>> operation)
       throws Exception {
-    CompletableFuture<Throwable> cancellation = new CompletableFuture<>();
     try {
       return eventLoop
           .await(

@@ -55,9 +55,9 @@ import org.jspecify.annotations.Nullable;
 ///            committed: return the function's result
 /// ```
 ///
-/// Both ways back fail the current *attempt*, and [#attemptUntilDone] starts the next one after a
-/// backoff. That is the retry loop. An attempt uses [#runAgain] instead if it has a better thing to
-/// wait for than a backoff, such as its turn. Two rules make both safe:
+/// Both ways back fail the current *attempt*, and [Call#attemptUntilDone] starts the next one after
+/// a backoff. That is the retry loop. An attempt uses [#runAgain] instead if it has a better thing
+/// to wait for than a backoff, such as its turn. Two rules make both safe:
 ///
 /// - **The function runs again only once its last run can no longer commit.** Until then, that run
 ///   stays [#pending], and each attempt proposes it under the same request ID. The state machine
@@ -143,38 +143,29 @@ final class TransactionCall<T> {
 
   void start() {
     call.onEnd(this::releaseAll);
-    attemptUntilDone(/* isRetry= */ false);
+    call.attemptUntilDone(this::attempt);
   }
 
-  // The retry loop.
-
-  private void attemptUntilDone(boolean isRetry) {
-    call.onServingReplica(replica -> attempt(replica, isRetry))
-        .whenComplete((value, failure) -> {
-          if (failure == null) {
-            call.succeed(value);
-            return;
-          }
-          if (pending == null) {
+  private CompletableFuture<T> attempt(Replica replica) {
+    boolean mayStillCommit = pending != null;
+    return barrierIfNeeded(replica)
+        .thenCompose(_ -> mayStillCommit ? commit(replica) : run(replica))
+        .whenComplete((_, failure) -> {
+          if (failure != null && pending == null) {
             memory.release(); // A run may have failed halfway.
           }
-          call.retryOrFail(failure, () -> attemptUntilDone(/* isRetry= */ true));
         });
-  }
-
-  private CompletableFuture<T> attempt(Replica replica, boolean isRetry) {
-    boolean mayStillCommit = pending != null;
-    return barrierIfNeeded(replica, isRetry)
-        .thenCompose(passed -> mayStillCommit ? commit(replica) : run(replica));
   }
 
   // Step 1: the read barrier.
 
-  private CompletableFuture<Void> barrierIfNeeded(Replica replica, boolean isRetry) {
+  private CompletableFuture<Void> barrierIfNeeded(Replica replica) {
     Freshness freshness = replica.consensus().freshness();
     return switch (mode) {
       case TRANSACT ->
-          isRetry || !freshness.isProbablyCurrent() ? barrier(replica) : completedFuture(null);
+          call.isRetry() || !freshness.isProbablyCurrent()
+              ? barrier(replica)
+              : completedFuture(null);
       case READ -> barrier(replica);
       case READ_STALE ->
           freshness.canServeStaleReads() ? completedFuture(null) : barrierAfterRestart(replica);

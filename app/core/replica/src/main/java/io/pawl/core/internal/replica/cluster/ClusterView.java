@@ -87,10 +87,15 @@ public record ClusterView(
                 : unreachable);
   }
 
+  /// Like [#requireOfAll], for a request that has no response other than its success.
+  public CompletableFuture<List<String>> runOnAll(
+      Sentinel sentinel, Function<Member, CompletableFuture<?>> request) {
+    return requireOfAll(sentinel, member -> request.apply(member).thenApply(_ -> Optional.empty()));
+  }
+
   /// Fails with `MEMBERS_NOT_READY` unless every member responds.
   public CompletableFuture<?> requireAllReachable() {
-    return requireOfAll(
-        ClusterError.MEMBERS_NOT_READY, member -> completedFuture(Optional.empty()));
+    return runOnAll(ClusterError.MEMBERS_NOT_READY, _ -> completedFuture(null));
   }
 
   /// If this member is the leader, transfers leadership to one that is ready. Never fails.
@@ -118,9 +123,7 @@ public record ClusterView(
 
   /// Makes every member [compact][Peers#compact] its files. Returns their names.
   public CompletableFuture<List<String>> compactAll() {
-    return requireOfAll(
-        ClusterError.COMPACTION_INCOMPLETE,
-        member -> peers.compact(member).thenApply(done -> Optional.empty()));
+    return runOnAll(ClusterError.COMPACTION_INCOMPLETE, peers::compact);
   }
 
   /// Compacts this member's log, and returns its name. Blocks, and must follow a read barrier.

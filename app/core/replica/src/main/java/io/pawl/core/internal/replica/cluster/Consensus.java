@@ -24,7 +24,6 @@ public final class Consensus {
   private final ClusterView cluster;
   private final Entropy entropy;
 
-  /// @param state what this member has applied
   public Consensus(
       RunningLog log, State state, Freshness freshness, ClusterView cluster, Entropy entropy) {
     this.log = log;
@@ -61,6 +60,11 @@ public final class Consensus {
 
   public boolean isLeader() {
     return log.status().role() == MemberRole.LEADER;
+  }
+
+  /// What this member has applied.
+  public State state() {
+    return state;
   }
 
   public RunningLog log() {

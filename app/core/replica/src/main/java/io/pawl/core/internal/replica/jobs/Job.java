@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.jobs;
 
+import io.pawl.core.internal.replica.cluster.OperationContext;
 import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -15,7 +13,7 @@ import java.util.stream.Stream;
 /// propose them.
 public interface Job {
 
-  /// Returns the steps that are due, lazily. Both planning and starting a step may block.
+  /// Returns the steps that are due, lazily. May block.
   Stream<Step> plan(State state, long now);
 
   /// Returns a plan that proposes the supplier's commands until the supplier returns empty. Each
@@ -23,11 +21,11 @@ public interface Job {
   static Stream<Step> proposeEach(Supplier<Optional<? extends Command>> next) {
     return Stream.generate(next)
         .takeWhile(Optional::isPresent)
-        .map(command -> propose -> propose.apply(command.orElseThrow()).thenApply(Result::orThrow));
+        .map(command -> context -> context.propose(command.orElseThrow()));
   }
 
   /// A bounded amount of work. If it fails, the rest of the plan is abandoned.
   interface Step {
-    CompletableFuture<?> run(Function<Command, CompletableFuture<Result>> propose);
+    void run(OperationContext context);
   }
 }

@@ -1,20 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.keys;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
-import io.pawl.core.internal.replica.cluster.ClusterView;
-import io.pawl.core.internal.replica.jobs.Proposer;
+import io.pawl.core.internal.replica.cluster.Consensus;
+import io.pawl.core.internal.replica.cluster.OperationContext;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.key.KekHistory;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.machine.Command;
-import io.pawl.domain.machine.Result;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.rotation.KekChange;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /// Replaces the KEK, and with it every data key:
 ///
@@ -32,43 +27,47 @@ import java.util.function.Function;
 /// Between the rewrap and the erasure, the new KEK wraps the old keys. A copy of a file from that
 /// interval therefore lets the new KEK decrypt earlier files. Avoiding that would take either a
 /// second rekey before the rewrap, or a ring that needs two KEKs at once.
-///
-/// @param propose appends a command on this member's own behalf
-public record KekReplacer(
-    KeyGenerator generator,
-    ClusterView cluster,
-    Rekey rekey,
-    Function<Command, CompletableFuture<Result>> propose)
-    implements KeyProcedure {
+public final class KekReplacer implements KeyProcedure {
+  private final KeyGenerator generator;
+  private final KeyDestruction destruction;
+  private final Rekey rekey;
+  private final Consensus consensus;
+
+  public KekReplacer(
+      KeyGenerator generator, KeyDestruction destruction, Rekey rekey, Consensus consensus) {
+    this.generator = generator;
+    this.destruction = destruction;
+    this.rekey = rekey;
+    this.consensus = consensus;
+  }
 
   /// Rewraps the ring, unless an earlier attempt did, and begins the rekey.
   @Override
-  public CompletableFuture<Rekey.Progress> begin(Proposer request) {
-    return request
-        .resume(requireAllReady())
-        .thenCompose(ready -> request.blocking(() -> needsRewrap(ring(request))))
-        .thenCompose(needsRewrap -> needsRewrap ? rewrap(request) : completedFuture(null))
-        .thenApply(rewrapped -> Rekey.beginningAt(request.state()));
+  public Rekey.Progress begin(OperationContext context) {
+    State state = context.state();
+    context.await(context.cluster().memberStatuses()).forEach(this::requireNewKek);
+    destruction.requireErasable(context);
+    if (context.withKek(() -> needsRewrap(UnwrappedKeys.ringOf(state)))) {
+      // A rekey that had to wait for space would leave the old keys under the new KEK meanwhile.
+      destruction.requireRoomForErasure(context);
+      context.propose(context.withKek(() -> generator.rewrap(UnwrappedKeys.ringOf(state))));
+      context.barrier();
+    }
+    return Rekey.beginningAt(state);
   }
 
   /// Takes the rekey's next step, and releases the old KEK after the last one.
   @Override
-  public CompletableFuture<Rekey.Progress> step(long since, Proposer request) {
+  public Rekey.Progress step(long since, OperationContext context) {
     // Read this first, so that the release is refused if the KEK changes during the erasure.
-    KekHistory history = ring(request).kek();
-    return rekey
-        .step(since, request)
-        .thenCompose(progress ->
-            progress.stage() == Rekey.Stage.DONE
-                ? request.resume(release(history)).thenApply(released -> progress)
-                : completedFuture(progress));
-  }
-
-  private CompletableFuture<?> requireAllReady() {
-    return cluster
-        .memberStatuses()
-        .thenAccept(members -> members.forEach(this::requireNewKek))
-        .thenCompose(haveNewKek -> rekey.erasure().checkAll());
+    KekHistory history = UnwrappedKeys.ringOf(context.state()).kek();
+    Rekey.Progress progress = rekey.step(since, context);
+    if (progress.stage() == Rekey.Stage.DONE && history.unreleased() > 0) {
+      // The release needs a request ID of its own. An earlier attempt of this step may have used up
+      // the call's ID on a retirement, and the release would then pass for a duplicate.
+      context.await(consensus.proposeOwn(new KekChange.Release(history.current()))).orThrow();
+    }
+    return progress;
   }
 
   private void requireNewKek(Report report) {
@@ -95,29 +94,5 @@ public record KekReplacer(
           keks.newKek().id());
     }
     return keks.awaitsRewrap(ring);
-  }
-
-  /// Completes once this member has applied the rewrap. Checks the disks first, because a rekey
-  /// that waits for space would leave the old keys under the new KEK for that long.
-  private CompletableFuture<Void> rewrap(Proposer request) {
-    return rekey
-        .erasure()
-        .requireRoomOnAll()
-        .thenCompose(hasRoom -> request.blocking(() -> generator.rewrap(ring(request))))
-        .thenCompose(request::propose)
-        .thenAccept(Result::orThrow)
-        .thenCompose(committed -> request.barrier());
-  }
-
-  /// Does not propose through the request. An earlier attempt of this step may have used up the
-  /// request's ID on a retirement, and the release would then pass for a duplicate.
-  private CompletableFuture<?> release(KekHistory history) {
-    return history.unreleased() == 0
-        ? completedFuture(null)
-        : propose.apply(new KekChange.Release(history.current())).thenAccept(Result::orThrow);
-  }
-
-  private static KeyRing ring(Proposer request) {
-    return KeyRing.storedIn(request.state()).orElseThrow(UnwrappedKeys::noKeysYet);
   }
 }

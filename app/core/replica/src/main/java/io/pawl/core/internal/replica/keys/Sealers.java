@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.domain.key.DekId;
-import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.rotation.KeyTable;
 import io.pawl.domain.seal.Sealer;
@@ -30,7 +29,7 @@ public record Sealers(State state, UnwrappedKeys keys, WriterSessions sessions) 
       return completedFuture(key);
     }
     return threads.blocking(() -> {
-      keys.load(KeyRing.storedIn(state).orElseThrow(UnwrappedKeys::noKeysYet));
+      keys.load(UnwrappedKeys.ringOf(state));
       return key;
     });
   }

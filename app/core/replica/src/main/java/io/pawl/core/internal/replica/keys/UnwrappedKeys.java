@@ -8,6 +8,7 @@ import io.pawl.domain.fault.KekError;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.machine.State;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.domain.seal.SecretBytes;
@@ -35,6 +36,11 @@ public final class UnwrappedKeys implements AutoCloseable {
   /// The failure of a request that arrives before the first leader has committed the keys.
   public static Fault noKeysYet() {
     return ClusterError.NODE_NOT_READY.fault("The cluster has no keys yet.");
+  }
+
+  /// Returns a state's key ring, or throws [#noKeysYet].
+  public static KeyRing ringOf(State state) {
+    return KeyRing.storedIn(state).orElseThrow(UnwrappedKeys::noKeysYet);
   }
 
   public Keystore keystore() {

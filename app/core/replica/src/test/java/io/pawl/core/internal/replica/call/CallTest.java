@@ -70,9 +70,9 @@ final class CallTest {
         };
     call.fail(LogError.NO_LEADER.fault("No quorum."));
 
+    call.attemptUntilDone(_ -> step.get().thenCompose(_ -> call.outcome()));
     List<Supplier<CompletableFuture<?>>> starts =
         List.of(
-            () -> call.onServingReplica(_ -> step.get()),
             () -> call.inBackground(step),
             () -> call.changeMembers(step),
             () -> call.propose(member.replica, this::newProposal));

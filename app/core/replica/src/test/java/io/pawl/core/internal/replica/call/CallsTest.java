@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.pawl.core.internal.replica.RawLedger;
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
-import io.pawl.core.internal.replica.keys.KeyLifecycle;
+import io.pawl.core.internal.replica.keys.KeyListing;
 import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.core.internal.replica.transaction.TransactionLimits;
@@ -175,7 +175,7 @@ final class CallsTest {
   @Test
   void each_blocked_caller_gets_a_copy_of_a_shared_fault() {
     Fault reason = StoreError.STORE_CLOSED.fault("Stopped.");
-    KeyLifecycle.Listing listing = calls.await(blocking -> new KeyCalls(blocking).list());
+    KeyListing listing = calls.await(blocking -> new KeyCalls(blocking).list());
     assertThat(listing).isNotNull();
 
     calls.abort(reason);

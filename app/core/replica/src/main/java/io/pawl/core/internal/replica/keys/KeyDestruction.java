@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.core.internal.replica.keys;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.core.internal.replica.cluster.ClusterView;
+import io.pawl.core.internal.replica.cluster.OperationContext;
+import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyState;
+import io.pawl.domain.key.Purpose;
+import io.pawl.domain.key.RingKey;
+import io.pawl.domain.machine.Command;
+import io.pawl.domain.machine.Result;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.machine.StateMachine;
+import io.pawl.domain.rotation.KeyChange;
+import io.pawl.ports.log.Member;
+import io.pawl.ports.peers.Peers;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Decides when a key may be destroyed, and destroys it. That takes two operations:
+///
+/// 1. [#retire] removes the key from the ring, once it is inactive and no member's log or snapshot
+///    needs it. A member that cannot authenticate its log considers itself damaged, so retiring a
+///    key too early could take down the whole cluster.
+/// 2. [#erase] has every member replace its files, which still hold copies of earlier rings. One
+///    erasure covers all keys that were retired before it, and the wrapped forms that a former KEK
+///    can unwrap.
+///
+/// Any member can run them, and needs a response from every member, including itself. The methods
+/// at the end of this class give those responses.
+public final class KeyDestruction {
+  private final ClusterView cluster;
+  private final Predicate<DekId> appendsUnder;
+  private final StoreEraser store;
+
+  /// @param appendsUnder whether this member authenticates the entries that it appends under a key
+  public KeyDestruction(ClusterView cluster, Predicate<DekId> appendsUnder, StoreEraser store) {
+    this.cluster = cluster;
+    this.appendsUnder = appendsUnder;
+    this.store = store;
+  }
+
+  // Retirement.
+
+  /// Removes a key from the ring. Idempotent.
+  @CanIgnoreReturnValue
+  public Result.Done retire(DekId key, OperationContext context) {
+    Command command = new KeyChange.Retire(key);
+    // A dry run, so that the state machine's refusals, such as KEY_ACTIVE, precede KEY_IN_LOG.
+    StateMachine.dryRun(context.state(), command).result().toResult().orThrow();
+    context.await(cluster.requireAllReachable());
+
+    // The first round shows that no member will write more entries under the key.
+    try {
+      requireUnused(key, context);
+    } catch (Fault _) {
+      compactLogs(context);
+      requireUnused(key, context);
+    }
+    // It can miss an entry that was still being replicated, which this second round finds.
+    requireUnused(key, context);
+
+    return context.propose(command);
+  }
+
+  /// Throws `KEY_IN_LOG` unless every member responds that it does not [need][#isNeededBy] a key.
+  private void requireUnused(DekId key, OperationContext context) {
+    context.await(cluster.requireOfAll(ClusterError.KEY_IN_LOG, member -> objection(member, key)));
+  }
+
+  private CompletableFuture<Optional<String>> objection(Member member, DekId key) {
+    String objection = "%s still needs key %s.".formatted(member.node(), key);
+    return cluster
+        .peers()
+        .needsKey(member, key)
+        .thenApply(needsKey -> needsKey ? Optional.of(objection) : Optional.empty());
+  }
+
+  /// Compacts no member's log unless all members respond, and have the disk space for a snapshot.
+  private void compactLogs(OperationContext context) {
+    context.await(cluster.requireAllReachable());
+    diskBudgets(context).forEach(DiskBudget::requireRoomForSnapshot);
+    context.await(cluster.compactAll());
+  }
+
+  /// Returns the keys that are no longer active, oldest first.
+  static List<RingKey> inactiveKeys(State state) {
+    return KeyRing.storedIn(state).stream()
+        .flatMap(ring -> ring.keys().stream().filter(key -> ring.stateOf(key) != KeyState.ACTIVE))
+        .sorted(Comparator.comparingLong(RingKey::revision))
+        .toList();
+  }
+
+  // Erasure.
+
+  /// Removes every earlier key ring from every member's files. Idempotent.
+  ///
+  /// @return the names of the members
+  @CanIgnoreReturnValue
+  public List<String> erase(OperationContext context) {
+    context.barrier();
+    List<Member> members = cluster.membership().members();
+
+    requireRoomForErasure(context);
+    List<String> names =
+        context.await(cluster.runOnAll(ClusterError.COMPACTION_INCOMPLETE, cluster.peers()::erase));
+
+    context.barrier();
+    if (!members.containsAll(cluster.membership().members())) {
+      throw ClusterError.COMPACTION_INCOMPLETE.fault(
+          "A member has joined meanwhile, and may have received old keys.");
+    }
+    return names;
+  }
+
+  /// Throws `MEMBERS_NOT_READY` unless every member could erase its files, given the disk space.
+  void requireErasable(OperationContext context) {
+    context.await(cluster.runOnAll(ClusterError.MEMBERS_NOT_READY, cluster.peers()::checkErasure));
+  }
+
+  /// Throws `DISK_SPACE_LOW` if a member lacks the space for an erasure.
+  void requireRoomForErasure(OperationContext context) {
+    diskBudgets(context).forEach(DiskBudget::require);
+  }
+
+  private Stream<DiskBudget> diskBudgets(OperationContext context) {
+    return DiskBudget.ofAll(context.await(cluster.memberStatuses()));
+  }
+
+  // This member's responses. Each blocks, must follow a read barrier, and takes the ID of the
+  // member that the request is meant for.
+
+  /// Responds to [Peers#needsKey]: whether this member's log or snapshot needs a key, or may need
+  /// it later. A snapshot carries its own copy of its storage key, but a member rejects the
+  /// snapshot once that key is retired.
+  public boolean isNeededBy(String member, DekId key, State state) {
+    cluster.requireSelf(member);
+    KeyRing ring = KeyRing.storedIn(state).orElseThrow();
+    Optional<RingKey> found = ring.find(key);
+    if (found.isEmpty()) {
+      return false;
+    }
+    boolean mayStillAppend =
+        found.get().purpose() == Purpose.RAFT && !appendsUnder.test(ring.activeRaft());
+    return mayStillAppend || cluster.maintenance().needsKey(key);
+  }
+
+  /// Responds to [Peers#erase] with this member's name. Replaces the log and the snapshots with one
+  /// new snapshot, and then rewrites the store.
+  public String eraseLocally(String member) {
+    String name = cluster.compactLocally(member);
+    store.erase(cluster.maintenance());
+    return name;
+  }
+
+  /// Responds to [Peers#checkErasure] with this member's name.
+  public String checkLocally(String member) {
+    String name = cluster.requireSelf(member).node();
+    store.check();
+    return name;
+  }
+}
