@@ -19,7 +19,7 @@ public final class SpaceReclaimer {
 
   private static final int TICKS_BETWEEN_RETRIES = 10;
 
-  private final StoreErasure erasure;
+  private final DataDirectoryEraser eraser;
   private final LogMaintenance log;
   private volatile Optional<String> pause = Optional.empty();
 
@@ -30,20 +30,20 @@ public final class SpaceReclaimer {
 
   private int ticksUntilRetry;
 
-  public SpaceReclaimer(StoreErasure erasure, LogMaintenance log) {
-    this.erasure = erasure;
+  public SpaceReclaimer(DataDirectoryEraser eraser, LogMaintenance log) {
+    this.eraser = eraser;
     this.log = log;
   }
 
   /// Call this periodically, on one thread at a time. It blocks during a compaction.
   public void tick() {
     ticksUntilRetry = Math.max(0, ticksUntilRetry - 1);
-    DiskBudget budget = erasure.budget(log);
+    DiskBudget budget = eraser.budget(log);
     if (snapshotBytesWhenCompacted.stream()
         .anyMatch(then -> !Range.closed(then, then * 3 / 2).contains(budget.nextSnapshotBytes()))) {
       snapshotBytesWhenCompacted = OptionalLong.empty();
     }
-    if (budget.spareBytes() >= 0 || !erasure.hasPendingWork()) {
+    if (budget.spareBytes() >= 0 || !eraser.hasPendingWork()) {
       pause = Optional.empty();
     } else if (ticksUntilRetry == 0
         && budget.fitsSnapshot()
@@ -58,7 +58,7 @@ public final class SpaceReclaimer {
     LOG.info("Compacting the log, to make room for the work on old keys.");
     try {
       log.compact();
-      snapshotBytesWhenCompacted = OptionalLong.of(erasure.budget(log).nextSnapshotBytes());
+      snapshotBytesWhenCompacted = OptionalLong.of(eraser.budget(log).nextSnapshotBytes());
     } catch (Fault | CompletionException e) {
       LOG.warn(
           "Cannot compact the log to make room. The node will retry. {}",

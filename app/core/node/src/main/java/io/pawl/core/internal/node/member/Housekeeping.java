@@ -3,8 +3,8 @@ package io.pawl.core.internal.node.member;
 
 import io.pawl.core.internal.node.capacity.MemberDisk;
 import io.pawl.core.internal.node.keys.CachingKek;
+import io.pawl.core.internal.node.keys.DataDirectoryEraser;
 import io.pawl.core.internal.node.keys.SpaceReclaimer;
-import io.pawl.core.internal.node.keys.StoreErasure;
 import io.pawl.core.internal.node.monitor.MemberMonitor;
 import io.pawl.core.internal.replica.BackgroundTasks;
 import io.pawl.core.internal.replica.Replica;
@@ -31,10 +31,10 @@ final class Housekeeping {
     this.monitor = monitor;
   }
 
-  List<Task> list(StoreErasure erasure, SpaceReclaimer reclaimer, MemberDisk disk) {
+  List<Task> list(DataDirectoryEraser erasure, SpaceReclaimer reclaimer, MemberDisk disk) {
     return List.of(
         new Task(INTERVAL, this::clearKekCache),
-        new Task(StoreErasure.INTERVAL, () -> erasure.tick(replica.consensus().log())),
+        new Task(DataDirectoryEraser.INTERVAL, () -> erasure.tick(replica.consensus().log())),
         new Task(INTERVAL, () -> eraseOnceJoined(erasure)),
         new Task(INTERVAL, reclaimer::tick),
         new Task(INTERVAL, disk::tick));
@@ -42,7 +42,7 @@ final class Housekeeping {
 
   /// Rewrites the files of a member that has resumed an interrupted join, once it is ready. It had
   /// stored rows before it was a member, so a rekey may have missed them.
-  private void eraseOnceJoined(StoreErasure erasure) {
+  private void eraseOnceJoined(DataDirectoryEraser erasure) {
     if (monitor.latest().problems().isEmpty() && isResumingJoin.getAndSet(false)) {
       erasure.rewriteSoon(replica.consensus().log());
     }

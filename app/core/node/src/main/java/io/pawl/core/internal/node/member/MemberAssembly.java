@@ -5,9 +5,9 @@ import io.pawl.core.internal.node.backup.ScheduledBackups;
 import io.pawl.core.internal.node.capacity.MemberDisk;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.keys.CachingKek;
+import io.pawl.core.internal.node.keys.DataDirectoryEraser;
 import io.pawl.core.internal.node.keys.KekOrderCheck;
 import io.pawl.core.internal.node.keys.SpaceReclaimer;
-import io.pawl.core.internal.node.keys.StoreErasure;
 import io.pawl.core.internal.node.lifecycle.Damage;
 import io.pawl.core.internal.node.lifecycle.Lifecycle;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
@@ -119,7 +119,8 @@ public final class MemberAssembly {
 
     // 2. The replica: its keys, its applier, and then the Raft log, which needs both. The replica
     // calls back to start the log, so that the simulation can give it another.
-    StoreErasure erasure = new StoreErasure(settings, directory, scheduler, identity, store, fail);
+    DataDirectoryEraser erasure =
+        new DataDirectoryEraser(settings, directory, scheduler, identity, store, fail);
     MemberDisk disk =
         new MemberDisk(
             settings::diskSpace, store, directory.filesOf(identity)::storeDirectory, fail);
@@ -176,7 +177,10 @@ public final class MemberAssembly {
   }
 
   private Replica.Settings replicaSettings(
-      MemberIdentity identity, StatusReporter reporter, StoreErasure erasure, MemberDisk disk) {
+      MemberIdentity identity,
+      StatusReporter reporter,
+      DataDirectoryEraser erasure,
+      MemberDisk disk) {
     return new Replica.Settings(
         identity.clusterId(),
         settings.self(identity.id()).name(),

@@ -31,13 +31,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Rewrites a member's store after the key ring has changed, either on request or in the
-/// background.
-public final class StoreErasure implements StoreEraser {
+/// Erases old keys from a real member's data directory. It rewrites the store after the key ring
+/// has changed, either on request or in the background, and keeps that rewrite within the
+/// [DiskBudget]. A requested erasure also deletes the staged backups. Thread-safe.
+public final class DataDirectoryEraser implements StoreEraser {
   /// How often to call [#tick].
   public static final Duration INTERVAL = Duration.ofSeconds(30);
 
-  private static final Logger LOG = LoggerFactory.getLogger(StoreErasure.class);
+  private static final Logger LOG = LoggerFactory.getLogger(DataDirectoryEraser.class);
 
   /// Long, because a failed attempt may have written most of a copy.
   private static final Duration RETRY_DELAY = Duration.ofMinutes(15);
@@ -58,7 +59,7 @@ public final class StoreErasure implements StoreEraser {
   /// Each raises the budget by a quarter, so that the next copy waits for more space.
   private final AtomicInteger copiesThatDidNotFit = new AtomicInteger();
 
-  public StoreErasure(
+  public DataDirectoryEraser(
       NodeSettings settings,
       DataDirectory directory,
       Scheduler scheduler,
