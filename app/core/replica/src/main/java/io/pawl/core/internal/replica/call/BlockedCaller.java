@@ -15,9 +15,9 @@ import java.util.function.Function;
 /// An application's thread, for the duration of one blocking operation. Thread-safe.
 ///
 /// Inside Pawl, every call is a chain of futures. A blocking operation starts the same chain, but
-/// offers its own thread as the executor for all of the application's code. That thread runs a
-/// small event loop, [ApplicationExecutors.Caller], until the last future has completed. It takes
-/// no other part in the call, so an interrupt cannot reach the log or a connection.
+/// offers its own thread as the executor for all of the application's code. That thread runs an
+/// [EventLoop] until the last future has completed. It takes no other part in the call, so an
+/// interrupt cannot reach the log or a connection.
 ///
 /// An interrupt *cancels* the operation, which fails its [Call] as a timeout would. The call knows
 /// whether a commit is under way, and so whether its outcome is unknown. There are three places at
@@ -45,13 +45,13 @@ final class BlockedCaller {
   /// @throws Exception what a [guarded][#guard] function has thrown, or else the failure of the
   ///   operation. A [Fault] gets this thread's stack
   static <T> T await(
-      ApplicationExecutors.Caller eventLoop,
+      EventLoop eventLoop,
       CompletableFuture<Throwable> cancellation,
       Function<BlockedCaller, CompletableFuture<T>> operation)
       throws Exception {
     try {
       return eventLoop
-          .await(
+          .run(
               executor -> operation.apply(new BlockedCaller(executor, cancellation)),
               /* onInterrupt= */ () -> cancellation.complete(interrupted()))
           .join();

@@ -143,7 +143,7 @@ final class CallsTest {
             member.time,
             TestStates.ENTROPY,
             new ApplicationExecutors(
-                Runnable::run, Runnable::run, Runnable::run, ApplicationExecutors.Caller.BLOCKS));
+                Runnable::run, Runnable::run, Runnable::run, EventLoop.BLOCKING));
 
     assertThat(direct.<String>runAndWait(CallMode.READ, run -> get(run, "a"))).isEqualTo("none");
     assertThatThrownBy(() ->
