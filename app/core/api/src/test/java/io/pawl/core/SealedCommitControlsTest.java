@@ -63,13 +63,10 @@ final class SealedCommitControlsTest {
                 .no_call_fails_takes_effect_twice_or_runs_its_function_again(home),
         "The runs of"),
     RETRY_AS_A_NEW_REQUEST(
-        Patch.of(
-                "TransactionCall",
-                "if (sealed == null || !sealer.key().equals(key)) {",
-                "if (true) {")
+        Patch.of("PendingRun", "if (sealed == null || !sealer.key().equals(key)) {", "if (true) {")
             .and(
                 Patch.of(
-                    "TransactionCall",
+                    "PendingRun",
                     "SealedCommand.seal(id,",
                     "SealedCommand.seal(new RequestId(id.seenRevision(), id.high(), System.nanoTime()),"))
             .and(

@@ -11,17 +11,12 @@ import io.pawl.core.internal.replica.transaction.Changes;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.core.internal.replica.transaction.TransactionCounts;
 import io.pawl.core.internal.replica.transaction.TransactionMemory;
-import io.pawl.domain.commit.SealedCommand;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Proposal;
-import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
-import io.pawl.domain.seal.Sealer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -55,9 +50,11 @@ import org.jspecify.annotations.Nullable;
 ///            committed: return the function's result
 /// ```
 ///
-/// Both ways back fail the current *attempt*, and [Call#attemptUntilDone] starts the next one after
-/// a backoff. That is the retry loop. An attempt uses [#runAgain] instead if it has a better thing
-/// to wait for than a backoff, such as its turn. Two rules make both safe:
+/// Both ways back fail the current *attempt*. The only retry loop, [Call#attemptUntilDone], then
+/// starts the next one after a backoff. One attempt can also have several *runs*: [#runAgain]
+/// repeats the function without a backoff, once the run has had to wait for something else, such as
+/// its turn. [#afterConflict] chooses between the two for every [Conflict]. Two rules make both
+/// safe:
 ///
 /// - **The function runs again only once its last run can no longer commit.** Until then, that run
 ///   stays [#pending], and each attempt proposes it under the same request ID. The state machine
@@ -73,12 +70,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ## Threads
 ///
-/// Each step returns a future for the rest of its attempt, so no thread waits, and a simulation can
-/// run this class. One step runs at a time. The function runs on one of the application's threads,
-/// which for a blocking call is the caller's. Sealing and proposing move to one of Pawl's threads,
-/// because the application may interrupt its own, and the log must not be interrupted. The response
-/// is handled on the log's thread, and a retry begins on the timer's. [Calls] passes the outcome to
-/// the application on another of its threads.
+/// Each step returns a future for the rest of its attempt, so thousands of transactions can wait
+/// for a quorum or a turn without a thread for each. One step runs at a time. The function runs on
+/// one of the application's threads, which for a blocking call is the caller's. Sealing and
+/// proposing move to one of Pawl's threads, because the application may interrupt its own, and the
+/// log must not be interrupted. The response is handled on the log's thread, and a retry begins on
+/// the timer's. [Calls] passes the outcome to the application on another of its threads.
 final class TransactionCall<T> {
   /// For fewer conflicts, a short backoff is cheaper than a claim, which takes a log entry.
   static final int CONFLICTS_PER_CLAIM = 3;
@@ -110,6 +107,18 @@ final class TransactionCall<T> {
       PendingWrites pendingWrites,
       TransactionMemory memory,
       TransactionCounts counts) {}
+
+  /// Why a run cannot commit, or is too unlikely to.
+  private sealed interface Conflict {
+    /// A row that the run has read has changed since.
+    record RowsChanged(Changes changes) implements Conflict {}
+
+    /// Several of this node's transactions are committing a write to a row that the run has read.
+    record RowsCrowded(Changes changes) implements Conflict {}
+
+    /// It is another transaction's turn on these keys.
+    record RowsClaimed(WantedKeys keys) implements Conflict {}
+  }
 
   /// @param call must follow [#policy]
   /// @param checkInterrupt runs before each read and write of the function, and may end the call
@@ -218,17 +227,9 @@ final class TransactionCall<T> {
     }
 
     Changes changes = run.toCommit().get();
-    Optional<WantedKeys> claimedByOthers = claimant.keysIfHeldBack(changes, replica);
-    if (claimedByOthers.isPresent()) {
-      counts.countConflict();
-      return runInTurn(replica, Discard.ROWS_CLAIMED, claimedByOthers.get());
-    }
-    if (claimant.claimId().isEmpty() && pendingWrites.isOutnumbered(changes)) {
-      counts.countConflict();
-      return runInTurn(replica, Discard.CONFLICT, WantedKeys.covering(changes));
-    }
-    if (run.isDoomed()) {
-      return afterConflict(replica, changes); // The members would only refuse its commit.
+    Optional<Conflict> conflict = foreseeConflict(replica, changes, run.isDoomed());
+    if (conflict.isPresent()) {
+      return afterConflict(replica, conflict.get());
     }
     // Count the writes toward the memory limit at once. Otherwise, any number of finished runs
     // could hold uncounted memory while they wait to be proposed.
@@ -236,6 +237,19 @@ final class TransactionCall<T> {
     pendingWrites.startCommit(changes);
     pending = new PendingRun<>(run.result(), changes, isConfirmed, replica);
     return commit(replica);
+  }
+
+  /// Finds a conflict before the commit is proposed, which saves a log entry. Safety does not
+  /// depend on this, because the members check every commit.
+  private Optional<Conflict> foreseeConflict(Replica replica, Changes changes, boolean isDoomed) {
+    Optional<WantedKeys> claimed = claimant.keysIfHeldBack(changes, replica);
+    if (claimed.isPresent()) {
+      return Optional.of(new Conflict.RowsClaimed(claimed.get()));
+    }
+    if (claimant.claimId().isEmpty() && pendingWrites.isOutnumbered(changes)) {
+      return Optional.of(new Conflict.RowsCrowded(changes));
+    }
+    return isDoomed ? Optional.of(new Conflict.RowsChanged(changes)) : Optional.empty();
   }
 
   private Run.Finished<T> callFunction(Replica replica, Optional<CompletableFuture<Void>> trigger) {
@@ -293,7 +307,8 @@ final class TransactionCall<T> {
 
   private CompletableFuture<T> afterResponse(Replica replica, Result response) {
     if (isConflict(response)) {
-      return call.inBackground(() -> afterConflict(replica, pendingRun().changes));
+      return call.inBackground(
+          () -> afterConflict(replica, new Conflict.RowsChanged(pendingRun().changes)));
     }
     try {
       replica.consensus().freshness().recordAcknowledged(response.orThrow().revision());
@@ -318,12 +333,22 @@ final class TransactionCall<T> {
 
   // What follows a run that has not committed.
 
-  /// Fails the attempt, so that the loop backs off and runs the function again.
-  private CompletableFuture<T> afterConflict(Replica replica, Changes changes) {
+  /// Takes a turn if the rows are contended, and otherwise backs off.
+  private CompletableFuture<T> afterConflict(Replica replica, Conflict conflict) {
     counts.countConflict();
-    if (conflicts.incrementAndGet() % CONFLICTS_PER_CLAIM == 0) {
-      return runInTurn(replica, Discard.CONFLICT, WantedKeys.covering(changes));
-    }
+    return switch (conflict) {
+      case Conflict.RowsClaimed(WantedKeys keys) -> runInTurn(replica, Discard.ROWS_CLAIMED, keys);
+      case Conflict.RowsCrowded(Changes changes) ->
+          runInTurn(replica, Discard.CONFLICT, WantedKeys.covering(changes));
+      case Conflict.RowsChanged(Changes changes) ->
+          conflicts.incrementAndGet() % CONFLICTS_PER_CLAIM == 0
+              ? runInTurn(replica, Discard.CONFLICT, WantedKeys.covering(changes))
+              : backOff();
+    };
+  }
+
+  /// Discards the last run and fails the attempt, so that the next attempt runs the function again.
+  private CompletableFuture<T> backOff() {
     discardRun(Discard.CONFLICT);
     return failedFuture(
         CoreError.TRANSACTION_CONFLICT.fault("Another transaction has changed the same rows."));
@@ -356,7 +381,7 @@ final class TransactionCall<T> {
     if (call.isInDoubt()) {
       throw CoreError.REQUEST_FORGOTTEN.fault("The cluster was recovered during the commit.");
     }
-    return afterConflict(replica, pendingRun().changes);
+    return afterConflict(replica, new Conflict.RowsChanged(pendingRun().changes));
   }
 
   private void discardRun(Discard reason) {
@@ -382,42 +407,5 @@ final class TransactionCall<T> {
       throw new CancellationException("The call has ended.");
     }
     return run;
-  }
-
-  /// A run that is being committed, with the value that its caller then gets.
-  ///
-  /// All attempts to commit it use one request ID, however often they are refused. A refused
-  /// ciphertext may have been seen on the network, and must not take effect beside a later one.
-  private static final class PendingRun<T> {
-    private final CompletableFuture<T> result;
-    private final Changes changes;
-    private final boolean isConfirmed;
-    private final ClusterId cluster;
-    private final RequestId id;
-    private @Nullable Proposal sealed;
-    private @Nullable DekId key;
-
-    PendingRun(CompletableFuture<T> result, Changes changes, boolean isConfirmed, Replica replica) {
-      this.result = result;
-      this.changes = changes;
-      this.isConfirmed = isConfirmed;
-      this.cluster = replica.clusterId();
-      this.id = replica.consensus().newRequestId();
-    }
-
-    /// Whether the versions that the run read have a meaning in a cluster. A version is a revision,
-    /// and a cluster that was recovered may use the same revision for another write.
-    boolean canCommitIn(ClusterId target) {
-      return cluster.equals(target);
-    }
-
-    /// Encrypts again only after a rotation, so that retries add little to an overloaded node.
-    synchronized Proposal seal(Sealer sealer, Optional<Long> claim) {
-      if (sealed == null || !sealer.key().equals(key)) {
-        sealed = SealedCommand.seal(id, changes.toCommit(claim), sealer);
-        key = sealer.key();
-      }
-      return sealed;
-    }
   }
 }

@@ -17,12 +17,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("faults")
 final class PendingRunControlsTest {
   static Stream<Arguments> bugs() {
-    Patch anyCluster = Patch.of("TransactionCall", "cluster.equals(target)", "true");
+    Patch anyCluster = Patch.of("PendingRun", "cluster.equals(target)", "true");
     Patch newIds =
-        Patch.of("TransactionCall", "sealed == null || ", "true || ")
+        Patch.of("PendingRun", "sealed == null || ", "true || ")
             .and(
-                Patch.of(
-                    "TransactionCall", "seal(id,", "seal(new RequestId(0, 0, System.nanoTime()),"));
+                Patch.of("PendingRun", "seal(id,", "seal(new RequestId(0, 0, System.nanoTime()),"));
     return Stream.of(
         argumentSet(
             "a retry after a rotation has a new request id", newIds, "seals_the_same_run_again"),
