@@ -24,7 +24,7 @@ import java.util.concurrent.Executor;
 public final class RunningWatch<T> {
   private final Run.Function<T> function;
   private final Listener<T> listener;
-  private final Watches.Reads reads;
+  private final WatchReads reads;
   private final Watches watches;
   private final Executor threads;
 
@@ -63,7 +63,7 @@ public final class RunningWatch<T> {
   RunningWatch(
       Run.Function<T> function,
       Listener<T> listener,
-      Watches.Reads reads,
+      WatchReads reads,
       Watches watches,
       Executor threads) {
     this.function = ApplicationException.wrapping(function);

@@ -38,7 +38,7 @@ public final class Watches {
   /// Long enough for an election, which should not make a watch stale.
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
-  private final Reads reads;
+  private final WatchReads reads;
   private final Scheduler scheduler;
   private final Executor threads;
   private final Consumer<Throwable> failureObserver;
@@ -60,16 +60,11 @@ public final class Watches {
   @GuardedBy("this")
   private Optional<Fault> abortReason = Optional.empty();
 
-  /// The calls that watches make. They do not count toward the node's limit on calls.
-  interface Reads {
-    /// Runs a function that only reads, once the member has applied every acknowledged write.
-    <T> CompletableFuture<T> read(Run.Function<T> function, Executor threads);
-
-    /// Fails unless the member can catch up in time. Uses none of the application's threads.
-    CompletableFuture<?> probe(Duration timeout);
-  }
-
-  Watches(Reads reads, Scheduler scheduler, Executor threads, Consumer<Throwable> failureObserver) {
+  Watches(
+      WatchReads reads,
+      Scheduler scheduler,
+      Executor threads,
+      Consumer<Throwable> failureObserver) {
     this.reads = reads;
     this.scheduler = scheduler;
     this.threads = threads;
