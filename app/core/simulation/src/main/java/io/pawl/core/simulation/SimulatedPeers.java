@@ -33,7 +33,7 @@ record SimulatedPeers(
   @Override
   public CompletableFuture<Optional<Long>> digest(Member member, long index) {
     return call(
-        member, replica -> completedFuture(replica.consensus().cluster().digests().apply(index)));
+        member, replica -> completedFuture(replica.consensus().cluster().digestAfter(index)));
   }
 
   @Override

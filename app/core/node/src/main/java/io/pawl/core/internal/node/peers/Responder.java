@@ -5,7 +5,6 @@ import io.pawl.core.internal.node.routes.PeerCall;
 import io.pawl.core.internal.node.routes.PeerRoute;
 import io.pawl.core.internal.node.routes.RouteContext;
 import io.pawl.core.internal.protocol.HttpInput;
-import io.pawl.core.internal.replica.jobs.Threads;
 import java.util.function.Consumer;
 
 /// Serves a [PeerRoute] on a thread that may block.
@@ -25,6 +24,6 @@ final class Responder {
     if (route.needs() == PeerRoute.Needs.READ_BARRIER) {
       node.serving().orElseThrow().consensus().catchUp().join();
     }
-    return call.work().run(Threads.DIRECT).join();
+    return call.work().get().join();
   }
 }

@@ -32,13 +32,18 @@ import java.util.stream.Collectors;
 /// The cluster as one member sees it, by asking the others directly.
 ///
 /// @param self this member's current status
-/// @param digests this member's [KeyedDigest] after a log entry, if it still knows it
+/// @param digests see [#digestAfter]
 public record ClusterView(
     LogMembership membership,
     LogMaintenance maintenance,
     Peers peers,
     Supplier<MemberStatus> self,
     LongFunction<Optional<Long>> digests) {
+
+  /// This member's [KeyedDigest] after a log entry, if it still knows it.
+  public Optional<Long> digestAfter(long index) {
+    return digests.apply(index);
+  }
 
   /// Asks every member for its status. Never fails.
   public CompletableFuture<List<Report>> memberStatuses() {

@@ -50,7 +50,7 @@ public final class DivergenceCheck {
     long most = counts.isEmpty() ? 0 : Collections.max(counts.values());
     boolean haveAllResponded =
         !responses.isEmpty() && responses.stream().allMatch(Optional::isPresent);
-    Optional<Long> own = cluster.digests().apply(index);
+    Optional<Long> own = cluster.digestAfter(index);
     boolean diverges =
         2 * most > responses.size()
             ? own.filter(it -> counts.getOrDefault(it, most) < most).isPresent()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Runs work of several steps, on the threads that its caller provides.
+/// The leader's jobs, and what periodic and asynchronous work has in common.
 @NullMarked
 package io.pawl.core.internal.replica.jobs;
 

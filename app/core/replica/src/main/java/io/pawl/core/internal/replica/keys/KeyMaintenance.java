@@ -6,7 +6,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.common.base.Throwables;
 import io.pawl.core.internal.replica.cluster.Consensus;
 import io.pawl.core.internal.replica.jobs.SingleFlight;
-import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -54,10 +53,9 @@ public final class KeyMaintenance {
   /// latest ones][#adoptLatestKeys].
   public void run() {
     running.run(() ->
-        Threads.DIRECT
-            .blocking(this::nextStep)
-            .thenCompose(step -> step.thenAccept(done -> {}))
-            .whenComplete((done, failure) -> logUnlessRoutine(failure)));
+        completedFuture(null)
+            .thenCompose(_ -> nextStep().thenAccept(_ -> {}))
+            .whenComplete((_, failure) -> logUnlessRoutine(failure)));
   }
 
   private CompletableFuture<?> nextStep() {
