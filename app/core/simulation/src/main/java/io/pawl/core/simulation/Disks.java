@@ -8,9 +8,20 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Creates the empty disks of one run.
-///
-/// @param engines the real engines to use. If there are none, the disks are in memory
-record Disks(World world, List<Engine> engines) {
+final class Disks {
+  private final World world;
+  private final List<Engine> engines;
+
+  /// @param engines the real engines to use. If there are none, the disks are in memory
+  Disks(World world, List<Engine> engines) {
+    this.world = world;
+    this.engines = engines;
+  }
+
+  List<Engine> engines() {
+    return engines;
+  }
+
   /// Returns a disk for the engine at this index, which wraps around.
   SimulatedDisk create(int index) {
     if (engines.isEmpty()) {

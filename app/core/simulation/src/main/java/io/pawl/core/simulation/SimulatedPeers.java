@@ -17,13 +17,21 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// One process's requests to the members, which respond as a `Node` does.
-///
-/// @param isConnected whether the sender is running, and not partitioned
-/// @param reachable the replica of a member, if that is connected too
-record SimulatedPeers(
-    World world, BooleanSupplier isConnected, Function<Member, Optional<Replica>> reachable)
-    implements Peers {
+final class SimulatedPeers implements Peers {
   private static final Duration MAX_LATENCY = Duration.ofMillis(5);
+
+  private final World world;
+  private final BooleanSupplier isConnected;
+  private final Function<Member, Optional<Replica>> reachable;
+
+  /// @param isConnected whether the sender is running, and not partitioned
+  /// @param reachable the replica of a member, if that is connected too
+  SimulatedPeers(
+      World world, BooleanSupplier isConnected, Function<Member, Optional<Replica>> reachable) {
+    this.world = world;
+    this.isConnected = isConnected;
+    this.reachable = reachable;
+  }
 
   @Override
   public CompletableFuture<MemberStatus> status(Member member) {

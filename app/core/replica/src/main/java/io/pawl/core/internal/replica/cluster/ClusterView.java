@@ -30,15 +30,43 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// The cluster as one member sees it, by asking the others directly.
-///
-/// @param self this member's current status
-/// @param digests see [#digestAfter]
-public record ClusterView(
-    LogMembership membership,
-    LogMaintenance maintenance,
-    Peers peers,
-    Supplier<MemberStatus> self,
-    LongFunction<Optional<Long>> digests) {
+public final class ClusterView {
+  private final LogMembership membership;
+  private final LogMaintenance maintenance;
+  private final Peers peers;
+  private final Supplier<MemberStatus> self;
+  private final LongFunction<Optional<Long>> digests;
+
+  /// @param self this member's current status
+  /// @param digests see [#digestAfter]
+  public ClusterView(
+      LogMembership membership,
+      LogMaintenance maintenance,
+      Peers peers,
+      Supplier<MemberStatus> self,
+      LongFunction<Optional<Long>> digests) {
+    this.membership = membership;
+    this.maintenance = maintenance;
+    this.peers = peers;
+    this.self = self;
+    this.digests = digests;
+  }
+
+  public LogMembership membership() {
+    return membership;
+  }
+
+  public LogMaintenance maintenance() {
+    return maintenance;
+  }
+
+  public Peers peers() {
+    return peers;
+  }
+
+  public Supplier<MemberStatus> self() {
+    return self;
+  }
 
   /// This member's [KeyedDigest] after a log entry, if it still knows it.
   public Optional<Long> digestAfter(long index) {

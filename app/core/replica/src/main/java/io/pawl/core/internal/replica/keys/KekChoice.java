@@ -18,9 +18,15 @@ import java.util.stream.Stream;
 ///
 /// The order of the node's settings must not decide that. If the two were swapped, a replacement
 /// would appear to succeed, and the operator would delete the only KEK that opens the data.
-///
-/// @param cluster the cluster that the ring belongs to
-public record KekChoice(Kek configured, ClusterId cluster) {
+public final class KekChoice {
+  private final Kek configured;
+  private final ClusterId cluster;
+
+  /// @param cluster the cluster that the ring belongs to
+  public KekChoice(Kek configured, ClusterId cluster) {
+    this.configured = configured;
+    this.cluster = cluster;
+  }
 
   /// Whether the node has a new and an old KEK. The same key in two places counts as one.
   public static boolean isReplacing(Kek configured) {
@@ -86,16 +92,20 @@ public record KekChoice(Kek configured, ClusterId cluster) {
     }
   }
 
+  boolean isReplacing() {
+    return isReplacing(configured);
+  }
+
   /// Whether the node has a new KEK that does not wrap the ring yet.
   boolean awaitsRewrap(KeyRing ring) {
-    return isReplacing(configured) && !wrapping(ring).id().equals(newKek().id());
+    return isReplacing() && !wrapping(ring).id().equals(newKek().id());
   }
 
   /// Checks that two KEKs describe a replacement that is either yet to happen, or has happened.
   ///
   /// @throws Fault `KEKS_SWAPPED`
   public void requireOrder(KeyRing ring) {
-    if (!isReplacing(configured)) {
+    if (!isReplacing()) {
       return;
     }
     List<KekId> former = ring.kek().former();

@@ -77,18 +77,18 @@ public final class KekReplacer implements KeyProcedure {
             .status()
             .orElseThrow(() -> ClusterError.MEMBERS_NOT_READY.fault(node + " is unreachable."));
     // A member lists its new KEK first.
-    if (status.kekIds().indexOf(generator.keys().kekChoice().newKek().id()) != 0) {
+    if (status.kekIds().indexOf(generator.kekChoice().newKek().id()) != 0) {
       throw ClusterError.MEMBERS_NOT_READY.fault(node + " does not have the new KEK.");
     }
   }
 
   /// Throws unless this member's KEKs describe a replacement. May block on a KEK.
   private boolean needsRewrap(KeyRing ring) {
-    KekChoice keks = generator.keys().kekChoice();
+    KekChoice keks = generator.kekChoice();
     keks.requireOrder(ring);
     boolean isUnfinished = ring.kek().unreleased() > 0;
     // With only the old KEK, a success would invite the caller to destroy the KEK that is in use.
-    if (!KekChoice.isReplacing(keks.configured()) && !isUnfinished) {
+    if (!keks.isReplacing() && !isUnfinished) {
       throw ClusterError.MEMBERS_NOT_READY.fault(
           "This node has only one KEK, %s, which already wraps the keys. A replacement needs a different KEK too.",
           keks.newKek().id());

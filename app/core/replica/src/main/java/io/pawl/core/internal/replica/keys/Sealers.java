@@ -11,7 +11,16 @@ import io.pawl.domain.seal.Sealer;
 import java.util.concurrent.CompletableFuture;
 
 /// Provides this member's sealer for the commits and claims that it proposes. Thread-safe.
-public record Sealers(State state, UnwrappedKeys keys, WriterSessions sessions) {
+public final class Sealers {
+  private final State state;
+  private final UnwrappedKeys keys;
+  private final WriterSessions sessions;
+
+  public Sealers(State state, UnwrappedKeys keys, WriterSessions sessions) {
+    this.state = state;
+    this.keys = keys;
+    this.sessions = sessions;
+  }
 
   /// Returns the sealer for the active raft key. The first call after a start or a rotation unwraps
   /// that key if necessary, and registers an epoch under it.
