@@ -68,7 +68,7 @@ public final class AsyncKeys {
 
   /// See [Keys#rekey()].
   public CompletableFuture<Void> rekey() {
-    return rekey(progress -> {});
+    return rekey(_ -> {});
   }
 
   /// See [Keys#rekey(Consumer)].
@@ -84,7 +84,7 @@ public final class AsyncKeys {
 
   /// See [Keys#replaceKek()].
   public CompletableFuture<Void> replaceKek() {
-    return replaceKek(progress -> {});
+    return replaceKek(_ -> {});
   }
 
   /// See [Keys#replaceKek(Consumer)].

@@ -13,13 +13,13 @@ final class Conversions {
   /// Like `thenApply`, but canceling the returned future also stops the call's retries.
   static <T, R> CompletableFuture<R> map(CompletableFuture<T> call, Function<T, R> conversion) {
     CompletableFuture<R> converted = call.thenApply(conversion);
-    converted.whenComplete((value, thrown) -> call.cancel(false));
+    converted.whenComplete((_, _) -> call.cancel(false));
     return converted;
   }
 
   @SuppressWarnings("NullAway") // Null is the only value of Void.
   static CompletableFuture<Void> withoutValue(CompletableFuture<?> call) {
-    return map(call, value -> null);
+    return map(call, _ -> null);
   }
 
   @SuppressWarnings("NullAway") // Null is the only value of Void.

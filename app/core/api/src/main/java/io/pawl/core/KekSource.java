@@ -91,7 +91,7 @@ public final class KekSource {
         providers.size() == 1,
         "Several KEK providers have the same scheme: %s. Remove all but one from the class path.",
         providers.stream().map(provider -> provider.getClass().getName()).toList());
-    return providers.get(0);
+    return providers.getFirst();
   }
 
   /// Returns this KEK as the successor of another, which may be of a different kind. To replace a

@@ -64,13 +64,13 @@ final class Incidents {
     return world
         .time()
         .after(world.upTo(MAX_ONSET))
-        .thenCompose(elapsed -> strike(nodes.all().get(index), incident));
+        .thenCompose(_ -> strike(nodes.all().get(index), incident));
   }
 
   /// Completes as soon as a process has sent a commit, before the response can arrive.
   private CompletableFuture<Optional<SimulatedNode>> nextWriter() {
     CompletableFuture<Optional<SimulatedNode>> writer =
-        world.time().after(MAX_WAIT_FOR_COMMIT).thenApply(elapsed -> Optional.empty());
+        world.time().after(MAX_WAIT_FOR_COMMIT).thenApply(_ -> Optional.empty());
     for (SimulatedNode node : nodes.all()) {
       node.commits().next().thenRun(() -> writer.complete(Optional.of(node)));
     }
@@ -161,13 +161,13 @@ final class Incidents {
         keys.active(purpose)
             .thenCompose(old ->
                 keys.rotate(purpose)
-                    .thenCompose(rotated -> world.time().after(pause))
-                    .thenCompose(elapsed -> keys.retire(old))));
+                    .thenCompose(_ -> world.time().after(pause))
+                    .thenCompose(_ -> keys.retire(old))));
   }
 
   /// An operation may fail during other incidents, but it must not do harm.
   private CompletableFuture<?> report(SimulatedNode node, String name, CompletableFuture<?> call) {
-    return call.handle((value, thrown) -> {
+    return call.handle((_, thrown) -> {
       world.record(
           node,
           name
@@ -205,7 +205,7 @@ final class Incidents {
         .async()
         .keys()
         .active(Purpose.RAFT)
-        .thenCompose(key -> node.replica().keys().sealers().active(Threads.DIRECT))
+        .thenCompose(_ -> node.replica().keys().sealers().active(Threads.DIRECT))
         .thenApply(sealer -> Bytes.wrap(sealer.seal(new byte[0], new byte[0])))
         .thenAccept(envelope -> nonces.used(node, envelope));
   }
@@ -218,7 +218,7 @@ final class Incidents {
         new Applicant(
             successor, ClusterVersion.SUPPORTED, /* wasMember= */ false, List.of(node.self().id()));
     return end.thenRun(() -> nodes.start(successor, nodes.disks().withSameEngine(node.disk())))
-        .thenCompose(started -> join(applicant))
+        .thenCompose(_ -> join(applicant))
         .thenRun(() -> isReplacing = false);
   }
 
@@ -228,9 +228,8 @@ final class Incidents {
     return contact
         .log()
         .join(successor)
-        .thenCompose(
-            index -> nodes.named(successor.member().node()).replica().consensus().catchUp())
+        .thenCompose(_ -> nodes.named(successor.member().node()).replica().consensus().catchUp())
         .exceptionallyCompose(
-            notYet -> world.time().after(JOIN_INTERVAL).thenCompose(elapsed -> join(successor)));
+            _ -> world.time().after(JOIN_INTERVAL).thenCompose(_ -> join(successor)));
   }
 }

@@ -9,7 +9,6 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import com.google.common.primitives.Ints;
 import com.google.common.xml.XmlEscapers;
 import com.google.errorprone.annotations.FormatMethod;
 import io.pawl.core.simulation.Timeline.Activity;
@@ -103,7 +102,7 @@ final class Picture {
     }
 
     boolean isBar() {
-      return events.get(0).mark() == Mark.START;
+      return events.getFirst().mark() == Mark.START;
     }
 
     /// Reruns are explained on a second line.
@@ -121,7 +120,7 @@ final class Picture {
     List<Row> rows = all.subList(omittedRows, all.size());
     nodes.forEach(node -> lanes.put(node, new ArrayList<>()));
     rows.forEach(
-        row -> lanes.computeIfAbsent(row.activity().actor, any -> new ArrayList<>()).add(row));
+        row -> lanes.computeIfAbsent(row.activity().actor, _ -> new ArrayList<>()).add(row));
     columns =
         rows.stream()
             .flatMap(row -> row.events().stream())
@@ -130,8 +129,7 @@ final class Picture {
             .sorted()
             .toList();
     columnWidth =
-        Ints.constrainToRange(
-            PREFERRED_CHART_WIDTH / Math.max(1, columns.size()), MIN_COLUMN, MAX_COLUMN);
+        Math.clamp(PREFERRED_CHART_WIDTH / Math.max(1, columns.size()), MIN_COLUMN, MAX_COLUMN);
     chartLeft =
         NAMES_LEFT
             + rows.stream().mapToInt(row -> widthOf(nameOf(row))).max().orElse(0)
@@ -149,7 +147,7 @@ final class Picture {
         families
             .computeIfAbsent(
                 actionOf(activity).filter(eventsOf::containsKey).orElse(activity),
-                any -> new ArrayList<>())
+                _ -> new ArrayList<>())
             .add(new Row(activity, own, "")));
     return families.values().stream().flatMap(family -> merged(family).stream()).toList();
   }
@@ -164,7 +162,7 @@ final class Picture {
     if (family.size() != 2) {
       return family;
     }
-    Row action = family.get(0);
+    Row action = family.getFirst();
     Row call = family.get(1);
     if (!action.end().map(Event::predicate).equals(call.end().map(Event::predicate))) {
       return family;
@@ -197,7 +195,7 @@ final class Picture {
 
   private static String explanationOfReruns(Row row) {
     List<Event> reruns = row.reruns();
-    String first = reruns.get(0).predicate();
+    String first = reruns.getFirst().predicate();
     return reruns.size() == 1
         ? first
         : "%s (the first of %s reruns)".formatted(first, reruns.size());
@@ -226,7 +224,8 @@ final class Picture {
     for (Row row : Iterables.concat(lanes.values())) {
       right = Math.max(right, right(row) + MARGIN + widthOfCaption(captionOf(row)));
       if (!row.reruns().isEmpty()) {
-        right = Math.max(right, x(row.reruns().get(0)) + widthOfCaption(explanationOfReruns(row)));
+        right =
+            Math.max(right, x(row.reruns().getFirst()) + widthOfCaption(explanationOfReruns(row)));
       }
     }
     return Math.max(MIN_WIDTH, right + 2 * MARGIN);
@@ -316,7 +315,7 @@ final class Picture {
       row.reruns().forEach(rerun -> canvas.circle("rerun", x(rerun), y, 5));
       canvas.text(
           "rerun",
-          x(row.reruns().get(0)),
+          x(row.reruns().getFirst()),
           y + LINE - 4,
           explanationOfReruns(row),
           MAX_CAPTION_LENGTH);
@@ -346,13 +345,13 @@ final class Picture {
   }
 
   private int left(Row row) {
-    return x(row.events().get(0));
+    return x(row.events().getFirst());
   }
 
   /// A bar that has not ended extends beyond the last column.
   private int right(Row row) {
     if (!row.isBar()) {
-      return x(row.events().get(row.events().size() - 1));
+      return x(row.events().getLast());
     }
     return Math.max(left(row) + MIN_COLUMN, row.end().map(this::x).orElse(x(columns.size())));
   }

@@ -40,7 +40,7 @@ final class PictureFile {
                 frames
                     .takeWhile(frame -> !isIn(FRAMEWORKS, frame))
                     .filter(frame -> !isIn(JDK, frame))
-                    .reduce((inner, outer) -> outer))
+                    .reduce((_, outer) -> outer))
             .orElseThrow();
     return (test.getClassName() + "." + test.getMethodName()).replaceAll("[^\\w.]", "_");
   }

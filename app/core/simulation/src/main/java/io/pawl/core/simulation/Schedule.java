@@ -142,7 +142,7 @@ final class Schedule {
                 node.isRunning() && latest.stream().map(Started::node).noneMatch(node::equals))
             .filter(node -> !node.replica().consensus().isLeader())
             .toList();
-    CompletableFuture<?> endOfLag = end.thenCompose(ended -> world.time().after(READ_TIME));
+    CompletableFuture<?> endOfLag = end.thenCompose(_ -> world.time().after(READ_TIME));
     bystanders.forEach(node -> node.lag().onUntil(endOfLag));
 
     pauseUntil(end);

@@ -80,7 +80,7 @@ record ShrinkableScenario<A>(Seed seed, List<Step<A>> steps) implements Shrinkab
   private Stream<Shrinkable<Scenario<A>>> shorterWith(Seed otherSeed) {
     List<Step<A>> withoutIncidents = steps.stream().map(step -> step.with(List.of())).toList();
     return Streams.concat(
-            Stream.of(withoutIncidents).filter(any -> !incidents().isEmpty()),
+            Stream.of(withoutIncidents).filter(_ -> !incidents().isEmpty()),
             removals(steps).filter(rest -> !rest.isEmpty()),
             replacements(steps, Step::withFewerIncidents))
         .map(shorter -> new ShrinkableScenario<>(otherSeed, shorter));

@@ -40,7 +40,7 @@ final class SimulatedDisk implements StoreLocation {
     current.ifPresent(store ->
         store.scan(
             GARBAGE_LISTS,
-            (key, row) -> {
+            (key, _) -> {
               if (key.startsWith(GARBAGE_LISTS)) {
                 throw new AssertionError("A store keeps garbage on %s.".formatted(engine));
               }

@@ -81,14 +81,14 @@ final class SimulatedPeers implements Peers {
                 .consensus()
                 .catchUp()
                 // The handler may block, so it must not run inside one of the log's callbacks.
-                .thenCompose(current -> world.time().blocking(() -> handler.apply(replica))));
+                .thenCompose(_ -> world.time().blocking(() -> handler.apply(replica))));
   }
 
   private <T> CompletableFuture<T> call(
       Member member, Function<Replica, CompletableFuture<T>> handler) {
     return send(member)
         .thenCompose(handler)
-        .thenCompose(value -> send(member).thenApply(any -> value));
+        .thenCompose(value -> send(member).thenApply(_ -> value));
   }
 
   /// Delivers one message in either direction, or fails if one of the two is not connected.
@@ -96,10 +96,10 @@ final class SimulatedPeers implements Peers {
     return world
         .time()
         .after(world.upTo(MAX_LATENCY))
-        .thenApply(elapsed ->
+        .thenApply(_ ->
             reachable
                 .apply(member)
-                .filter(any -> isConnected.getAsBoolean())
+                .filter(_ -> isConnected.getAsBoolean())
                 .orElseThrow(() -> new UncheckedIOException(new ConnectException())));
   }
 }

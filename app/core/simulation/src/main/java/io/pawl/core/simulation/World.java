@@ -132,7 +132,7 @@ final class World {
   void track(CompletableFuture<?> outcome) {
     Optional<Activity> activity = caller();
     callersOfOpenCalls.add(activity);
-    outcome.whenComplete((value, thrown) -> callersOfOpenCalls.remove(activity));
+    outcome.whenComplete((_, _) -> callersOfOpenCalls.remove(activity));
   }
 
   boolean callerHasCallInProgress() {

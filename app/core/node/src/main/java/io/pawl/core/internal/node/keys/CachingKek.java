@@ -40,7 +40,7 @@ public final class CachingKek implements Kek {
   }
 
   private synchronized void remember(Request request, SecretBytes dek) {
-    cache.computeIfAbsent(request, absent -> dek.copy());
+    cache.computeIfAbsent(request, _ -> dek.copy());
   }
 
   public synchronized boolean isEmpty() {

@@ -164,7 +164,7 @@ public final class DataDirectoryEraser implements StoreEraser {
     background.run(() ->
         scheduler
             .blocking(() -> rewriteIf(isDue, log))
-            .thenAccept(hasRewritten -> {})
+            .thenAccept(_ -> {})
             .exceptionallyCompose(this::postpone));
   }
 
@@ -179,8 +179,7 @@ public final class DataDirectoryEraser implements StoreEraser {
   /// Whether the store is outdated, and the keys have not changed for a whole interval. A rotation
   /// is often followed by another, and a single rewrite covers both.
   private boolean hasSettled() {
-    Optional<KeyRing> current =
-        KeyRing.storedIn(new State(store)).filter(ring -> store.isOutdated());
+    Optional<KeyRing> current = KeyRing.storedIn(new State(store)).filter(_ -> store.isOutdated());
     boolean isDue = current.isPresent() && current.equals(previous);
     previous = current;
     return isDue;

@@ -81,7 +81,7 @@ final class Claimant {
       release(); // The release at the end of the call may have missed this place.
     }
     return granted
-        .whenComplete((claim, thrown) -> {
+        .whenComplete((_, thrown) -> {
           if (thrown instanceof Fault lineIsFull) {
             call.fail(lineIsFull); // Retrying would only add to the overload.
           }

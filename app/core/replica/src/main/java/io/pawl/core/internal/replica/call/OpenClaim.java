@@ -61,7 +61,7 @@ final class OpenClaim {
         claim,
         response,
         response
-            .exceptionally(unsealed -> new Result.Unknown())
+            .exceptionally(_ -> new Result.Unknown())
             .thenCompose(it -> awaitTurn(claim, it, replica)));
   }
 
@@ -93,7 +93,7 @@ final class OpenClaim {
     ClaimQueue queue = replica.transactions().claims();
     CompletableFuture<Void> applied =
         queue.contains(claim) ? completedFuture(null) : replica.consensus().catchUp();
-    return applied.thenCompose(done -> queue.turnOf(claim.id()));
+    return applied.thenCompose(_ -> queue.turnOf(claim.id()));
   }
 
   long id() {
@@ -109,8 +109,7 @@ final class OpenClaim {
   /// Ends the claim without a write, so that others need not wait until its turn runs out. The
   /// release waits for the claim's response, because it could otherwise overtake the claim.
   void release() {
-    response.handle(
-        (result, thrown) -> proposeInBackground(Commit.releasing(id()), replica, scheduler));
+    response.handle((_, _) -> proposeInBackground(Commit.releasing(id()), replica, scheduler));
   }
 
   /// What a transaction without a claim fails with, so that it backs off and starts over.

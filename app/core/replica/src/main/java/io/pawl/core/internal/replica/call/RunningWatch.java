@@ -75,7 +75,7 @@ public final class RunningWatch<T> {
 
   void start() {
     end.thenRun(this::cleanUp);
-    await(completedFuture(true), threads, started -> read());
+    await(completedFuture(true), threads, _ -> read());
   }
 
   /// The listener follows the function on its thread. If one change wakes thousands of watches,
@@ -90,7 +90,7 @@ public final class RunningWatch<T> {
         result -> {
           isStale = false;
           listener.onResult(result);
-          await(change, threads, changed -> read());
+          await(change, threads, _ -> read());
         });
   }
 
@@ -119,7 +119,7 @@ public final class RunningWatch<T> {
     await(
         functionReturned.copy(),
         threads,
-        returned -> await(watches.recoveryOf(this), threads, recovered -> read()));
+        _ -> await(watches.recoveryOf(this), threads, _ -> read()));
   }
 
   private static boolean isTransient(Fault fault) {

@@ -187,7 +187,7 @@ final class TransactionCall<T> {
 
   private CompletableFuture<Void> barrierAfterRestart(Replica replica) {
     return barrier(replica)
-        .exceptionally(noQuorum -> {
+        .exceptionally(_ -> {
           throw LogError.NO_LEADER.fault(
               "This node may have lost rows that it has served before its restart or repair. Even a stale read therefore needs a quorum once.");
         });
@@ -204,7 +204,7 @@ final class TransactionCall<T> {
     return CompletableFuture.supplyAsync(
             () -> runOnThisThread(replica, readRowsChanged), functionThreads)
         .thenCompose(rest -> rest)
-        .whenComplete((value, thrown) -> readRowsChanged.complete(null)); // Removes the trigger.
+        .whenComplete((_, _) -> readRowsChanged.complete(null)); // Removes the trigger.
   }
 
   private CompletableFuture<T> runOnThisThread(
@@ -275,7 +275,7 @@ final class TransactionCall<T> {
     call.onEnd(() -> readRowsChanged.complete(null));
     Executor threads = result.isCompletedExceptionally() ? functionThreads : Runnable::run;
     return barrier(replica)
-        .thenApply(passed -> readRowsChanged.isDone())
+        .thenApply(_ -> readRowsChanged.isDone())
         .thenComposeAsync(
             wasStale ->
                 wasStale
@@ -327,8 +327,7 @@ final class TransactionCall<T> {
 
   /// The function's own exception is final, even if it looks like one that Pawl retries.
   private CompletableFuture<T> outcomeOf(CompletableFuture<T> result) {
-    return result.whenComplete(
-        (value, thrown) -> Optional.ofNullable(thrown).ifPresent(call::fail));
+    return result.whenComplete((_, thrown) -> Optional.ofNullable(thrown).ifPresent(call::fail));
   }
 
   // What follows a run that has not committed.
@@ -363,7 +362,7 @@ final class TransactionCall<T> {
   private CompletableFuture<T> runAgain(
       Replica replica, Discard reason, Supplier<CompletableFuture<Void>> wait) {
     discardRun(reason);
-    return wait.get().thenCompose(waited -> run(replica));
+    return wait.get().thenCompose(_ -> run(replica));
   }
 
   /// Handles any failure of a run or its commit, other than a conflict. The run stays pending if

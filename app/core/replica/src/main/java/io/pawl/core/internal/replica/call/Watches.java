@@ -113,8 +113,8 @@ public final class Watches {
     if (isProbing) {
       scheduler
           .after(PROBE_INTERVAL)
-          .thenCompose(elapsed -> reads.probe(PROBE_TIMEOUT))
-          .whenComplete((done, failure) -> afterProbe(failure));
+          .thenCompose(_ -> reads.probe(PROBE_TIMEOUT))
+          .whenComplete((_, failure) -> afterProbe(failure));
     }
   }
 

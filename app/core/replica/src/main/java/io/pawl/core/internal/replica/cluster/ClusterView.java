@@ -80,7 +80,7 @@ public final class ClusterView {
         membership.members(),
         member ->
             (member.id().equals(own.member().id()) ? completedFuture(own) : peers.status(member))
-                .handle((status, unreachable) -> Optional.ofNullable(status))
+                .handle((status, _) -> Optional.ofNullable(status))
                 .thenApply(status -> status.filter(it -> it.member().id().equals(member.id())))
                 .thenApply(status -> new Report(member, status)));
   }

@@ -38,7 +38,7 @@ public final class DivergenceCheck {
     }
     return ClusterView.all(
             cluster.membership().members(),
-            member -> cluster.peers().digest(member, index).exceptionally(down -> Optional.empty()))
+            member -> cluster.peers().digest(member, index).exceptionally(_ -> Optional.empty()))
         .thenApply(responses -> judge(index, responses));
   }
 

@@ -17,17 +17,16 @@ public final class Failures {
 
   /// The fault that a client is told about. Anything unexpected is logged as a bug.
   public static Fault faultOf(Throwable thrown) {
-    Throwable cause = Threads.causeOf(thrown);
-    if (cause instanceof Fault fault) {
-      return fault;
-    }
-    if (cause instanceof IllegalArgumentException malformed) {
-      return new Fault(
-          CoreError.INPUT_MALFORMED, String.valueOf(malformed.getMessage()), malformed);
-    }
-    if (cause instanceof RejectedExecutionException) {
-      return StoreError.STORE_CLOSED.fault("The node is stopping.");
-    }
+    return switch (Threads.causeOf(thrown)) {
+      case Fault fault -> fault;
+      case IllegalArgumentException malformed ->
+          new Fault(CoreError.INPUT_MALFORMED, String.valueOf(malformed.getMessage()), malformed);
+      case RejectedExecutionException _ -> StoreError.STORE_CLOSED.fault("The node is stopping.");
+      case Throwable bug -> logAsBug(bug);
+    };
+  }
+
+  private static Fault logAsBug(Throwable cause) {
     // The exception's message is left out, because it may quote a secret from the request.
     LOG.error(
         "A request failed because of a bug: {} {}",

@@ -49,13 +49,12 @@ public final class KekChoice {
   }
 
   Kek newKek() {
-    return configured.all().get(0);
+    return configured.all().getFirst();
   }
 
   /// The KEK that is being replaced, or the only one.
   Kek oldKek() {
-    List<Kek> all = configured.all();
-    return all.getLast();
+    return configured.all().getLast();
   }
 
   /// Returns the KEK that wraps the ring, and must therefore wrap every new key.

@@ -27,7 +27,7 @@ public final class Sealers {
   public CompletableFuture<Sealer> active(Threads threads) {
     DekId key = KeyTable.activeRaftKey(state).orElseThrow(UnwrappedKeys::noKeysYet);
     return unwrap(key, threads)
-        .thenCompose(unwrapped -> {
+        .thenCompose(_ -> {
           CompletableFuture<Sealer> session = sessions.sealer(key);
           return session.isDone() ? session : threads.resume(session);
         });
