@@ -5,7 +5,7 @@ import static io.pawl.domain.fault.Kind.BUG;
 import static io.pawl.domain.fault.Kind.CORRUPT;
 
 import com.google.common.base.Throwables;
-import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
@@ -25,7 +25,7 @@ final class ExpectedFailures {
 
   /// Returns the sentinel of a failure that an incident can cause, and rethrows any other.
   static Sentinel expected(Throwable thrown) {
-    Throwable cause = Threads.causeOf(thrown);
+    Throwable cause = Failures.causeOf(thrown);
     if (cause instanceof Fault fault && !Set.of(CORRUPT, BUG).contains(fault.sentinel().kind())) {
       if (fault.sentinel() == CoreError.OUTCOME_UNKNOWN && fault.getCause() != null) {
         expected(fault.getCause()); // A retry may have run into a bug.

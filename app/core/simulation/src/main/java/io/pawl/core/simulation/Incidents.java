@@ -8,7 +8,6 @@ import com.google.common.collect.SetMultimap;
 import io.pawl.core.AsyncKeys;
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.internal.replica.call.Calls;
-import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.simulation.Incident.Kind;
 import io.pawl.core.simulation.Timeline.Activity;
 import io.pawl.core.simulation.Timeline.Mark;
@@ -205,7 +204,7 @@ final class Incidents {
         .async()
         .keys()
         .active(Purpose.RAFT)
-        .thenCompose(_ -> node.replica().keys().sealers().active(Threads.DIRECT))
+        .thenCompose(_ -> node.replica().keys().sealers().active(Runnable::run))
         .thenApply(sealer -> Bytes.wrap(sealer.seal(new byte[0], new byte[0])))
         .thenAccept(envelope -> nonces.used(node, envelope));
   }

@@ -4,7 +4,7 @@ package io.pawl.core.simulation;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
 import io.pawl.ports.testkit.VirtualTime;
@@ -204,7 +204,7 @@ final class SimulatedThreads {
 
   /// Has no effect if the run has already ended.
   private void fail(Throwable thrown) {
-    end.complete(Optional.of(Threads.causeOf(thrown)));
+    end.complete(Optional.of(Failures.causeOf(thrown)));
   }
 
   /// Adds up polls instead of reading a clock, so that a pause of the whole JVM does not count.

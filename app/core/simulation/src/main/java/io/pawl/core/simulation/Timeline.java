@@ -6,7 +6,7 @@ import com.google.common.base.Strings;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.replica.call.ApplicationException;
 import io.pawl.core.internal.replica.call.CallMode;
-import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import java.time.Duration;
@@ -160,7 +160,7 @@ final class Timeline {
   }
 
   private static Mark markOf(Throwable thrown) {
-    return Threads.causeOf(thrown) instanceof Fault fault
+    return Failures.causeOf(thrown) instanceof Fault fault
             && fault.sentinel() == CoreError.OUTCOME_UNKNOWN
         ? Mark.DOUBT
         : Mark.FAILURE;
@@ -171,7 +171,7 @@ final class Timeline {
     if (thrown == null) {
       return value == null ? "succeeds" : "returns " + describe(value);
     }
-    Throwable cause = ApplicationException.unwrap(Threads.causeOf(thrown));
+    Throwable cause = ApplicationException.unwrap(Failures.causeOf(thrown));
     return cause instanceof Fault fault
         ? "fails with " + fault.sentinel()
         : "throws " + describe(cause);

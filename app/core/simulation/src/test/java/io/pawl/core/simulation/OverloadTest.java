@@ -3,7 +3,7 @@ package io.pawl.core.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.jobs.Failures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,7 @@ final class OverloadTest {
 
   private static String failureOf(CompletableFuture<Void> call) {
     return call.handle((done, thrown) ->
-            thrown == null ? "" : String.valueOf(Threads.causeOf(thrown).getMessage()))
+            thrown == null ? "" : String.valueOf(Failures.causeOf(thrown).getMessage()))
         .getNow("The call has not ended.");
   }
 }

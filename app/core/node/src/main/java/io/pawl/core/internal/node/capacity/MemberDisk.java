@@ -4,7 +4,7 @@ package io.pawl.core.internal.node.capacity;
 import com.google.common.collect.Streams;
 import com.google.common.io.Files;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
@@ -100,7 +100,7 @@ public final class MemberDisk {
     } catch (Fault | CompletionException e) {
       LOG.warn(
           "Cannot take a snapshot to make room. The node will retry. {}",
-          Threads.causeOf(e).toString());
+          Failures.causeOf(e).toString());
       ticksUntilRetry = TICKS_BETWEEN_RETRIES;
     }
   }

@@ -9,7 +9,6 @@ import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.jobs.SingleFlight;
-import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.keys.DiskBudget;
 import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.core.internal.replica.store.LocalStore;
@@ -186,7 +185,7 @@ public final class DataDirectoryEraser implements StoreEraser {
   }
 
   private CompletableFuture<Void> postpone(Throwable failure) {
-    Throwable cause = Threads.causeOf(failure);
+    Throwable cause = Failures.causeOf(failure);
     // The budget decides when to retry after a lack of space.
     if (cause instanceof Fault fault
         && fault.sentinel().isAnyOf(StoreError.STORE_CLOSED, StoreError.DISK_SPACE_LOW)) {

@@ -2,7 +2,7 @@
 package io.pawl.core.internal.node.keys;
 
 import com.google.common.collect.Range;
-import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.keys.DiskBudget;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.LogMaintenance;
@@ -62,7 +62,7 @@ public final class SpaceReclaimer {
     } catch (Fault | CompletionException e) {
       LOG.warn(
           "Cannot compact the log to make room. The node will retry. {}",
-          Threads.causeOf(e).toString());
+          Failures.causeOf(e).toString());
       ticksUntilRetry = TICKS_BETWEEN_RETRIES;
     }
   }

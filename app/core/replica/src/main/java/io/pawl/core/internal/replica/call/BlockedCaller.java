@@ -2,7 +2,7 @@
 package io.pawl.core.internal.replica.call;
 
 import com.google.common.base.Throwables;
-import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -56,7 +56,7 @@ final class BlockedCaller {
               /* onInterrupt= */ () -> cancellation.complete(interrupted()))
           .join();
     } catch (CompletionException e) {
-      Throwable cause = forCaller(Threads.causeOf(e));
+      Throwable cause = forCaller(Failures.causeOf(e));
       Throwables.throwIfInstanceOf(cause, Error.class);
       throw (Exception) cause;
     }

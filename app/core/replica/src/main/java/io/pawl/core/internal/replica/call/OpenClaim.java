@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.pawl.core.internal.replica.Replica;
-import io.pawl.core.internal.replica.jobs.Threads;
 import io.pawl.core.internal.replica.transaction.ClaimQueue;
 import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Commit;
@@ -81,7 +80,7 @@ final class OpenClaim {
     return replica
         .keys()
         .sealers()
-        .active(Threads.DIRECT)
+        .active(Runnable::run)
         .thenCompose(
             sealer -> replica.consensus().propose(SealedCommand.seal(id, command, sealer)));
   }

@@ -4,7 +4,7 @@ package io.pawl.core.internal.replica.call;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
@@ -137,7 +137,7 @@ public final class RunningWatch<T> {
       if (failure == null) {
         executor.execute(() -> runStep(next, value));
       } else {
-        threads.execute(() -> runStep(this::afterFailure, Threads.causeOf(failure)));
+        threads.execute(() -> runStep(this::afterFailure, Failures.causeOf(failure)));
       }
     });
   }

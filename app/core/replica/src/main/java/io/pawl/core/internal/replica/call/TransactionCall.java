@@ -301,7 +301,7 @@ final class TransactionCall<T> {
     return replica
         .keys()
         .sealers()
-        .active(call)
+        .active(call.background())
         .thenApply(sealer -> pendingRun().seal(sealer, claimant.claimId()));
   }
 

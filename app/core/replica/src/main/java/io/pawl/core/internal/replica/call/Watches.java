@@ -4,7 +4,7 @@ package io.pawl.core.internal.replica.call;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -122,7 +122,7 @@ public final class Watches {
     if (failure == null) {
       takeRecoveries().forEach(recovery -> recovery.complete(null));
     } else {
-      all().forEach(watch -> watch.markStale(Threads.causeOf(failure)));
+      all().forEach(watch -> watch.markStale(Failures.causeOf(failure)));
     }
     scheduleProbe();
   }

@@ -7,7 +7,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Range;
-import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.commit.Footprint;
@@ -125,7 +125,7 @@ public final class Run {
   /// an exception, and would never complete.
   private static Throwable printable(Throwable thrown) {
     try {
-      var _ = Threads.causeOf(thrown).toString();
+      var _ = Failures.causeOf(thrown).toString();
       return thrown;
     } catch (RuntimeException | Error broken) {
       return new IllegalStateException(

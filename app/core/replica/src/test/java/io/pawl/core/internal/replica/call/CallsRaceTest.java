@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.replica.Race;
-import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.fault.CoreError;
@@ -127,7 +127,7 @@ final class CallsRaceTest {
   private static Optional<Sentinel> errorOf(CompletableFuture<?> call) {
     return call.handle((value, thrown) -> Optional.ofNullable(thrown))
         .join()
-        .map(thrown -> ((Fault) Threads.causeOf(thrown)).sentinel());
+        .map(thrown -> ((Fault) Failures.causeOf(thrown)).sentinel());
   }
 
   @CanIgnoreReturnValue

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.pawl.core.internal.replica.ScriptedReplica;
-import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.fault.CoreError;
@@ -55,7 +55,7 @@ final class TransactionCallProperties {
       assertThat(call).isCompletedWithValue(stored);
       return;
     }
-    Sentinel error = ((Fault) Threads.causeOf(failure)).sentinel();
+    Sentinel error = ((Fault) Failures.causeOf(failure)).sentinel();
     assertThat(error == CoreError.OUTCOME_UNKNOWN).as("%s", error).isEqualTo(model.isInDoubt);
     if (error == StoreError.DISK_SPACE_LOW) {
       assertThat(model.lastRead).as("A refusal must rest on current rows").isEqualTo(stored);

@@ -7,7 +7,7 @@ import static com.google.common.base.Preconditions.checkState;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.RawLedger;
-import io.pawl.core.internal.replica.jobs.Threads;
+import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.domain.wire.Bytes;
@@ -147,7 +147,7 @@ final class SteppedTransaction implements AutoCloseable {
   private void end(@Nullable Throwable thrown) {
     hasEnded = true;
     report.accept(
-        name + (thrown == null ? " succeeds" : " fails: " + Threads.causeOf(thrown).getMessage()));
+        name + (thrown == null ? " succeeds" : " fails: " + Failures.causeOf(thrown).getMessage()));
   }
 
   /// Ends the function's thread, if the transcript has left it waiting.
