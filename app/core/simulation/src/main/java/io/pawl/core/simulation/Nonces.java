@@ -5,7 +5,6 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.registry.LocalEpoch;
-import io.pawl.domain.registry.NodeId;
 import io.pawl.domain.registry.NodeSlot;
 import io.pawl.domain.registry.Registration;
 import io.pawl.domain.seal.Envelope;
@@ -35,9 +34,7 @@ final class Nonces {
   void registered(SimulatedNode node, Registration registration) {
     Epoch epoch = new Epoch(registration.dek(), registration.node().slot(), registration.epoch());
     grants.put(epoch, node);
-    // An application may repeat another writer's registration through any member.
-    boolean isOwn = registration.node().equals(NodeId.of(node.self().name()));
-    if (isOwn && grants.get(epoch).size() > 1) {
+    if (grants.get(epoch).size() > 1) {
       world.fail(new AssertionError("Two processes were granted " + epoch));
     }
   }

@@ -13,10 +13,10 @@ public final class CoreBugs {
           .and(
               Patch.of(
                   "WriterSessions",
-                  "nextEpoch(slot.row()), incarnation.apply(revision)",
+                  "nextEpoch(slot.row()), entropy.incarnation()",
                   """
                   last.map(WriterRow::lastEpoch).orElse(nextEpoch(slot.row())),
-                  last.map(WriterRow::incarnation).orElse(incarnation.apply(revision))
+                  last.map(WriterRow::incarnation).orElse(entropy.incarnation())
                   """));
 
   /// The registry grants a clone the epoch of its original.

@@ -6,7 +6,8 @@ import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.peers.Promise;
 import java.util.List;
 
-/// Makes this node the first member of a new cluster. Its methods block.
+/// This node's part in the recovery of a cluster, whether this node or another leads that recovery.
+/// Its methods block.
 public interface Initializer {
 
   /// Starts a cluster from this node's own data, unless its cluster can still elect a leader.

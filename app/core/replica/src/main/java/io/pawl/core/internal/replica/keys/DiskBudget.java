@@ -11,9 +11,9 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The one rule for the disk space that an erasure may use on a member. It works only while it has
-/// room for the application's writes, its next snapshot, and a copy of its store. An erasure makes
-/// such a copy, and an engine's own compaction may make one at any time.
+/// The one rule for the disk space that an erasure may use. It runs only while its member has room
+/// for the application's writes, its next snapshot, and a copy of its store. An erasure makes such
+/// a copy, and an engine's own compaction may make one at any time.
 public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
   static DiskBudget of(MemberStatus status) {
     return new DiskBudget(status.member().node(), status.disk(), status.nextSnapshotBytes());
@@ -29,7 +29,8 @@ public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
     return spareAfterSnapshot() - storeBytesFor(nextSnapshotBytes);
   }
 
-  /// Estimates a new store's size. It exceeds the snapshot's, by the padding and the engine's own.
+  /// Estimates a new store's size, which exceeds that of a snapshot because of the padding of its
+  /// pages and the engine's overhead.
   public static long storeBytesFor(long snapshotBytes) {
     return snapshotBytes * 3 / 2;
   }
