@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.ScriptedReplica;
 import io.pawl.core.internal.replica.TestStates;
+import io.pawl.core.internal.replica.keys.KeyListing;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.WrappedDek;
@@ -19,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Which threads an operation on keys uses, and when it gives them back. In virtual time, the
@@ -45,7 +47,7 @@ final class OperationThreadsTest {
     member.runJobs();
 
     assertThat(member.ring().keys()).hasSize(4);
-    assertThat(users).containsExactly(Thread.currentThread());
+    assertThat(users).as("The threads that use the KEK").containsExactly(Thread.currentThread());
   }
 
   private static Kek observedKek(int seed, Set<Thread> users) {
@@ -71,6 +73,26 @@ final class OperationThreadsTest {
   }
 
   @Test
+  void the_listener_of_an_asynchronous_rekey_holds_a_slot() {
+    Set<Integer> freeSlots = new HashSet<>();
+
+    member.await(keys.rekey(_ -> freeSlots.add(countFreeSlots())));
+
+    assertThat(freeSlots).as("The free slots").containsExactly(Calls.MAX_CALLS - 1);
+    assertThat(countFreeSlots()).isEqualTo(Calls.MAX_CALLS);
+  }
+
+  /// Starts calls that cannot get further than their barrier, until one is refused.
+  private int countFreeSlots() {
+    member.log.hasQuorum = false;
+    List<CompletableFuture<KeyListing>> admitted =
+        Stream.generate(keys::list).takeWhile(call -> !call.isDone()).toList();
+    admitted.forEach(call -> call.cancel(false));
+    member.log.hasQuorum = true;
+    return admitted.size();
+  }
+
+  @Test
   void a_call_that_waits_for_a_quorum_holds_no_thread() {
     member.log.hasQuorum = false;
     CompletableFuture<?> rotation = keys.rotate(Purpose.RAFT);
@@ -78,7 +100,7 @@ final class OperationThreadsTest {
     member.advance(MOMENT);
 
     assertThat(rotation).isNotDone();
-    assertThat(member.time.waitingForks()).isZero();
+    assertThat(member.time.waitingForks()).as("The waiting threads").isZero();
   }
 
   @Test
@@ -88,7 +110,7 @@ final class OperationThreadsTest {
     rekey.cancel(false);
     member.advance(MOMENT);
 
-    assertThat(member.time.waitingForks()).isZero();
+    assertThat(member.time.waitingForks()).as("The waiting threads").isZero();
   }
 
   @Test
@@ -100,7 +122,7 @@ final class OperationThreadsTest {
     assertThatThrownBy(() -> member.await(rekey))
         .hasMessageContainingAll("STORE_CLOSED", "Call it again");
     member.advance(MOMENT);
-    assertThat(member.time.waitingForks()).isZero();
+    assertThat(member.time.waitingForks()).as("The waiting threads").isZero();
   }
 
   private CompletableFuture<Void> startRekeyThatHangs() {
