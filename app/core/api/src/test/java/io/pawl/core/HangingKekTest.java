@@ -43,7 +43,8 @@ final class HangingKekTest {
     assertThat(requests).noneMatch(Thread::isAlive);
     assertThat(rotations)
         .allSatisfy(rotation ->
-            assertThatThrownBy(() -> Deadline.join(rotation)).hasMessageContaining("STORE_CLOSED"));
+            assertThatThrownBy(() -> Deadline.join(rotation))
+                .hasMessageContaining("shutting down"));
   }
 
   private static void hangUntilInterrupted(Set<Thread> requests) {
