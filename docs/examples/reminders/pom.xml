@@ -24,10 +24,10 @@
       <version>${pawl.version}</version>
       <scope>runtime</scope>
     </dependency>
-    <!-- Any backend for SLF4J works. -->
+    <!-- Any backend for SLF4J works. With this one, logging.properties configures every log. -->
     <dependency>
       <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-simple</artifactId>
+      <artifactId>slf4j-jdk14</artifactId>
       <version>2.0.20</version>
       <scope>runtime</scope>
     </dependency>
@@ -50,6 +50,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.7.0</version>
         <configuration>
+          <argLine>@jvm.options</argLine>
           <failIfNoTests>true</failIfNoTests>
         </configuration>
       </plugin>

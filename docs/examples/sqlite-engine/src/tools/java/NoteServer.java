@@ -3,8 +3,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.pawl.core.BlockingDatabase;
 import io.pawl.core.Codec;
+import io.pawl.core.Database;
 import io.pawl.core.KekSource;
 import io.pawl.core.Node;
 import io.pawl.core.Table;
@@ -13,15 +13,16 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 
 /**
  * One of three members in which to try an engine. The arguments are the member's number, its engine
  * and the database's ID. Once member N is ready, it stores and returns notes on port 911N.
  */
-record NoteServer(BlockingDatabase database) {
+record NoteServer(Database database) {
   private static final Table<String, String> NOTES = Table.of("note", Codec.UTF_8, Codec.UTF_8);
 
-  public static void main(String[] args) throws IOException {
+  static void main(String[] args) throws IOException {
     int number = Integer.parseInt(args[0]);
     Node node =
         Node.builder()
@@ -39,7 +40,8 @@ record NoteServer(BlockingDatabase database) {
     node.awaitReady(Duration.ofMinutes(2));
 
     HttpServer http = HttpServer.create(new InetSocketAddress("127.0.0.1", 9110 + number), 0);
-    http.createContext("/", new NoteServer(node.database().blocking())::respond);
+    http.createContext("/", new NoteServer(node.database())::respond);
+    http.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     http.start();
   }
 

@@ -48,6 +48,7 @@ final class ApiTest {
 
   @ParameterizedTest
   @CsvSource({
+    "docs/examples/visits, APPLICATIONS",
     "docs/examples/notebook/src/main, APPLICATIONS",
     "docs/examples/notebook/src/test, TESTS",
     "docs/examples/card-service/src/main, APPLICATIONS",

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.springframework.http.CacheControl;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -22,7 +23,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * The HTTP API. Every caller that {@link AccessControl} admits can read every card. Each request
- * waits for its transaction, so Tomcat's thread pool limits how many run at once.
+ * has a virtual thread, which runs its transaction and waits for the commit.
  */
 @RestController
 record CardController(Cards cards, PageSize pageSize) {
@@ -50,19 +51,19 @@ record CardController(Cards cards, PageSize pageSize) {
   @PutMapping("/merchants/{merchant}")
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void addMerchant(@PathVariable UUID merchant) {
-    cards.addMerchant(merchant).join();
+    cards.addMerchant(merchant);
   }
 
   @DeleteMapping("/merchants/{merchant}")
   @ResponseStatus(HttpStatus.ACCEPTED)
   void deleteMerchant(@PathVariable UUID merchant) {
-    cards.deleteMerchant(merchant).join();
+    cards.deleteMerchant(merchant);
   }
 
   @PostMapping("/merchants/{merchant}/cards")
   Summary tokenize(@PathVariable UUID merchant, @RequestBody Tokenization body) {
     UUID newToken = UUID.randomUUID();
-    return Summary.of(cards.tokenize(merchant, body.number(), body.expiresAt(), newToken).join());
+    return Summary.of(cards.tokenize(merchant, body.number(), body.expiresAt(), newToken));
   }
 
   @GetMapping("/merchants/{merchant}/cards")
@@ -70,36 +71,36 @@ record CardController(Cards cards, PageSize pageSize) {
       @PathVariable UUID merchant,
       @RequestParam Optional<UUID> after,
       @RequestParam Optional<Integer> limit) {
-    List<Card> page = cards.list(merchant, after, limit.orElseGet(pageSize::get)).join();
+    List<Card> page = cards.list(merchant, after, limit.orElseGet(pageSize::get));
     return page.stream().map(Summary::of).toList();
   }
 
   @GetMapping("/merchants/{merchant}/cards/{token}")
   Summary get(@PathVariable UUID merchant, @PathVariable UUID token) {
-    return Summary.of(cards.get(merchant, token).join());
+    return Summary.of(cards.get(merchant, token));
   }
 
   @PutMapping("/merchants/{merchant}/cards/{token}/expiry")
   Summary renew(@PathVariable UUID merchant, @PathVariable UUID token, @RequestBody Renewal body) {
-    return Summary.of(cards.renew(merchant, token, body.version(), body.expiresAt()).join());
+    return Summary.of(cards.renew(merchant, token, body.version(), body.expiresAt()));
   }
 
   /** The only response that contains a card number. */
   @GetMapping("/merchants/{merchant}/cards/{token}/number")
   ResponseEntity<Detokenized> detokenize(@PathVariable UUID merchant, @PathVariable UUID token) {
-    CardNumber number = cards.get(merchant, token).join().number();
+    CardNumber number = cards.get(merchant, token).number();
     return ResponseEntity.ok().cacheControl(CacheControl.noStore()).body(new Detokenized(number));
   }
 
   @GetMapping("/report")
-  Report report() {
-    return Report.read(cards.database()).join();
+  CompletableFuture<Report> report() {
+    return Report.read(cards.database());
   }
 
   @PutMapping("/settings/page-size")
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void setPageSize(@RequestBody int size) {
-    pageSize.set(size).join();
+    pageSize.set(size);
   }
 
   /** What this instance has loaded. */

@@ -14,8 +14,10 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.task.ThreadPoolTaskSchedulerBuilder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /** Exchanges card numbers for tokens, and keeps the cards in an embedded Pawl node. */
 @SpringBootApplication
@@ -108,6 +110,15 @@ public class CardService {
   @Bean
   ApplicationRunner awaitReady(Node node) {
     return arguments -> node.awaitReady(ChronoUnit.FOREVER.getDuration());
+  }
+
+  /**
+   * Has one thread for each sweep, so that deleting a large merchant does not delay expiry.
+   * Spring's scheduler for virtual threads would run them one after the other.
+   */
+  @Bean
+  ThreadPoolTaskScheduler taskScheduler(ThreadPoolTaskSchedulerBuilder builder) {
+    return builder.poolSize(2).build();
   }
 
   @Bean

@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * The tables and transactions of the service. Callers supply times and new tokens, so that a
@@ -48,8 +47,8 @@ record Cards(Database database, int batchSize) {
   static final Table<Pair<Instant, UUID>, UUID> BY_EXPIRY =
       Table.of("card-by-expiry", Codec.pair(Codec.INSTANT, Codec.UUID), Codec.UUID);
 
-  CompletableFuture<Void> addMerchant(UUID merchant) {
-    return database.run(tx -> {
+  void addMerchant(UUID merchant) {
+    database.run(tx -> {
       boolean isBeingDeleted = tx.get(DELETED, merchant).isPresent();
       require(!isBeingDeleted, CONFLICT, "The merchant is still being deleted. Retry later.");
       tx.put(MERCHANTS, merchant, "");
@@ -57,8 +56,7 @@ record Cards(Database database, int batchSize) {
   }
 
   /** Returns the merchant's card with this number, and adds it if there is none. */
-  CompletableFuture<Card> tokenize(
-      UUID merchant, CardNumber number, Instant expiresAt, UUID newToken) {
+  Card tokenize(UUID merchant, CardNumber number, Instant expiresAt, UUID newToken) {
     return database.transact(tx -> {
       require(number.digits().matches("[0-9]{12,19}"), INVALID, "Send 12 to 19 digits.");
       requireMerchant(tx, merchant);
@@ -72,7 +70,7 @@ record Cards(Database database, int batchSize) {
     });
   }
 
-  CompletableFuture<Card> get(UUID merchant, UUID token) {
+  Card get(UUID merchant, UUID token) {
     return database.transact(tx -> {
       requireMerchant(tx, merchant);
       return find(tx, merchant, token);
@@ -80,7 +78,7 @@ record Cards(Database database, int batchSize) {
   }
 
   /** Returns a page of the merchant's cards, in the order of their tokens. */
-  CompletableFuture<List<Card>> list(UUID merchant, Optional<UUID> after, int limit) {
+  List<Card> list(UUID merchant, Optional<UUID> after, int limit) {
     KeyRange<UUID> all = KeyRange.all();
     KeyRange<UUID> tokens = after.map(all::after).orElse(all);
     return database.transact(tx -> {
@@ -92,7 +90,7 @@ record Cards(Database database, int batchSize) {
   }
 
   /** Changes a card's expiry, if the card is still at the version that the caller has seen. */
-  CompletableFuture<Card> renew(UUID merchant, UUID token, long version, Instant expiresAt) {
+  Card renew(UUID merchant, UUID token, long version, Instant expiresAt) {
     return database.transact(tx -> {
       requireMerchant(tx, merchant);
       Card card = find(tx, merchant, token);
@@ -105,8 +103,8 @@ record Cards(Database database, int batchSize) {
   }
 
   /** Makes the merchant's cards inaccessible at once. {@link #purgeBatch} then removes them. */
-  CompletableFuture<Void> deleteMerchant(UUID merchant) {
-    return database.run(tx -> {
+  void deleteMerchant(UUID merchant) {
+    database.run(tx -> {
       if (tx.remove(MERCHANTS, merchant)) {
         tx.put(DELETED, merchant, "");
       }
@@ -114,7 +112,7 @@ record Cards(Database database, int batchSize) {
   }
 
   /** Removes some cards of a deleted merchant, and returns whether there may be more. */
-  CompletableFuture<Boolean> purgeBatch() {
+  boolean purgeBatch() {
     return database.transact(tx -> {
       List<Row<UUID, String>> deleted = tx.scan(DELETED, KeyRange.all(), 1).rows();
       if (deleted.isEmpty()) {
@@ -131,7 +129,7 @@ record Cards(Database database, int batchSize) {
   }
 
   /** Removes some expired cards, and returns whether there may be more. */
-  CompletableFuture<Boolean> expireBatch(Instant now) {
+  boolean expireBatch(Instant now) {
     Pair<Instant, UUID> firstUnexpired = Pair.of(now, new UUID(0, 0));
     KeyRange<Pair<Instant, UUID>> expired =
         KeyRange.<Pair<Instant, UUID>>all().before(firstUnexpired);

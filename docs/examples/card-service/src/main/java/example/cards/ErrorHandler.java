@@ -2,7 +2,6 @@
 package example.cards;
 
 import io.pawl.domain.fault.Fault;
-import java.util.concurrent.CompletionException;
 import org.apache.tomcat.util.http.InvalidParameterException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,26 +26,25 @@ class ErrorHandler {
 
   @ExceptionHandler
   ResponseEntity<Problem> handle(Exception exception) {
-    Throwable cause = exception instanceof CompletionException ? exception.getCause() : exception;
-    if (cause instanceof Refusal refusal) {
+    if (exception instanceof Refusal refusal) {
       return respond(statusOf(refusal), refusal.reason().name(), refusal.getMessage());
     }
-    if (cause instanceof Fault fault) {
+    if (exception instanceof Fault fault) {
       LOG.warn("A transaction failed: {}", fault.getMessage());
       return respond(statusOf(fault), fault.sentinel().name(), fault.sentinel().description());
     }
-    if (cause instanceof HttpMessageNotReadableException
-        || cause instanceof InvalidParameterException
-        || cause instanceof TypeMismatchException) {
+    if (exception instanceof HttpMessageNotReadableException
+        || exception instanceof InvalidParameterException
+        || exception instanceof TypeMismatchException) {
       return respond(HttpStatus.BAD_REQUEST, "INVALID", "Check the JSON body and the parameters.");
     }
-    if (cause instanceof ErrorResponse response) {
+    if (exception instanceof ErrorResponse response) {
       HttpStatus status = HttpStatus.valueOf(response.getStatusCode().value());
       return respond(status, status.name(), "Check the method, the path and the headers.");
     }
     // The message and the causes of an unknown exception may quote a card number.
-    Throwable redacted = new Throwable(cause.getClass().getName());
-    redacted.setStackTrace(cause.getStackTrace());
+    Throwable redacted = new Throwable(exception.getClass().getName());
+    redacted.setStackTrace(exception.getStackTrace());
     LOG.error("A request failed unexpectedly.", redacted);
     return respond(HttpStatus.INTERNAL_SERVER_ERROR, "INTERNAL_ERROR", "See the service's log.");
   }

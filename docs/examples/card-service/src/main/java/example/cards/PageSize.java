@@ -8,7 +8,6 @@ import io.pawl.core.Codec;
 import io.pawl.core.Database;
 import io.pawl.core.Table;
 import io.pawl.core.Watch;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * The default length of a listing: a setting that is stored once, and that every instance keeps in
@@ -36,8 +35,8 @@ final class PageSize implements AutoCloseable {
     return current;
   }
 
-  CompletableFuture<Void> set(int size) {
-    return database.run(tx -> {
+  void set(int size) {
+    database.run(tx -> {
       require(size >= 1 && size <= 1000, INVALID, "Set a size from 1 to 1000.");
       tx.put(SETTINGS, NAME, size);
     });

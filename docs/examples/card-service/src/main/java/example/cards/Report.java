@@ -11,8 +11,12 @@ import java.util.concurrent.CompletableFuture;
 record Report(long merchants, long cards, long renewedCards) {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
+  /**
+   * Counts on one of Pawl's threads. The JVM does not preempt a virtual thread, so minutes of
+   * counting on the request's own thread would hold up other requests.
+   */
   static CompletableFuture<Report> read(Database database) {
-    return database.read(TIMEOUT, Report::of);
+    return database.withTimeout(TIMEOUT).async().read(Report::of);
   }
 
   private static Report of(View view) {

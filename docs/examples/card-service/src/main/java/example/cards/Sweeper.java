@@ -2,8 +2,7 @@
 package example.cards;
 
 import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -34,10 +33,10 @@ class Sweeper {
   }
 
   /** Runs only between startup and shutdown, so that a long sweep delays neither. */
-  private void repeat(Supplier<CompletableFuture<Boolean>> batch) {
+  private void repeat(BooleanSupplier batch) {
     boolean hasMore = true;
     while (hasMore && availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC) {
-      hasMore = batch.get().join();
+      hasMore = batch.getAsBoolean();
     }
   }
 }

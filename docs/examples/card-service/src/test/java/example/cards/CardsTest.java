@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package example.cards;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.KeyRange;
@@ -16,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -61,12 +59,12 @@ class CardsTest {
             actions,
             (db, action) -> perform(new Cards(db, BATCH_SIZE), action),
             (cluster, attempts) -> {
-              finishSweeps(cluster);
+              finishSweeps(new Cards(cluster.database(), BATCH_SIZE));
               assertNoCardIsLeftBehind(cluster);
               assertIndexesMatchCards(cluster);
               assertAcknowledgedCardsAreKept(cluster, attempts);
               assertOneRenewalWinsEachVersion(attempts);
-              assertThat(cluster.call(Report::read).cards())
+              assertThat(cluster.await(Report.read(cluster.database())).cards())
                   .isEqualTo(rows(cluster, Cards.CARDS).size());
             });
   }
@@ -83,52 +81,49 @@ class CardsTest {
   }
 
   /** Gives one merchant more cards than a batch removes. */
-  private CompletableFuture<?> addMerchantsAndCards(Cards cards) {
-    CompletableFuture<?> done =
-        cards.addMerchant(KEPT).thenCompose(added -> cards.addMerchant(DELETABLE));
-    for (CardNumber number : NUMBERS) {
-      done = done.thenCompose(previous -> cards.tokenize(DELETABLE, number, FUTURE, newToken()));
-    }
-    return done;
+  private void addMerchantsAndCards(Cards cards) {
+    cards.addMerchant(KEPT);
+    cards.addMerchant(DELETABLE);
+    NUMBERS.forEach(number -> cards.tokenize(DELETABLE, number, FUTURE, newToken()));
   }
 
-  /** Completes with the card that the action has acknowledged, if any. */
-  private CompletableFuture<Card> perform(Cards cards, Action action) {
-    CardNumber number = NUMBERS.get(action.card());
-    return switch (action.kind()) {
-      case TOKENIZE -> cards.tokenize(action.merchant(), number, action.expiresAt(), newToken());
-      case RENEW -> renewFirstCard(cards, action.merchant());
-      case EXPIRE -> cards.expireBatch(NOW).thenApply(hasMore -> null);
-      case DELETE_MERCHANT -> cards.deleteMerchant(DELETABLE).thenApply(done -> null);
-      case PURGE -> cards.purgeBatch().thenApply(hasMore -> null);
-      case ADD_MERCHANT -> cards.addMerchant(DELETABLE).thenApply(done -> null);
-    };
+  /** Returns the card that the action has acknowledged, or null if there is none. */
+  private Card perform(Cards cards, Action action) {
+    switch (action.kind()) {
+      case TOKENIZE -> {
+        CardNumber number = NUMBERS.get(action.card());
+        return cards.tokenize(action.merchant(), number, action.expiresAt(), newToken());
+      }
+      case RENEW -> {
+        return renewFirstCard(cards, action.merchant());
+      }
+      case EXPIRE -> cards.expireBatch(NOW);
+      case DELETE_MERCHANT -> cards.deleteMerchant(DELETABLE);
+      case PURGE -> cards.purgeBatch();
+      case ADD_MERCHANT -> cards.addMerchant(DELETABLE);
+    }
+    return null;
   }
 
   private UUID newToken() {
     return new UUID(1, ++tokensIssued);
   }
 
-  private static CompletableFuture<Card> renewFirstCard(Cards cards, UUID merchant) {
-    return cards
-        .list(merchant, Optional.empty(), 1)
-        .thenCompose(
-            page -> page.isEmpty() ? completedFuture(null) : renew(cards, merchant, page.get(0)));
+  /** Returns the card that the caller expects, so that two winners report the same one. */
+  private static Card renewFirstCard(Cards cards, UUID merchant) {
+    List<Card> page = cards.list(merchant, Optional.empty(), 1);
+    if (page.isEmpty()) {
+      return null;
+    }
+    Card seen = page.getFirst();
+    cards.renew(merchant, seen.token(), seen.version(), FUTURE);
+    return seen.renewedUntil(FUTURE);
   }
 
-  /** Completes with the card that the caller expects, so that two winners report the same one. */
-  private static CompletableFuture<Card> renew(Cards cards, UUID merchant, Card seen) {
-    return cards
-        .renew(merchant, seen.token(), seen.version(), FUTURE)
-        .thenApply(renewed -> seen.renewedUntil(FUTURE));
-  }
-
-  private static void finishSweeps(SimulatedCluster cluster) {
+  private static void finishSweeps(Cards cards) {
     boolean hasMore = true;
     while (hasMore) {
-      hasMore =
-          cluster.call(db -> new Cards(db, BATCH_SIZE).purgeBatch())
-              || cluster.call(db -> new Cards(db, BATCH_SIZE).expireBatch(NOW));
+      hasMore = cards.purgeBatch() || cards.expireBatch(NOW);
     }
   }
 
@@ -171,6 +166,6 @@ class CardsTest {
   }
 
   private static <K, V> List<Row<K, V>> rows(SimulatedCluster cluster, Table<K, V> table) {
-    return cluster.call(db -> db.transact(tx -> tx.scan(table, KeyRange.all())));
+    return cluster.database().read(view -> view.scan(table, KeyRange.all()));
   }
 }

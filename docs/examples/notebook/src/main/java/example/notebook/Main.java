@@ -9,10 +9,8 @@ import java.time.Duration;
 import java.util.List;
 
 /** Starts three members, replicates a note, and crashes. */
-public final class Main {
-  private Main() {}
-
-  public static void main(String[] args) {
+final class Main {
+  void main(String[] args) {
     Path directory = Path.of(args[0]);
     KekSource.generate(directory.resolve("kek"));
     String id = member(1, "rocksdb", directory).create();
@@ -21,15 +19,14 @@ public final class Main {
         Node n3 = start(3, "rocksdb", directory, id)) {
       List.of(n1, n2, n3).forEach(node -> node.awaitReady(Duration.ofMinutes(2)));
 
-      new Notebook(n2.database()).write("spare key", "under the mat").join();
-      new Notebook(n2.database()).write("spare key", "under the mat").join();
-      System.out.println("n2 wrote the same note twice");
-      new Notebook(n3.database())
-          .compareAndSet("spare key", "under the mat", "under the third flowerpot")
-          .join();
-      System.out.println("n3 changed it with a compare-and-set");
-      System.out.println(
-          "n1 read it: " + new Notebook(n1.database()).read("spare key").join().orElseThrow());
+      new Notebook(n2.database()).write("spare key", "under the mat");
+      new Notebook(n2.database()).write("spare key", "under the mat");
+      IO.println("n2 wrote the same note twice");
+      boolean isChanged =
+          new Notebook(n3.database())
+              .compareAndSet("spare key", "under the mat", "under the third flowerpot");
+      IO.println("n3 changed it with a compare-and-set: " + isChanged);
+      IO.println("n1 read it: " + new Notebook(n1.database()).read("spare key").orElseThrow());
 
       // Like kill -9, this closes no node and runs no shutdown hook.
       Runtime.getRuntime().halt(0);
@@ -38,7 +35,7 @@ public final class Main {
 
   static Node start(int number, String engine, Path directory, String id) {
     Node node = member(number, engine, directory).database(id).start();
-    System.out.printf("n%s started on %s%n", number, engine);
+    IO.println("n%s started on %s".formatted(number, engine));
     return node;
   }
 

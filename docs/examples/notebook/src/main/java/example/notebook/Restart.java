@@ -14,10 +14,8 @@ import java.util.List;
  * Restarts the cluster after {@link Main} has crashed and n3 has lost its disk, and retires its
  * raft key.
  */
-public final class Restart {
-  private Restart() {}
-
-  public static void main(String[] args) {
+final class Restart {
+  void main(String[] args) {
     Path directory = Path.of(args[0]);
     // A real deployment keeps the ID in its configuration.
     String id = Node.databaseIdOf(directory.resolve("n1")).orElseThrow();
@@ -29,30 +27,30 @@ public final class Restart {
       // itself.
       removeMember("n3", n1.database());
       n3.awaitReady(Duration.ofMinutes(2));
-      System.out.println("n3 read the note: " + spareKey(n3));
+      IO.println("n3 read the note: " + spareKey(n3));
 
-      new Notebook(n2.database()).write("bicycle lock", "1729").join();
-      System.out.println("n2 wrote another note");
+      new Notebook(n2.database()).write("bicycle lock", "1729");
+      IO.println("n2 wrote another note");
 
       Keys keys = n1.database().keys();
-      long old = keys.active(Purpose.RAFT).join();
-      keys.rotate(Purpose.RAFT).join();
-      keys.retire(old).join();
-      System.out.println("n1 retired the key that encrypted those commits");
-      System.out.println("n1 read the note: " + spareKey(n1));
+      long old = keys.active(Purpose.RAFT);
+      keys.rotate(Purpose.RAFT);
+      keys.retire(old);
+      IO.println("n1 retired the key that encrypted those commits");
+      IO.println("n1 read the note: " + spareKey(n1));
     }
   }
 
   private static void removeMember(String name, Database database) {
     Member lost =
-        database.members().join().stream()
+        database.members().stream()
             .filter(member -> member.name().equals(name))
             .findFirst()
             .orElseThrow();
-    database.removeMember(lost.id()).join();
+    database.removeMember(lost.id());
   }
 
   private static String spareKey(Node member) {
-    return new Notebook(member.database()).read("spare key").join().orElseThrow();
+    return new Notebook(member.database()).read("spare key").orElseThrow();
   }
 }

@@ -10,10 +10,8 @@ import java.time.Duration;
 import java.util.Scanner;
 
 /** One member as a process with mutual TLS, which takes commands on standard input. */
-public final class Shell {
-  private Shell() {}
-
-  public static void main(String[] args) {
+final class Shell {
+  void main(String[] args) {
     if (args.length != 9) {
       throw new IllegalArgumentException("Usage: NAME ENGINE RAFT HTTP PEER,... CERT KEY CA ID");
     }
@@ -29,13 +27,13 @@ public final class Shell {
             .tls(Path.of(args[5]), Path.of(args[6]), Path.of(args[7]))
             .start()) {
       node.awaitReady(Duration.ofMinutes(2));
-      System.out.println("ready");
+      IO.println("ready");
       Scanner input = new Scanner(System.in);
       while (input.hasNext() && !input.hasNext("quit")) {
         try {
-          System.out.println(run(new Notebook(node.database()), input));
+          IO.println(run(new Notebook(node.database()), input));
         } catch (RuntimeException e) {
-          System.out.println(e.getMessage());
+          IO.println(e.getMessage());
         }
       }
     }
@@ -43,21 +41,25 @@ public final class Shell {
 
   private static String run(Notebook notebook, Scanner input) {
     return switch (input.next()) {
-      case "put" ->
-          notebook.write(input.next(), input.nextLine().strip()).thenApply(done -> "stored").join();
-      case "get" -> notebook.read(input.next()).join().orElse("no such note");
+      case "put" -> {
+        notebook.write(input.next(), input.nextLine().strip());
+        yield "stored";
+      }
+      case "get" -> notebook.read(input.next()).orElse("no such note");
       case "replace" -> replace(notebook.database().keys(), Purpose.valueOf(input.next()));
-      case "remove" ->
-          notebook.database().removeMember(input.next()).thenApply(done -> "removed").join();
+      case "remove" -> {
+        notebook.database().removeMember(input.next());
+        yield "removed";
+      }
       default ->
           "Commands: put TITLE TEXT, get TITLE, replace STORAGE|RAFT, remove MEMBER_ID, quit";
     };
   }
 
   private static String replace(Keys keys, Purpose purpose) {
-    long old = keys.active(purpose).join();
-    keys.rotate(purpose).join();
-    keys.retire(old).join();
+    long old = keys.active(purpose);
+    keys.rotate(purpose);
+    keys.retire(old);
     return "retired key " + old;
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package example.notebook;
 
-import static io.pawl.core.simulation.SimulatedCluster.Outcome.SUCCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.simulation.Scenario;
@@ -17,14 +16,13 @@ final class NotebookTest {
   void at_most_one_edit_of_a_draft_succeeds_and_is_kept(@ForAll("edits") Scenario<String> edits) {
     Simulation.of(3)
         .setUp(db -> new Notebook(db).write("title", "draft"))
-        .expecting(Notebook.NoteChanged.class)
         .run(
             edits,
             (db, text) -> new Notebook(db).compareAndSet("title", "draft", text),
             (cluster, attempts) -> {
-              String note = cluster.call(db -> new Notebook(db).read("title")).orElseThrow();
+              String note = new Notebook(cluster.database()).read("title").orElseThrow();
               assertThat(attempts)
-                  .filteredOn(attempt -> attempt.outcome() == SUCCEEDED)
+                  .filteredOn(attempt -> attempt.value().orElse(false))
                   .as("Successful edits")
                   .hasSizeLessThan(2)
                   .allMatch(attempt -> attempt.action().equals(note));

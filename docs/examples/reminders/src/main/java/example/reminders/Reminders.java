@@ -25,7 +25,7 @@ record Reminders(Database database) {
       Table.of("reminder-by-due", Codec.pair(Codec.INSTANT, Codec.UUID), Codec.UTF_8);
 
   void save(UUID id, Reminder reminder) {
-    database.blocking().run(tx -> save(tx, id, reminder));
+    database.run(tx -> save(tx, id, reminder));
   }
 
   private static void save(Transaction tx, UUID id, Reminder reminder) {
@@ -35,7 +35,7 @@ record Reminders(Database database) {
   }
 
   List<String> dueBefore(Instant time) {
-    return database.blocking().read(view -> dueBefore(view, time));
+    return database.read(view -> dueBefore(view, time));
   }
 
   private static List<String> dueBefore(View view, Instant time) {

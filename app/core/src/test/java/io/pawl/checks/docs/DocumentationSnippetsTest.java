@@ -23,7 +23,7 @@ final class DocumentationSnippetsTest {
   @CsvSource({
     "docs/guides/getting-started.md, docs/examples/reminders/src/main/java/example/reminders/Reminders.java docs/examples/reminders/src/main/java/example/reminders/Main.java docs/examples/reminders/src/test/java/example/reminders/RemindersTest.java",
     "docs/guides/card-service.md, docs/examples/card-service/pom.xml docs/examples/card-service/src/main/java/example/cards/Cards.java",
-    "docs/guides/property-test-an-application.md, docs/examples/notebook/pom.xml docs/examples/notebook/src/test/java/example/notebook/NotebookTest.java app/core/simulation/src/test/java/io/pawl/core/simulation/ApiKeysCheck.java",
+    "docs/guides/property-test-an-application.md, docs/examples/notebook/pom.xml docs/examples/notebook/src/test/java/example/notebook/NotebookTest.java docs/examples/notebook/src/test/java/example/notebook/AsyncTicketsTest.java app/core/simulation/src/test/java/io/pawl/core/simulation/ApiKeysCheck.java",
     "docs/guides/add-a-storage-engine.md, app/core/simulation/src/test/java/io/pawl/core/simulation/EngineSwapTest.java",
   })
   void every_snippet_appears_in_its_source_file(Path page, String files) throws IOException {

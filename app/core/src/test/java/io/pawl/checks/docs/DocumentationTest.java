@@ -31,7 +31,7 @@ final class DocumentationTest {
 
   /// The languages of code blocks that hold no commands.
   private static final Set<String> LISTINGS =
-      Set.of("java", "json", "properties", "services", "text", "xml", "yaml");
+      Set.of("java", "json", "kotlin", "properties", "services", "text", "xml", "yaml");
 
   private static Map<Path, Page> pages;
   private static List<Page> sources;

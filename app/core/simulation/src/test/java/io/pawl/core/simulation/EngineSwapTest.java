@@ -32,11 +32,11 @@ final class EngineSwapTest {
   void engines_are_interchangeable(@ForAll("words") Scenario<String> words) {
     Simulation.of(3)
         .onEngines("rocksdb", "mvstore")
-        .runAsync(
+        .run(
             words,
-            (db, word) -> db.async().transact(tx -> append(tx, word)),
+            (db, word) -> db.transact(tx -> append(tx, word)),
             (cluster, attempts) -> {
-              String story = cluster.call(db -> db.async().transact(tx -> append(tx, "The end.")));
+              String story = cluster.database().transact(tx -> append(tx, "The end."));
               assertThat(attempts)
                   .flatMap(attempt -> attempt.value().stream().toList())
                   .allMatch(story::startsWith, "is part of the final story");

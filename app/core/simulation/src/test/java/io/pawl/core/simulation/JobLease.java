@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.simulation;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import io.pawl.core.Codec;
 import io.pawl.core.Database;
 import io.pawl.core.Table;
@@ -10,7 +8,6 @@ import io.pawl.core.Transaction;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
 
 /// One instance's part in running a job on one instance at a time.
@@ -33,7 +30,7 @@ final class JobLease {
 
   /// A step of the job, with the fencing token to send to other systems.
   interface Step {
-    void run(Transaction tx, long token) throws Exception;
+    void run(Transaction tx, long token);
   }
 
   JobLease(Database database, String job, InstantSource clock) {
@@ -42,11 +39,10 @@ final class JobLease {
     this.clock = clock;
   }
 
-  /// Renews the lease, or acquires it if it has expired. Completes with the token, if any.
-  CompletableFuture<OptionalLong> acquireOrRenew() {
-    return database
-        .async()
-        .transact(tx -> {
+  /// Renews the lease, or acquires it if it has expired. Returns the token, if any.
+  OptionalLong acquireOrRenew() {
+    OptionalLong granted =
+        database.transact(tx -> {
           long now = clock.millis();
           long current = tx.get(TOKENS, job).orElse(0L);
           if (current != token.get()) {
@@ -58,30 +54,25 @@ final class JobLease {
           }
           tx.put(EXPIRIES, job, now + TTL.toMillis());
           return OptionalLong.of(current);
-        })
-        .thenApply(granted -> {
-          granted.ifPresent(token::accumulate); // Overlapping calls can complete in any order.
-          return granted;
         });
+    granted.ifPresent(token::accumulate); // Overlapping calls can return in any order.
+    return granted;
   }
 
-  /// Runs a step of the job, or completes with false if the lease has another holder.
-  CompletableFuture<Boolean> runAsHolder(long held, Step step) {
-    return database
-        .async()
-        .transact(tx -> {
-          boolean isHolder = tx.get(TOKENS, job).orElse(0L) == held;
-          if (isHolder) {
-            step.run(tx, held);
-          }
-          return isHolder;
-        });
+  /// Runs a step of the job, or returns false if the lease has another holder.
+  boolean runAsHolder(long held, Step step) {
+    return database.transact(tx -> {
+      boolean isHolder = tx.get(TOKENS, job).orElse(0L) == held;
+      if (isHolder) {
+        step.run(tx, held);
+      }
+      return isHolder;
+    });
   }
 
   /// Every instance calls this three times in each TTL, even if the last call has failed.
-  CompletableFuture<Boolean> tick(Step step) {
-    return acquireOrRenew()
-        .thenCompose(
-            held -> held.isEmpty() ? completedFuture(false) : runAsHolder(held.getAsLong(), step));
+  boolean tick(Step step) {
+    OptionalLong held = acquireOrRenew();
+    return held.isPresent() && runAsHolder(held.getAsLong(), step);
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.simulation;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -43,15 +42,12 @@ final class JobLeaseProperties {
         .drive(
             instances,
             (cluster, offset) ->
-                cluster.startAsync(db -> acquireAndWork(cluster, lease(cluster, db, offset))),
-            cluster ->
-                assertThat(
-                        cluster
-                            .call(db -> db.async().read(view -> view.scan(STEPS, KeyRange.all())))
-                            .stream()
-                            .map(Row::value)
-                            .toList())
-                    .isSorted());
+                cluster.start(db -> acquireAndWork(cluster, lease(cluster, db, offset))),
+            cluster -> {
+              List<Row<Long, Long>> steps =
+                  cluster.database().read(view -> view.scan(STEPS, KeyRange.all()));
+              assertThat(steps.stream().map(Row::value).toList()).isSorted();
+            });
   }
 
   @Provide
@@ -59,22 +55,17 @@ final class JobLeaseProperties {
     return Scenario.of(Arbitraries.integers().between(0, 300));
   }
 
-  private static CompletableFuture<?> acquireAndWork(SimulatedCluster cluster, JobLease lease) {
-    return lease
-        .acquireOrRenew()
-        .thenCompose(token ->
-            token.isEmpty() ? completedFuture(null) : work(cluster, lease, token.getAsLong(), 5));
-  }
-
   /// Keeps working without a renewal, like an instance that has not noticed a takeover.
-  private static CompletableFuture<Void> work(
-      SimulatedCluster cluster, JobLease lease, long token, int steps) {
-    return steps == 0
-        ? completedFuture(null)
-        : lease
-            .runAsHolder(token, (tx, held) -> tx.put(STEPS, tx.count(STEPS, KeyRange.all()), held))
-            .thenCompose(done -> cluster.after(Duration.ofMillis(500)))
-            .thenCompose(elapsed -> work(cluster, lease, token, steps - 1));
+  private static void acquireAndWork(SimulatedCluster cluster, JobLease lease) {
+    lease
+        .acquireOrRenew()
+        .ifPresent(token -> {
+          for (int step = 0; step < 5; step++) {
+            lease.runAsHolder(
+                token, (tx, held) -> tx.put(STEPS, tx.count(STEPS, KeyRange.all()), held));
+            cluster.await(cluster.after(Duration.ofMillis(500)));
+          }
+        });
   }
 
   @Example
@@ -85,19 +76,18 @@ final class JobLeaseProperties {
             (cluster, action) -> {
               JobLease first = lease(cluster, cluster.database(), 0);
               JobLease second = lease(cluster, cluster.database(), 0);
-              long token = cluster.await(first.acquireOrRenew()).orElseThrow();
+              long token = first.acquireOrRenew().orElseThrow();
               for (int i = 0; i < 6; i++) {
                 cluster.await(cluster.after(JobLease.TTL.dividedBy(3)));
-                assertThat(cluster.await(second.tick((tx, held) -> {}))).isFalse();
-                assertThat(cluster.await(first.tick((tx, held) -> {}))).isTrue();
+                assertThat(second.tick((tx, held) -> {})).isFalse();
+                assertThat(first.tick((tx, held) -> {})).isTrue();
               }
 
               cluster.await(cluster.after(JobLease.TTL));
 
-              assertThat(cluster.await(second.tick((tx, held) -> {}))).isTrue();
-              assertThat(cluster.await(first.runAsHolder(token, (tx, held) -> fail("Not fenced."))))
-                  .isFalse();
-              assertThat(cluster.await(first.tick((tx, held) -> {}))).isFalse();
+              assertThat(second.tick((tx, held) -> {})).isTrue();
+              assertThat(first.runAsHolder(token, (tx, held) -> fail("Not fenced."))).isFalse();
+              assertThat(first.tick((tx, held) -> {})).isFalse();
             });
   }
 
@@ -110,13 +100,13 @@ final class JobLeaseProperties {
             (cluster, action) -> {
               JobLease lease = lease(cluster, cluster.database(), 0);
               Set<Long> tokens = new HashSet<>();
-              Supplier<CompletableFuture<Boolean>> tick =
-                  () -> lease.tick((tx, held) -> tokens.add(held));
+              JobLease.Step step = (tx, held) -> tokens.add(held);
+              Supplier<CompletableFuture<?>> tick = () -> cluster.start(db -> lease.tick(step));
 
               Stream.generate(tick).limit(3).toList().forEach(cluster::await);
 
-              assertThat(cluster.await(tick.get())).isTrue();
-              assertThat(tokens).containsOnly(cluster.await(lease.acquireOrRenew()).orElseThrow());
+              assertThat(lease.tick(step)).isTrue();
+              assertThat(tokens).containsOnly(lease.acquireOrRenew().orElseThrow());
             });
   }
 
@@ -128,10 +118,7 @@ final class JobLeaseProperties {
             ONE_STEP,
             (cluster, action) -> {
               Supplier<Long> acquire =
-                  () ->
-                      cluster
-                          .await(lease(cluster, cluster.database(), 0).acquireOrRenew())
-                          .orElseThrow();
+                  () -> lease(cluster, cluster.database(), 0).acquireOrRenew().orElseThrow();
               long backedUp = acquire.get();
               cluster.await(cluster.after(JobLease.TTL));
               long lost = acquire.get();

@@ -2,7 +2,6 @@
 package io.pawl.core.simulation;
 
 import static com.google.common.base.Preconditions.checkArgument;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.Codec;
 import io.pawl.core.Database;
@@ -49,59 +48,55 @@ record Shop(Database database) {
               product -> new StoredProduct(Optional.of(product.title()), Optional.empty()),
               stored -> new Product(stored.title().or(stored::name).orElseThrow()));
 
-  CompletableFuture<Long> withdraw(UUID customer, long amount) {
-    return database
-        .async()
-        .transact(tx -> {
-          long balance = tx.get(BALANCES, customer).orElse(0L) - amount;
-          checkArgument(balance >= 0, "Insufficient funds.");
-          tx.put(BALANCES, customer, balance);
-          return balance;
-        });
+  long withdraw(UUID customer, long amount) {
+    return database.transact(tx -> {
+      long balance = tx.get(BALANCES, customer).orElse(0L) - amount;
+      checkArgument(balance >= 0, "Insufficient funds.");
+      tx.put(BALANCES, customer, balance);
+      return balance;
+    });
   }
 
-  CompletableFuture<Long> deposit(UUID payment, UUID customer, long amount) {
-    return database
-        .async()
-        .transact(tx -> {
-          Optional<Long> receipt = tx.get(RECEIPTS, payment);
-          if (receipt.isPresent()) {
-            return receipt.get();
-          }
-          long balance = tx.get(BALANCES, customer).orElse(0L) + amount;
-          tx.put(BALANCES, customer, balance);
-          tx.put(RECEIPTS, payment, balance);
-          return balance;
-        });
+  long deposit(UUID payment, UUID customer, long amount) {
+    return database.transact(tx -> {
+      Optional<Long> receipt = tx.get(RECEIPTS, payment);
+      if (receipt.isPresent()) {
+        return receipt.get();
+      }
+      long balance = tx.get(BALANCES, customer).orElse(0L) + amount;
+      tx.put(BALANCES, customer, balance);
+      tx.put(RECEIPTS, payment, balance);
+      return balance;
+    });
   }
 
-  CompletableFuture<Void> save(UUID id, Customer customer) {
-    return database
-        .async()
-        .run(tx -> {
-          tx.get(CUSTOMERS, id).ifPresent(old -> tx.remove(BY_EMAIL, old.email()));
-          checkArgument(tx.get(BY_EMAIL, customer.email()).isEmpty(), "The address is taken.");
-          tx.put(BY_EMAIL, customer.email(), id);
-          tx.put(CUSTOMERS, id, customer);
-        });
+  void save(UUID id, Customer customer) {
+    database.run(tx -> {
+      tx.get(CUSTOMERS, id).ifPresent(old -> tx.remove(BY_EMAIL, old.email()));
+      checkArgument(tx.get(BY_EMAIL, customer.email()).isEmpty(), "The address is taken.");
+      tx.put(BY_EMAIL, customer.email(), id);
+      tx.put(CUSTOMERS, id, customer);
+    });
   }
 
-  CompletableFuture<List<Row<Pair<UUID, Long>, String>>> orders(UUID customer) {
-    return database.async().read(view -> view.scan(ORDERS, KeyRange.withFirst(customer)));
+  List<Row<Pair<UUID, Long>, String>> orders(UUID customer) {
+    return database.read(view -> view.scan(ORDERS, KeyRange.withFirst(customer)));
   }
 
-  CompletableFuture<List<Row<Pair<UUID, Long>, String>>> latestOrders(UUID customer) {
+  List<Row<Pair<UUID, Long>, String>> latestOrders(UUID customer) {
     KeyRange<Long> newestFirst = KeyRange.<Long>all().descending();
-    return database
-        .async()
-        .read(view -> view.scan(ORDERS, KeyRange.withFirst(customer, newestFirst), 3).rows());
+    return database.read(
+        view -> view.scan(ORDERS, KeyRange.withFirst(customer, newestFirst), 3).rows());
   }
 
-  CompletableFuture<Long> totalBalance() {
+  long totalBalance() {
     return database
         .withTimeout(Duration.ofMinutes(5))
-        .async()
         .read(view -> view.stream(BALANCES, KeyRange.all()).mapToLong(Row::value).sum());
+  }
+
+  CompletableFuture<Long> balance(UUID customer) {
+    return database.async().read(view -> view.get(BALANCES, customer).orElse(0L));
   }
 
   Watch watchBalance(UUID customer, LongConsumer display) {
@@ -121,18 +116,17 @@ record Shop(Database database) {
     private static final long serialVersionUID = 1L;
   }
 
-  CompletableFuture<Page<Pair<UUID, Long>, String>> ordersAfter(UUID customer, long lastSeen) {
+  Page<Pair<UUID, Long>, String> ordersAfter(UUID customer, long lastSeen) {
     KeyRange<Long> numbers = KeyRange.<Long>all().after(lastSeen);
-    return database
-        .async()
-        .read(view -> view.scan(ORDERS, KeyRange.withFirst(customer, numbers), 20));
+    return database.read(view -> view.scan(ORDERS, KeyRange.withFirst(customer, numbers), 20));
   }
 
-  <K> CompletableFuture<Void> removeAll(Table<K, ?> table, KeyRange<K> range) {
-    return database
-        .async()
-        .transact(tx -> removePage(tx, table, range))
-        .thenCompose(next -> next.isEmpty() ? completedFuture(null) : removeAll(table, next.get()));
+  <K> void removeAll(Table<K, ?> table, KeyRange<K> range) {
+    Optional<KeyRange<K>> remaining = Optional.of(range);
+    while (remaining.isPresent()) {
+      KeyRange<K> next = remaining.get();
+      remaining = database.transact(tx -> removePage(tx, table, next));
+    }
   }
 
   static <K> Optional<KeyRange<K>> removePage(

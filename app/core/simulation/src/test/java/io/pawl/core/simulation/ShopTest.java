@@ -27,12 +27,11 @@ final class ShopTest {
   @Test
   void a_repeated_deposit_counts_once_and_returns_its_first_result() {
     simulate((cluster, shop) -> {
-      cluster.await(shop.deposit(PAYMENT, ALICE, 10));
-      assertThat(cluster.await(shop.withdraw(ALICE, 3))).isEqualTo(7);
+      shop.deposit(PAYMENT, ALICE, 10);
+      assertThat(shop.withdraw(ALICE, 3)).isEqualTo(7);
 
-      assertThat(cluster.await(shop.deposit(PAYMENT, ALICE, 10))).isEqualTo(10);
-      assertThatThrownBy(() -> cluster.await(shop.withdraw(ALICE, 8)))
-          .hasRootCauseMessage("Insufficient funds.");
+      assertThat(shop.deposit(PAYMENT, ALICE, 10)).isEqualTo(10);
+      assertThatThrownBy(() -> shop.withdraw(ALICE, 8)).hasMessage("Insufficient funds.");
     });
   }
 
@@ -40,47 +39,47 @@ final class ShopTest {
   void an_address_is_taken_until_its_owner_changes_it() {
     Customer customer = new Customer("first@example.com", Optional.of("en"));
     simulate((cluster, shop) -> {
-      cluster.await(shop.save(ALICE, customer));
-      cluster.await(shop.save(ALICE, customer));
-      assertThatThrownBy(() -> cluster.await(shop.save(BOB, customer)))
-          .hasRootCauseMessage("The address is taken.");
+      shop.save(ALICE, customer);
+      shop.save(ALICE, customer);
+      assertThatThrownBy(() -> shop.save(BOB, customer)).hasMessage("The address is taken.");
 
-      cluster.await(shop.save(ALICE, new Customer("second@example.com", Optional.of("en"))));
-      cluster.await(shop.save(BOB, customer));
+      shop.save(ALICE, new Customer("second@example.com", Optional.of("en")));
+      shop.save(BOB, customer);
     });
   }
 
   @Test
   void pages_and_batches_cover_the_orders_of_one_customer() {
     simulate((cluster, shop) -> {
-      cluster.await(shop.database().async().run(ShopTest::putOrders));
-      assertThat(cluster.await(shop.ordersAfter(ALICE, 148)).rows())
+      shop.database().run(ShopTest::putOrders);
+      assertThat(shop.ordersAfter(ALICE, 148).rows())
           .map(row -> row.key().second())
           .containsExactly(149L, 150L);
-      assertThat(cluster.await(shop.latestOrders(ALICE)))
+      assertThat(shop.latestOrders(ALICE))
           .map(row -> row.key().second())
           .containsExactly(150L, 149L, 148L);
 
-      cluster.await(shop.removeAll(Shop.ORDERS, KeyRange.withFirst(ALICE)));
+      shop.removeAll(Shop.ORDERS, KeyRange.withFirst(ALICE));
 
-      assertThat(cluster.await(shop.orders(ALICE))).isEmpty();
-      assertThat(cluster.await(shop.orders(BOB))).hasSize(1);
+      assertThat(shop.orders(ALICE)).isEmpty();
+      assertThat(shop.orders(BOB)).hasSize(1);
     });
   }
 
   @Test
-  void a_total_a_watch_and_a_blocking_call_see_the_deposits() {
+  void a_total_a_watch_a_future_and_a_check_see_the_deposits() {
     simulate((cluster, shop) -> {
       List<Long> shown = new ArrayList<>();
       try (Watch watch = shop.watchBalance(ALICE, shown::add)) {
-        cluster.await(shop.deposit(PAYMENT, ALICE, 10));
-        cluster.await(shop.deposit(BOB, BOB, 5));
+        shop.deposit(PAYMENT, ALICE, 10);
+        shop.deposit(BOB, BOB, 5);
         cluster.await(cluster.after(Duration.ofSeconds(1)));
         assertThat(watch.failure()).isEmpty();
       }
 
       assertThat(shown).isSorted().endsWith(10L);
-      assertThat(cluster.await(shop.totalBalance())).isEqualTo(15);
+      assertThat(shop.totalBalance()).isEqualTo(15);
+      assertThat(cluster.await(shop.balance(BOB))).isEqualTo(5);
       assertThatThrownBy(() -> shop.close(ALICE)).isInstanceOf(Shop.AccountNotEmpty.class);
     });
   }
