@@ -25,14 +25,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/**
- * Prints the lookups and writes of each commit in a Raft log, with its nonce and the versions that
- * it read. The arguments are the KEK's file and the log's directory. The log must not have been
- * compacted, because its first entry holds the key that decrypts the others.
- *
- * <p>This is a study aid, and not part of the notebook. It uses Pawl's internal classes, which an
- * application must not do.
- */
+/// Prints the lookups and writes of each commit in a Raft log, with its nonce and the versions that
+/// it read. The arguments are the KEK's file and the log's directory. The log must not have been
+/// compacted, because its first entry holds the key that decrypts the others.
+///
+/// This is a study aid, and not part of the notebook. It uses Pawl's internal classes, which an
+/// application must not do.
 record PrintCommits(UUID group, RaftCipher cipher, Set<RequestId> printed) implements LogVisitor {
 
   public static void main(String[] args) throws IOException {
@@ -57,7 +55,7 @@ record PrintCommits(UUID group, RaftCipher cipher, Set<RequestId> printed) imple
     System.err.printf("The log is unreadable from offset %s: %s%n", offset, reason);
   }
 
-  /** Skips the copies of a resent commit, which the state machine does not apply again. */
+  /// Skips the copies of a resent commit, which the state machine does not apply again.
   private void printCommitsIn(Bytes entry) {
     for (Proposal proposal : Commands.decodeEntry(entry).orElseThrow()) {
       if (proposal.command() instanceof SealedCommand sealed

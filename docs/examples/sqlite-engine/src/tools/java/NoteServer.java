@@ -15,10 +15,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 
-/**
- * One of three members in which to try an engine. The arguments are the member's number, its engine
- * and the database's ID. Once member N is ready, it stores and returns notes on port 911N.
- */
+/// One of three members in which to try an engine. The arguments are the member's number, its
+/// engine and the database's ID. Once member N is ready, it stores and returns notes on port 911N.
 record NoteServer(Database database) {
   private static final Table<String, String> NOTES = Table.of("note", Codec.UTF_8, Codec.UTF_8);
 
@@ -45,7 +43,7 @@ record NoteServer(Database database) {
     http.start();
   }
 
-  /** A POST stores its body as the note at its path. Every request returns that note. */
+  /// A POST stores its body as the note at its path. Every request returns that note.
   private void respond(HttpExchange exchange) throws IOException {
     try (exchange) {
       String title = exchange.getRequestURI().getPath();

@@ -25,36 +25,30 @@ import org.springframework.boot.web.server.Ssl;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/**
- * Denies access by default. The service starts in one of two configurations, and in no other:
- *
- * <ul>
- *   <li><b>With mutual TLS,</b> on any address. The web server verifies each caller's certificate
- *       during the handshake. It also accepts one from a subordinate CA, which the members' CA may
- *       be, or from the trust store of another host name. This filter admits only a certificate
- *       that a callers' CA has itself issued.
- *   <li><b>On loopback,</b> where every local process is a caller. This filter then refuses other
- *       host names, because a web page could point its own name at the loopback address.
- * </ul>
- */
+/// Denies access by default. The service starts in one of two configurations, and in no other:
+///
+/// - **With mutual TLS,** on any address. The web server verifies each caller's certificate during
+///   the handshake. It also accepts one from a subordinate CA, which the members' CA may be, or
+///   from the trust store of another host name. This filter admits only a certificate that a
+///   callers' CA has itself issued.
+/// - **On loopback,** where every local process is a caller. This filter then refuses other host
+///   names, because a web page could point its own name at the loopback address.
 @Component
 @EnableConfigurationProperties(AccessControl.Server.class)
 class AccessControl extends OncePerRequestFilter {
   private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "127.0.0.1");
   private static final String CERTIFICATE_CHAIN = "jakarta.servlet.request.X509Certificate";
 
-  /** The properties of Spring Boot's web server that decide who can call it. */
+  /// The properties of Spring Boot's web server that decide who can call it.
   @ConfigurationProperties("server")
   record Server(InetAddress address, Ssl ssl) {
-    /** A server without an address listens on all of them. */
+    /// A server without an address listens on all of them.
     boolean isOnLoopback() {
       return address != null && address.isLoopbackAddress();
     }
 
-    /**
-     * Empty unless every caller must present a certificate. A bundle without a trust store does not
-     * count, because the server would accept certificates from every CA that the JDK trusts.
-     */
+    /// Empty unless every caller must present a certificate. A bundle without a trust store does
+    /// not count, because the server would accept certificates from every CA that the JDK trusts.
     List<X509Certificate> callersCas(SslBundles bundles) throws KeyStoreException {
       if (!Ssl.isEnabled(ssl)
           || ssl.getClientAuth() != Ssl.ClientAuth.NEED
@@ -75,7 +69,7 @@ class AccessControl extends OncePerRequestFilter {
     }
   }
 
-  /** Empty without mutual TLS. */
+  /// Empty without mutual TLS.
   private final List<X509Certificate> callersCas;
 
   AccessControl(Server server, SslBundles bundles, CardService.Settings pawl)
@@ -94,7 +88,7 @@ class AccessControl extends OncePerRequestFilter {
     }
   }
 
-  /** Pawl takes any certificate from the members' CA for a member's or an operator's. */
+  /// Pawl takes any certificate from the members' CA for a member's or an operator's.
   private void requireSeparateCas(Path membersCaFile) throws IOException {
     for (X509Certificate membersCa : PemContent.load(membersCaFile).getCertificates()) {
       if (callersCas.stream().anyMatch(ca -> ca.getPublicKey().equals(membersCa.getPublicKey()))) {

@@ -12,7 +12,7 @@ import org.springframework.http.converter.HttpMessageConverter;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 
-/** Spring does not limit JSON bodies, and requests that exhaust the heap would halt the node. */
+/// Spring does not limit JSON bodies, and requests that exhaust the heap would halt the node.
 @ControllerAdvice
 class BodyLimit extends RequestBodyAdviceAdapter {
   private static final int MAX_BYTES = 4096;

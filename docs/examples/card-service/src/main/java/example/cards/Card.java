@@ -4,7 +4,7 @@ package example.cards;
 import java.time.Instant;
 import java.util.UUID;
 
-/** A stored card. */
+/// A stored card.
 record Card(UUID token, CardNumber number, Instant expiresAt, long version) {
   static Card create(UUID token, CardNumber number, Instant expiresAt) {
     return new Card(token, number, expiresAt, 1);

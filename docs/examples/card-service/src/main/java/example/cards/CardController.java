@@ -21,10 +21,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/**
- * The HTTP API. Every caller that {@link AccessControl} admits can read every card. Each request
- * has a virtual thread, which runs its transaction and waits for the commit.
- */
+/// The HTTP API. Every caller that [AccessControl] admits can read every card. Each request has a
+/// virtual thread, which runs its transaction and waits for the commit.
 @RestController
 record CardController(Cards cards, PageSize pageSize) {
   record Tokenization(CardNumber number, Instant expiresAt) {
@@ -85,7 +83,7 @@ record CardController(Cards cards, PageSize pageSize) {
     return Summary.of(cards.renew(merchant, token, body.version(), body.expiresAt()));
   }
 
-  /** The only response that contains a card number. */
+  /// The only response that contains a card number.
   @GetMapping("/merchants/{merchant}/cards/{token}/number")
   ResponseEntity<Detokenized> detokenize(@PathVariable UUID merchant, @PathVariable UUID token) {
     CardNumber number = cards.get(merchant, token).number();
@@ -103,7 +101,7 @@ record CardController(Cards cards, PageSize pageSize) {
     pageSize.set(size);
   }
 
-  /** What this instance has loaded. */
+  /// What this instance has loaded.
   @GetMapping("/settings/page-size")
   int getPageSize() {
     return pageSize.get();

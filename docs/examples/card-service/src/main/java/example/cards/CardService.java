@@ -19,19 +19,17 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
-/** Exchanges card numbers for tokens, and keeps the cards in an embedded Pawl node. */
+/// Exchanges card numbers for tokens, and keeps the cards in an embedded Pawl node.
 @SpringBootApplication
 @EnableScheduling
 @EnableConfigurationProperties(CardService.Settings.class)
 public class CardService {
-  /**
-   * The node's properties. A misspelled one stops the start.
-   *
-   * @param database the ID that {@code pawl database create} has printed. Only a single node may
-   *     leave it out
-   * @param oldKek null except while the KEK is being replaced
-   * @param cluster null for a single node
-   */
+  /// The node's properties. A misspelled one stops the start.
+  ///
+  /// @param database the ID that `pawl database create` has printed. Only a single node may leave
+  ///   it out
+  /// @param oldKek null except while the KEK is being replaced
+  /// @param cluster null for a single node
   @ConfigurationProperties(prefix = "pawl", ignoreUnknownFields = false)
   record Settings(
       String database,
@@ -42,11 +40,9 @@ public class CardService {
       Duration backupInterval,
       Cluster cluster) {}
 
-  /**
-   * A member's properties.
-   *
-   * @param advertised null if the other members reach this one at the addresses that it listens on
-   */
+  /// A member's properties.
+  ///
+  /// @param advertised null if the other members reach this one at the addresses that it listens on
   record Cluster(
       String name,
       String raft,
@@ -64,11 +60,9 @@ public class CardService {
     SpringApplication.run(CardService.class, args);
   }
 
-  /**
-   * Makes the JVM notice within a second that a member has a new IP address. By default, a follower
-   * could keep the old one for 30 seconds longer than the leader, and no successor could be elected
-   * if the leader stopped meanwhile. Must precede the JVM's first lookup.
-   */
+  /// Makes the JVM notice within a second that a member has a new IP address. By default, a
+  /// follower could keep the old one for 30 seconds longer than the leader, and no successor could
+  /// be elected if the leader stopped meanwhile. Must precede the JVM's first lookup.
   private static void shortenDnsCache() {
     Security.setProperty("networkaddress.cache.ttl", "1");
     // Members that start together may look each other up before their names exist.
@@ -77,7 +71,7 @@ public class CardService {
     Security.setProperty("networkaddress.cache.stale.ttl", "3600");
   }
 
-  /** Spring closes the node after the web server has drained and the scheduler has stopped. */
+  /// Spring closes the node after the web server has drained and the scheduler has stopped.
   @Bean(destroyMethod = "close")
   Node node(Settings settings) {
     KekSource kek = KekSource.file(settings.kek());
@@ -103,19 +97,15 @@ public class CardService {
     return builder.start();
   }
 
-  /**
-   * Runs once the web server is up, so that probes get a response while a member waits. It waits
-   * until the service is stopped, because a restart does not help a member that lacks its peers.
-   */
+  /// Runs once the web server is up, so that probes get a response while a member waits. It waits
+  /// until the service is stopped, because a restart does not help a member that lacks its peers.
   @Bean
   ApplicationRunner awaitReady(Node node) {
     return arguments -> node.awaitReady(ChronoUnit.FOREVER.getDuration());
   }
 
-  /**
-   * Has one thread for each sweep, so that deleting a large merchant does not delay expiry.
-   * Spring's scheduler for virtual threads would run them one after the other.
-   */
+  /// Has one thread for each sweep, so that deleting a large merchant does not delay expiry.
+  /// Spring's scheduler for virtual threads would run them one after the other.
   @Bean
   ThreadPoolTaskScheduler taskScheduler(ThreadPoolTaskSchedulerBuilder builder) {
     return builder.poolSize(2).build();

@@ -19,31 +19,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/**
- * The tables and transactions of the service. Callers supply times and new tokens, so that a
- * simulated run can be repeated.
- *
- * @param batchSize how many cards one transaction of a sweep removes
- */
+/// The tables and transactions of the service. Callers supply times and new tokens, so that a
+/// simulated run can be repeated.
+///
+/// @param batchSize how many cards one transaction of a sweep removes
 record Cards(Database database, int batchSize) {
   private static final Codec<CardNumber> NUMBER =
       Codec.UTF_8.map(CardNumber::digits, CardNumber::new);
 
-  /** The merchants that can use the service. Only the keys matter. */
+  /// The merchants that can use the service. Only the keys matter.
   static final Table<UUID, String> MERCHANTS = Table.of("merchant", Codec.UUID, Codec.UTF_8);
 
-  /** The deleted merchants whose cards have yet to be removed. Only the keys matter. */
+  /// The deleted merchants whose cards have yet to be removed. Only the keys matter.
   static final Table<UUID, String> DELETED = Table.of("deleted-merchant", Codec.UUID, Codec.UTF_8);
 
-  /** By merchant and token. */
+  /// By merchant and token.
   static final Table<Pair<UUID, UUID>, Card> CARDS =
       Table.of("card", Codec.pair(Codec.UUID, Codec.UUID), Codec.record(Card.class));
 
-  /** The unique index: each card's token, by merchant and number. Pawl encrypts keys too. */
+  /// The unique index: each card's token, by merchant and number. Pawl encrypts keys too.
   static final Table<Pair<UUID, CardNumber>, UUID> BY_NUMBER =
       Table.of("card-by-number", Codec.pair(Codec.UUID, NUMBER), Codec.UUID);
 
-  /** Each card's merchant, by its expiry and its token. */
+  /// Each card's merchant, by its expiry and its token.
   static final Table<Pair<Instant, UUID>, UUID> BY_EXPIRY =
       Table.of("card-by-expiry", Codec.pair(Codec.INSTANT, Codec.UUID), Codec.UUID);
 
@@ -55,7 +53,7 @@ record Cards(Database database, int batchSize) {
     });
   }
 
-  /** Returns the merchant's card with this number, and adds it if there is none. */
+  /// Returns the merchant's card with this number, and adds it if there is none.
   Card tokenize(UUID merchant, CardNumber number, Instant expiresAt, UUID newToken) {
     return database.transact(tx -> {
       require(number.digits().matches("[0-9]{12,19}"), INVALID, "Send 12 to 19 digits.");
@@ -77,7 +75,7 @@ record Cards(Database database, int batchSize) {
     });
   }
 
-  /** Returns a page of the merchant's cards, in the order of their tokens. */
+  /// Returns a page of the merchant's cards, in the order of their tokens.
   List<Card> list(UUID merchant, Optional<UUID> after, int limit) {
     KeyRange<UUID> all = KeyRange.all();
     KeyRange<UUID> tokens = after.map(all::after).orElse(all);
@@ -89,7 +87,7 @@ record Cards(Database database, int batchSize) {
     });
   }
 
-  /** Changes a card's expiry, if the card is still at the version that the caller has seen. */
+  /// Changes a card's expiry, if the card is still at the version that the caller has seen.
   Card renew(UUID merchant, UUID token, long version, Instant expiresAt) {
     return database.transact(tx -> {
       requireMerchant(tx, merchant);
@@ -102,7 +100,7 @@ record Cards(Database database, int batchSize) {
     });
   }
 
-  /** Makes the merchant's cards inaccessible at once. {@link #purgeBatch} then removes them. */
+  /// Makes the merchant's cards inaccessible at once. [#purgeBatch] then removes them.
   void deleteMerchant(UUID merchant) {
     database.run(tx -> {
       if (tx.remove(MERCHANTS, merchant)) {
@@ -111,7 +109,7 @@ record Cards(Database database, int batchSize) {
     });
   }
 
-  /** Removes some cards of a deleted merchant, and returns whether there may be more. */
+  /// Removes some cards of a deleted merchant, and returns whether there may be more.
   boolean purgeBatch() {
     return database.transact(tx -> {
       List<Row<UUID, String>> deleted = tx.scan(DELETED, KeyRange.all(), 1).rows();
@@ -128,7 +126,7 @@ record Cards(Database database, int batchSize) {
     });
   }
 
-  /** Removes some expired cards, and returns whether there may be more. */
+  /// Removes some expired cards, and returns whether there may be more.
   boolean expireBatch(Instant now) {
     Pair<Instant, UUID> firstUnexpired = Pair.of(now, new UUID(0, 0));
     KeyRange<Pair<Instant, UUID>> expired =
@@ -143,7 +141,7 @@ record Cards(Database database, int batchSize) {
     });
   }
 
-  /** This read also makes the transaction conflict with a concurrent deletion of the merchant. */
+  /// This read also makes the transaction conflict with a concurrent deletion of the merchant.
   private static void requireMerchant(Transaction tx, UUID merchant) {
     require(tx.get(MERCHANTS, merchant).isPresent(), NOT_FOUND, "Unknown merchant. Add it first.");
   }

@@ -14,10 +14,8 @@ import org.springframework.web.ErrorResponse;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/**
- * Handles every exception, because Spring's defaults log and return messages that quote the
- * request, and with it a card number.
- */
+/// Handles every exception, because Spring's defaults log and return messages that quote the
+/// request, and with it a card number.
 @RestControllerAdvice
 class ErrorHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ErrorHandler.class);
@@ -68,7 +66,7 @@ class ErrorHandler {
     };
   }
 
-  /** Ignores the Accept header. If negotiation failed, Spring would log the original exception. */
+  /// Ignores the Accept header. If negotiation failed, Spring would log the original exception.
   private static ResponseEntity<Problem> respond(HttpStatus status, String error, String message) {
     return ResponseEntity.status(status)
         .contentType(MediaType.APPLICATION_JSON)

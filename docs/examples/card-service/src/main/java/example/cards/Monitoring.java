@@ -16,7 +16,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Reports the node's health to Actuator, and its metrics to Prometheus through Micrometer. */
+/// Reports the node's health to Actuator, and its metrics to Prometheus through Micrometer.
 @Configuration
 class Monitoring {
   @Bean
@@ -29,7 +29,7 @@ class Monitoring {
     };
   }
 
-  /** Fails only after a halt, because a restart does not help a node that lacks a quorum. */
+  /// Fails only after a halt, because a restart does not help a node that lacks a quorum.
   @Bean
   HealthIndicator pawlLiveness(Node node) {
     return () ->
@@ -39,7 +39,7 @@ class Monitoring {
             .orElse(Health.up().build());
   }
 
-  /** Stays up, because neither a restart nor less traffic resolves a warning. */
+  /// Stays up, because neither a restart nor less traffic resolves a warning.
   @Bean
   HealthIndicator pawlWarnings(Node node) {
     return () -> Health.up().withDetail("warnings", node.health().warnings()).build();

@@ -9,12 +9,10 @@ import io.pawl.core.Database;
 import io.pawl.core.Table;
 import io.pawl.core.Watch;
 
-/**
- * The default length of a listing: a setting that is stored once, and that every instance keeps in
- * memory. An instance uses the default until its node has first caught up. During an outage, it
- * keeps the last value that it has seen. Neither does harm for this setting. If the watch fails,
- * the node's health has a warning.
- */
+/// The default length of a listing: a setting that is stored once, and that every instance keeps in
+/// memory. An instance uses the default until its node has first caught up. During an outage, it
+/// keeps the last value that it has seen. Neither does harm for this setting. If the watch fails,
+/// the node's health has a warning.
 final class PageSize implements AutoCloseable {
   private static final Table<String, Integer> SETTINGS =
       Table.of("setting", Codec.UTF_8, Codec.INTEGER);

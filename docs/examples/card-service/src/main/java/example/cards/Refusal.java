@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package example.cards;
 
-/** Rejects a request, and rolls back its transaction. Its message never quotes the request. */
+/// Rejects a request, and rolls back its transaction. Its message never quotes the request.
 final class Refusal extends RuntimeException {
   enum Reason {
     INVALID,

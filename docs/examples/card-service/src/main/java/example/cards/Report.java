@@ -7,14 +7,12 @@ import io.pawl.core.View;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** The totals of one moment, however many cards are added or removed while they are counted. */
+/// The totals of one moment, however many cards are added or removed while they are counted.
 record Report(long merchants, long cards, long renewedCards) {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  /**
-   * Counts on one of Pawl's threads. The JVM does not preempt a virtual thread, so minutes of
-   * counting on the request's own thread would hold up other requests.
-   */
+  /// Counts on one of Pawl's threads. The JVM does not preempt a virtual thread, so minutes of
+  /// counting on the request's own thread would hold up other requests.
   static CompletableFuture<Report> read(Database database) {
     return database.withTimeout(TIMEOUT).async().read(Report::of);
   }

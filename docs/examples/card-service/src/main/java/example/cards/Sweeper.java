@@ -8,10 +8,8 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/**
- * Removes cards in the background, on every node at once. It needs no lock, because each batch
- * selects its cards in the transaction that removes them. After a failure, the next run continues.
- */
+/// Removes cards in the background, on every node at once. It needs no lock, because each batch
+/// selects its cards in the transaction that removes them. After a failure, the next run continues.
 @Component
 class Sweeper {
   private final Cards cards;
@@ -32,7 +30,7 @@ class Sweeper {
     repeat(cards::purgeBatch);
   }
 
-  /** Runs only between startup and shutdown, so that a long sweep delays neither. */
+  /// Runs only between startup and shutdown, so that a long sweep delays neither.
   private void repeat(BooleanSupplier batch) {
     boolean hasMore = true;
     while (hasMore && availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC) {

@@ -22,7 +22,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Runs overlapping calls on three simulated members, through crashes and partitions. */
+/// Runs overlapping calls on three simulated members, through crashes and partitions.
 class CardsTest {
   private static final int BATCH_SIZE = 2;
   private static final UUID KEPT = new UUID(0, 1);
@@ -80,14 +80,14 @@ class CardsTest {
             .as(Action::new));
   }
 
-  /** Gives one merchant more cards than a batch removes. */
+  /// Gives one merchant more cards than a batch removes.
   private void addMerchantsAndCards(Cards cards) {
     cards.addMerchant(KEPT);
     cards.addMerchant(DELETABLE);
     NUMBERS.forEach(number -> cards.tokenize(DELETABLE, number, FUTURE, newToken()));
   }
 
-  /** Returns the card that the action has acknowledged, or null if there is none. */
+  /// Returns the card that the action has acknowledged, or null if there is none.
   private Card perform(Cards cards, Action action) {
     switch (action.kind()) {
       case TOKENIZE -> {
@@ -109,7 +109,7 @@ class CardsTest {
     return new UUID(1, ++tokensIssued);
   }
 
-  /** Returns the card that the caller expects, so that two winners report the same one. */
+  /// Returns the card that the caller expects, so that two winners report the same one.
   private static Card renewFirstCard(Cards cards, UUID merchant) {
     List<Card> page = cards.list(merchant, Optional.empty(), 1);
     if (page.isEmpty()) {
@@ -135,7 +135,7 @@ class CardsTest {
         .allMatch(row -> row.value().expiresAt().equals(FUTURE), "has not expired");
   }
 
-  /** Two cards with one number would need two index rows with one key, so this also finds those. */
+  /// Two cards with one number would need two index rows with one key, so this also finds those.
   private static void assertIndexesMatchCards(SimulatedCluster cluster) {
     List<Row<Pair<UUID, UUID>, Card>> cards = rows(cluster, Cards.CARDS);
     assertThat(cards)

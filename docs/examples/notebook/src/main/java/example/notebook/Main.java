@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Starts three members, replicates a note, and crashes. */
+/// Starts three members, replicates a note, and crashes.
 final class Main {
   void main(String[] args) {
     Path directory = Path.of(args[0]);

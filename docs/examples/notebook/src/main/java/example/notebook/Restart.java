@@ -10,10 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Restarts the cluster after {@link Main} has crashed and n3 has lost its disk, and retires its
- * raft key.
- */
+/// Restarts the cluster after [Main] has crashed and n3 has lost its disk, and retires its raft
+/// key.
 final class Restart {
   void main(String[] args) {
     Path directory = Path.of(args[0]);

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Scanner;
 
-/** One member as a process with mutual TLS, which takes commands on standard input. */
+/// One member as a process with mutual TLS, which takes commands on standard input.
 final class Shell {
   void main(String[] args) {
     if (args.length != 9) {

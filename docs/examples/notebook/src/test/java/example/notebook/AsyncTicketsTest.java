@@ -16,7 +16,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Simulates a service that returns futures, unlike the notebook. */
+/// Simulates a service that returns futures, unlike the notebook.
 final class AsyncTicketsTest {
   record Tickets(AsyncDatabase database) {
     static final Table<Long, String> HOLDERS = Table.of("holder", Codec.LONG, Codec.UTF_8);

@@ -20,7 +20,7 @@ record Reminders(Database database) {
   static final Table<UUID, Reminder> REMINDERS =
       Table.of("reminder", Codec.UUID, Codec.record(Reminder.class));
 
-  /** An index. Only its keys matter. */
+  /// An index. Only its keys matter.
   static final Table<Pair<Instant, UUID>, String> BY_DUE =
       Table.of("reminder-by-due", Codec.pair(Codec.INSTANT, Codec.UUID), Codec.UTF_8);
 

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 
-/** The {@code sqlite} storage engine. */
+/// The `sqlite` storage engine.
 public final class SqliteEngine implements WriterRegistryStore.Engine {
   private static final String FILE = "rows.db";
 

@@ -25,10 +25,8 @@ import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
 import org.sqlite.SQLiteErrorCode;
 
-/**
- * Keeps the rows in one table. SQLite compares blobs as unsigned bytes, which is the order that a
- * scan needs. In WAL mode, a query on its own connection reads a snapshot while commits continue.
- */
+/// Keeps the rows in one table. SQLite compares blobs as unsigned bytes, which is the order that a
+/// scan needs. In WAL mode, a query on its own connection reads a snapshot while commits continue.
 final class SqliteStore implements WriterRegistryStore {
   private static final String CREATE =
       "CREATE TABLE IF NOT EXISTS store (key BLOB PRIMARY KEY, value BLOB NOT NULL)";
@@ -45,7 +43,7 @@ final class SqliteStore implements WriterRegistryStore {
   private final Queue<Connection> idleReaders = new ConcurrentLinkedQueue<>();
   private volatile boolean corrupted;
 
-  /** Opens or creates a database. Closing the store also closes {@code resources}. */
+  /// Opens or creates a database. Closing the store also closes `resources`.
   SqliteStore(Path file, DirectoryLock lock, ShutdownMarker marker, ResourceStack resources)
       throws SQLException {
     this.file = file;
@@ -119,7 +117,7 @@ final class SqliteStore implements WriterRegistryStore {
     }
   }
 
-  /** Syncs the write-ahead log directly, because a checkpoint would wait for running scans. */
+  /// Syncs the write-ahead log directly, because a checkpoint would wait for running scans.
   @Override
   public void sync() {
     try {
@@ -129,10 +127,8 @@ final class SqliteStore implements WriterRegistryStore {
     }
   }
 
-  /**
-   * SQLite has no checksums to verify. Each connection caches pages, so this closes the idle ones
-   * to make the scrub's scan read the disk.
-   */
+  /// SQLite has no checksums to verify. Each connection caches pages, so this closes the idle ones
+  /// to make the scrub's scan read the disk.
   @Override
   public void verifyFiles(IntConsumer pace) {
     try {
@@ -163,7 +159,7 @@ final class SqliteStore implements WriterRegistryStore {
     }
   }
 
-  /** Remembers corruption, so that the next open reports it and the member rebuilds the store. */
+  /// Remembers corruption, so that the next open reports it and the member rebuilds the store.
   private synchronized Fault recordFailure(String action, Exception cause) {
     if (isCorruption(cause)) {
       corrupted = true;
@@ -191,7 +187,7 @@ final class SqliteStore implements WriterRegistryStore {
             || e.getErrorCode() == SQLiteErrorCode.SQLITE_NOTADB.code);
   }
 
-  /** A connection that is borrowed for one query. */
+  /// A connection that is borrowed for one query.
   private final class Reader implements AutoCloseable {
     final Connection connection;
 
