@@ -17,7 +17,7 @@ import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Upgrade;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -223,7 +223,7 @@ final class LogChainTest {
 
     append(common.elect(4, "a", "b").elect(4, "a", "b", "c"), from, NOTHING);
 
-    assertThat(cluster.log("n2").members()).map(Member::node).containsExactly("a", "b", "c");
+    assertThat(cluster.log("n2").members()).map(RaftMember::node).containsExactly("a", "b", "c");
   }
 
   /// Ratis alone would keep them, and they would look like a fork at the next start.

@@ -16,7 +16,7 @@ import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.Upgrade;
 import io.pawl.ports.log.Applicant;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ final class MembershipChangesTest {
         .toList();
   }
 
-  private static void remove(TestCluster cluster, Member member) {
+  private static void remove(TestCluster cluster, RaftMember member) {
     await(() -> {
       try {
         outcome(cluster.log(cluster.awaitLeader()).remove(member.id()));
@@ -56,7 +56,7 @@ final class MembershipChangesTest {
   void a_wiped_node_joins_only_after_its_old_member_is_removed() throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
       cluster.append(1);
-      Member old = cluster.member("n3");
+      RaftMember old = cluster.member("n3");
       cluster.stop("n3");
       cluster.wipe("n3");
       cluster.start("n3");
@@ -86,7 +86,8 @@ final class MembershipChangesTest {
       CompletableFuture<Void> compaction = CompletableFuture.runAsync(cluster.log("n1")::compact);
       await(() -> Files.exists(cluster.directory("n1").resolve(".pawl-snapshot.new")));
 
-      Fault refusal = refusal(cluster.log("n1"), new Member("n2-0", "127.0.0.1:1", "http"), false);
+      Fault refusal =
+          refusal(cluster.log("n1"), new RaftMember("n2-0", "127.0.0.1:1", "http"), false);
       release.complete(true);
 
       assertThat(refusal).hasMessageContaining("compacts its log");
@@ -98,7 +99,7 @@ final class MembershipChangesTest {
   void a_leader_transfers_leadership_before_its_removal_and_cannot_rejoin() {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
       String leader = cluster.awaitLeader();
-      Member removed = cluster.member(leader);
+      RaftMember removed = cluster.member(leader);
 
       remove(cluster, removed);
 
@@ -115,8 +116,8 @@ final class MembershipChangesTest {
     try (TestCluster cluster = TestCluster.started(directory, 3)) {
       List<String> followers = cluster.awaitFollowers();
       RatisLog relay = cluster.log(followers.get(0));
-      Member predecessor = cluster.member(followers.get(1));
-      Member successor = new Member(predecessor.node() + "-0", "127.0.0.1:1", "http");
+      RaftMember predecessor = cluster.member(followers.get(1));
+      RaftMember successor = new RaftMember(predecessor.node() + "-0", "127.0.0.1:1", "http");
       Applicant applicant =
           new Applicant(successor, ClusterVersion.INITIAL, false, List.of(predecessor.id()));
 
@@ -136,7 +137,7 @@ final class MembershipChangesTest {
       List<String> others =
           Stream.of("n1", "n2", "n3").filter(name -> !name.equals(leader)).toList();
       cluster.stop(others.get(0));
-      Member fourth = new Member("n4-0", "127.0.0.1:1", "http");
+      RaftMember fourth = new RaftMember("n4-0", "127.0.0.1:1", "http");
 
       for (String removed : List.of(leader, others.get(1))) {
         awaitRefusal(() -> cluster.log(leader).remove(cluster.member(removed).id()));
@@ -153,7 +154,7 @@ final class MembershipChangesTest {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       RatisLog leader = cluster.log(cluster.awaitLeader());
       cluster.add("n2");
-      Member joining = cluster.member("n2");
+      RaftMember joining = cluster.member("n2");
 
       // The node is not running, so it cannot catch up, and is not among the members.
       assertThat(refusal(leader, joining, false).sentinel()).isEqualTo(LogError.MEMBERS_CHANGING);
@@ -167,7 +168,7 @@ final class MembershipChangesTest {
       RatisLog current = cluster.log(cluster.awaitLeader());
       List.of("n1", "n2").forEach(name -> cluster.applier(name).block());
       CompletableFuture<Result> unapplied = upgrade(current);
-      Fault older = refusal(current, new Member("n3-0", "127.0.0.1:1", "http"), false);
+      Fault older = refusal(current, new RaftMember("n3-0", "127.0.0.1:1", "http"), false);
       List.of("n1", "n2").forEach(name -> cluster.applier(name).resume());
 
       assertThat(older.sentinel()).isEqualTo(CoreError.RELEASE_TOO_OLD);
@@ -176,7 +177,7 @@ final class MembershipChangesTest {
   }
 
   private static CompletableFuture<Result> upgrade(RatisLog log) {
-    List<String> ids = log.members().stream().map(Member::id).toList();
+    List<String> ids = log.members().stream().map(RaftMember::id).toList();
     return log.propose(
         new Proposal(new RequestId(0, 0, 1), new Upgrade(new ClusterVersion(2), ids)));
   }
@@ -187,7 +188,7 @@ final class MembershipChangesTest {
       RatisLog follower = cluster.log(cluster.awaitFollowers().get(0));
       cluster.add("n4");
       cluster.start("n4");
-      Member added = cluster.member("n4");
+      RaftMember added = cluster.member("n4");
 
       await(() -> succeeds(follower.join(new Applicant(added, ClusterVersion.INITIAL, false))));
       assertThat(names(cluster)).contains("n4");
@@ -227,7 +228,7 @@ final class MembershipChangesTest {
     });
   }
 
-  private static Fault refusal(RatisLog member, Member node, boolean wasMember) {
+  private static Fault refusal(RatisLog member, RaftMember node, boolean wasMember) {
     return refusal(member, new Applicant(node, ClusterVersion.INITIAL, wasMember));
   }
 

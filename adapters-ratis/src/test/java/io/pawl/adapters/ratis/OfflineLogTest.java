@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.ports.log.LogSummary;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ final class OfflineLogTest {
 
     LogSummary summary = log.summarize();
 
-    assertThat(summary.members()).map(Member::node).containsExactlyInAnyOrder("n1", "n2", "n3");
-    assertThat(summary.oldMembers()).map(Member::node).containsExactlyInAnyOrder("n1", "n3");
+    assertThat(summary.members()).map(RaftMember::node).containsExactlyInAnyOrder("n1", "n2", "n3");
+    assertThat(summary.oldMembers()).map(RaftMember::node).containsExactlyInAnyOrder("n1", "n3");
   }
 }

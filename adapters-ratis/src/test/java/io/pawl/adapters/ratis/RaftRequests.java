@@ -2,7 +2,7 @@
 package io.pawl.adapters.ratis;
 
 import io.pawl.adapters.ratis.relay.RaftPeers;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -207,7 +207,7 @@ final class RaftRequests {
   }
 
   static RaftPeerProto peer(String id) {
-    return RaftPeers.peer(new Member(id, TestCluster.HOST + ":1", "http")).getRaftPeerProto();
+    return RaftPeers.peer(new RaftMember(id, TestCluster.HOST + ":1", "http")).getRaftPeerProto();
   }
 
   private static RaftRpcRequestProto.Builder header() {

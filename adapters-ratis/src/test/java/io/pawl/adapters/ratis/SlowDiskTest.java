@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.condition.OS.LINUX;
 
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.ports.log.Applicant;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +71,7 @@ final class SlowDiskTest {
     try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 4)) {
       cluster.append(1);
       RatisLog leader = cluster.log(cluster.awaitLeader());
-      List<Member> followers = cluster.awaitFollowers().stream().map(cluster::member).toList();
+      List<RaftMember> followers = cluster.awaitFollowers().stream().map(cluster::member).toList();
       try (SlowSyncs syncs = new SlowSyncs(Deadline.TIMEOUT)) {
         followers.stream().skip(1).forEach(syncs::add);
         leader.propose(proposal(2));

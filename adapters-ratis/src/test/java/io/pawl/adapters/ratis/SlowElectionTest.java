@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.net.HostAndPort;
 import io.pawl.adapters.ratis.patches.election.RaftState;
 import io.pawl.adapters.ratis.patches.reflection.RatisMethod;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -93,7 +93,7 @@ final class SlowElectionTest {
     try (TestCluster cluster = TestCluster.startedWithUniqueIds(directory, 2)) {
       String remaining = cluster.awaitLeader();
       String removed = cluster.awaitFollowers().get(0);
-      Member member = cluster.member(removed);
+      RaftMember member = cluster.member(removed);
       try (SlowSyncs syncs = new SlowSyncs(SYNC.dividedBy(4))) {
         syncs.add(member);
         while (!cluster.awaitLeader().equals(removed)) {
@@ -141,7 +141,7 @@ final class SlowElectionTest {
     }
   }
 
-  private static boolean grantsPreVote(Member voter, Member candidate) {
+  private static boolean grantsPreVote(RaftMember voter, RaftMember candidate) {
     TermIndex latest = TermIndex.valueOf(1000, 1000);
     var request = RaftRequests.voteRequest(candidate.id(), latest.getTerm(), latest).toBuilder();
     request.getServerRequestBuilder().setReplyId(ByteString.copyFromUtf8(voter.id()));

@@ -8,7 +8,7 @@ import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,7 +26,7 @@ final class SlowSyncs extends TurboFilter implements AutoCloseable {
 
   private final LoggerContext logging = (LoggerContext) LoggerFactory.getILoggerFactory();
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final List<Member> members = new CopyOnWriteArrayList<>();
+  private final List<RaftMember> members = new CopyOnWriteArrayList<>();
   private final Duration delay;
 
   SlowSyncs(Duration delay) {
@@ -34,7 +34,7 @@ final class SlowSyncs extends TurboFilter implements AutoCloseable {
     logging.addTurboFilter(this);
   }
 
-  void add(Member member) {
+  void add(RaftMember member) {
     members.add(member);
   }
 

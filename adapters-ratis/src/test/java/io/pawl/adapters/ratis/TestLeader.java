@@ -11,7 +11,7 @@ import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.RequestId;
 import io.pawl.domain.machine.Result;
 import io.pawl.ports.log.LogSettings;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,7 +68,8 @@ final class TestLeader implements AutoCloseable {
       Duration electionTimeout,
       BiConsumer<RaftProperties, Parameters> overrides)
       throws IOException {
-    Member leader = new Member("n0-1", TestCluster.HOST + ":" + TestCluster.freePort(), "http");
+    RaftMember leader =
+        new RaftMember("n0-1", TestCluster.HOST + ":" + TestCluster.freePort(), "http");
     LogSettings settings =
         LogSettings.builder(leader, new OfflineLog(directory, TestCluster.CLUSTER))
             .bind(HostAndPort.fromString(leader.address()))
@@ -108,7 +109,7 @@ final class TestLeader implements AutoCloseable {
   private RaftPeer register(FakeFollower follower) {
     String id = followerId(followers.size()).toString();
     followers.add(follower);
-    return RaftPeers.peer(new Member(id, TestCluster.HOST + ":" + follower.port(), "http"));
+    return RaftPeers.peer(new RaftMember(id, TestCluster.HOST + ":" + follower.port(), "http"));
   }
 
   MemoryApplier applier() {

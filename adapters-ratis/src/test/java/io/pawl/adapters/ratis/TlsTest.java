@@ -11,7 +11,7 @@ import com.google.common.net.InetAddresses;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Result;
 import io.pawl.ports.log.Applicant;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
@@ -107,7 +107,7 @@ final class TlsTest {
     try (TestCluster cluster = new TestCluster(directory, 1)) {
       SSLContext tls = pinned.context("n1", cluster.ports());
       cluster.start("n1", tls);
-      Member member = cluster.log("n1").members().get(0);
+      RaftMember member = cluster.log("n1").members().get(0);
 
       assertThat(firstByteFrom(member)).isEqualTo(-1);
     }
@@ -140,7 +140,7 @@ final class TlsTest {
   }
 
   /// Connects and reads without starting a handshake.
-  private static int firstByteFrom(Member member) throws IOException {
+  private static int firstByteFrom(RaftMember member) throws IOException {
     HostAndPort address = HostAndPort.fromString(member.address());
     try (Socket socket = new Socket(address.getHost(), address.getPort())) {
       socket.setSoTimeout(Deadline.TIMEOUT_MILLIS);

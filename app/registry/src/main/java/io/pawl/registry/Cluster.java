@@ -14,7 +14,7 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.log.LogFiles;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.SystemEntropy;
 import java.io.IOException;
@@ -35,7 +35,7 @@ import java.util.Set;
 ///
 /// The registry protects writers whose disks are restored or cloned, but not itself. Never restore
 /// or clone the members' directories, because the copy would grant the same epochs again.
-public record Cluster(Path home, ClusterId id, ClusterKey key, List<Member> members) {
+public record Cluster(Path home, ClusterId id, ClusterKey key, List<RaftMember> members) {
   private static final int SIZE = 3;
   private static final Range<Integer> PORTS = Range.closed(1, 0xFFFF);
   private static final String FILE = "cluster";
@@ -81,20 +81,20 @@ public record Cluster(Path home, ClusterId id, ClusterKey key, List<Member> memb
   private static Cluster read(Path home, Bytes content, ByteReader in) {
     ClusterId id = ClusterId.read(in);
     ClusterKey key = new ClusterKey(id, in.bytes(SecretBytes.LENGTH, "key").toArray());
-    List<Member> members = new ArrayList<>();
+    List<RaftMember> members = new ArrayList<>();
     for (int number = 1; number <= SIZE; number++) {
-      members.add(new Member("member-" + number, "127.0.0.1:" + in.u16("port")));
+      members.add(new RaftMember("member-" + number, "127.0.0.1:" + in.u16("port")));
     }
     long checksum = content.prefix(content.length() - in.remaining()).crc32c();
     in.require(in.u32("checksum") == checksum, "Checksum mismatch.");
     return new Cluster(home, id, key, List.copyOf(members));
   }
 
-  Path directoryOf(Member member) {
+  Path directoryOf(RaftMember member) {
     return home.resolve(member.id());
   }
 
-  LogFiles logOf(Member member) {
+  LogFiles logOf(RaftMember member) {
     return new RatisEngine().files(directoryOf(member).resolve("log"), id);
   }
 }

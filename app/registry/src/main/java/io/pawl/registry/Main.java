@@ -13,7 +13,7 @@ import io.pawl.domain.registry.WriterKey;
 import io.pawl.domain.registry.WriterRow;
 import io.pawl.domain.seal.Nonce;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
 import io.pawl.ports.support.ResourceStack;
 import java.io.IOException;
@@ -62,7 +62,7 @@ final class Main {
     try (ResourceStack running = new ResourceStack()) {
       SequencedMap<String, RegistryMember> members = new LinkedHashMap<>();
       for (int i = 0; i < engines.size(); i++) {
-        Member self = cluster.members().get(i);
+        RaftMember self = cluster.members().get(i);
         if (!engines.get(i).equals("off")) {
           RegistryMember member = RegistryMember.start(cluster, self, engine(engines.get(i)));
           members.put(self.id() + " on " + engines.get(i), running.add(member));

@@ -30,7 +30,7 @@ import io.pawl.domain.registry.WriterKey;
 import io.pawl.domain.registry.WriterRow;
 import io.pawl.ports.log.LogSettings;
 import io.pawl.ports.log.MacOnlyCipher;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
@@ -84,7 +84,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
   }
 
   /// Starts a member from its files. It can serve once a majority of the members is running.
-  public static RegistryMember start(Cluster cluster, Member self, Engine engine)
+  public static RegistryMember start(Cluster cluster, RaftMember self, Engine engine)
       throws IOException {
     ResourceStack resources = new ResourceStack();
     try {
@@ -195,7 +195,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
   }
 
   /// The log cannot continue, for example because the applier has thrown.
-  private void halt(Member self, Fault reason) {
+  private void halt(RaftMember self, Fault reason) {
     LOG.error("{} has halted. {}", self.id(), reason.getMessage());
     try {
       close();
@@ -205,7 +205,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
   }
 
   /// The usual remedies assume the library, whose members can be repaired, replaced and moved.
-  private static Fault withOwnRemedy(Fault fault, Member self) {
+  private static Fault withOwnRemedy(Fault fault, RaftMember self) {
     String remedy =
         switch (fault.sentinel()) {
           case StoreError.STORE_CORRUPTED, LogError.STATE_MISMATCH ->

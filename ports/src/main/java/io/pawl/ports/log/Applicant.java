@@ -17,7 +17,7 @@ import java.util.Optional;
 ///   removed, it is refused with `MEMBER_REMOVED` instead of being added again
 /// @param predecessors the ids of the earlier members in the node's data directory
 public record Applicant(
-    Member member, ClusterVersion supported, boolean wasMember, List<String> predecessors) {
+    RaftMember member, ClusterVersion supported, boolean wasMember, List<String> predecessors) {
   public Applicant {
     checkArgument(
         !member.httpAddress().isEmpty(), "Member %s needs an HTTP address to join.", member.id());
@@ -25,7 +25,7 @@ public record Applicant(
   }
 
   /// Creates an applicant that replaces no member.
-  public Applicant(Member member, ClusterVersion supported, boolean wasMember) {
+  public Applicant(RaftMember member, ClusterVersion supported, boolean wasMember) {
     this(member, supported, wasMember, List.of());
   }
 
@@ -40,6 +40,6 @@ public record Applicant(
         : Optional.of(
             LogError.MEMBER_DATA_MISSING.fault(
                 "%s is already in the cluster with the member ID %s, but this node does not have that member's data.",
-                Member.nodeOf(namesake), namesake));
+                RaftMember.nodeOf(namesake), namesake));
   }
 }

@@ -12,10 +12,10 @@ import java.util.concurrent.CompletableFuture;
 public interface LogMembership {
   /// Returns the current leader, if this member knows of one. A member reports itself only after it
   /// has applied everything that earlier leaders acknowledged.
-  Optional<Member> leader();
+  Optional<RaftMember> leader();
 
   /// Returns all members, including this one.
-  List<Member> members();
+  List<RaftMember> members();
 
   /// Advances the process of adding a node to the cluster by one step. The leader makes one
   /// membership change at a time: if one of the node's predecessors is still a member, and is

@@ -18,10 +18,10 @@ import javax.net.ssl.SSLContext;
 /// The configuration of one member's log. Only the member and its files are required. The [Builder]
 /// describes the other settings, and their defaults.
 public record LogSettings(
-    Member self,
+    RaftMember self,
     LogFiles files,
     Optional<HostAndPort> bind,
-    List<Member> initialMembers,
+    List<RaftMember> initialMembers,
     Optional<Tls> tls,
     long snapshotEvery,
     Supplier<Optional<String>> notReadyReason,
@@ -42,23 +42,23 @@ public record LogSettings(
     checkArgument(snapshotEvery >= 0, "The number of entries between snapshots is negative.");
   }
 
-  public static Builder builder(Member self, LogFiles files) {
+  public static Builder builder(RaftMember self, LogFiles files) {
     return new Builder(self, files);
   }
 
   /// Collects the optional settings.
   public static final class Builder {
-    private final Member self;
+    private final RaftMember self;
     private final LogFiles files;
     private Optional<HostAndPort> bind = Optional.empty();
-    private List<Member> initialMembers = List.of();
+    private List<RaftMember> initialMembers = List.of();
     private Optional<Tls> tls = Optional.empty();
     private long snapshotEvery = AUTOMATIC_SNAPSHOTS;
     private Supplier<Optional<String>> notReadyReason = Optional::empty;
     private Function<Proposal, Optional<Result>> admission = _ -> Optional.empty();
     private Supplier<ClusterVersion> clusterVersion = () -> ClusterVersion.INITIAL;
 
-    private Builder(Member self, LogFiles files) {
+    private Builder(RaftMember self, LogFiles files) {
       this.self = self;
       this.files = files;
     }
@@ -74,7 +74,7 @@ public record LogSettings(
     /// same list. The list is ignored once the log has a configuration of its own. By default, a
     /// new member waits until it has [joined][LogMembership#join] an existing cluster.
     @CanIgnoreReturnValue
-    public Builder initialMembers(List<Member> members) {
+    public Builder initialMembers(List<RaftMember> members) {
       initialMembers = members;
       return this;
     }

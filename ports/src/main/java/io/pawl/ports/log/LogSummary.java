@@ -11,4 +11,4 @@ import java.util.List;
 /// @param oldMembers the previous configuration during joint consensus; otherwise empty
 /// @param isIntact whether the log exists, and has every synced entry that the snapshot lacks
 public record LogSummary(
-    LogPosition last, List<Member> members, List<Member> oldMembers, boolean isIntact) {}
+    LogPosition last, List<RaftMember> members, List<RaftMember> oldMembers, boolean isIntact) {}

@@ -4,7 +4,7 @@ package io.pawl.ports.peers;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.log.ReplicatedLog;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.Optional;
 /// @param nextSnapshotBytes the disk space that the member's next snapshot can take. 0 if the
 ///   member is suspended
 public record MemberStatus(
-    Member member,
+    RaftMember member,
     ClusterId cluster,
     ReplicatedLog.Status log,
     Optional<String> leader,

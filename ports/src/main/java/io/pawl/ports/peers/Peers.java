@@ -2,7 +2,7 @@
 package io.pawl.ports.peers;
 
 import io.pawl.domain.key.DekId;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -10,25 +10,25 @@ import java.util.concurrent.CompletableFuture;
 /// within seconds if the member is unreachable.
 public interface Peers {
 
-  CompletableFuture<MemberStatus> status(Member member);
+  CompletableFuture<MemberStatus> status(RaftMember member);
 
   /// Returns the member's state digest at a log index, or empty if it has none for that index.
-  CompletableFuture<Optional<Long>> digest(Member member, long index);
+  CompletableFuture<Optional<Long>> digest(RaftMember member, long index);
 
   /// Makes a member compact its log, and its store if that frees space. It can take minutes.
-  CompletableFuture<?> compact(Member member);
+  CompletableFuture<?> compact(RaftMember member);
 
   /// Makes a member compact its log and rewrite its store, so that its files hold no keys but the
   /// current ones. This can take minutes.
-  CompletableFuture<?> erase(Member member);
+  CompletableFuture<?> erase(RaftMember member);
 
   /// Fails unless a member has what [#erase] needs, such as disk space. Changes nothing.
-  CompletableFuture<?> checkErasure(Member member);
+  CompletableFuture<?> checkErasure(RaftMember member);
 
   /// Asks whether a member's log or snapshot needs a key, or may come to need it. This can take a
   /// minute.
-  CompletableFuture<Boolean> needsKey(Member member, DekId key);
+  CompletableFuture<Boolean> needsKey(RaftMember member, DekId key);
 
   /// The URL of a member's HTTP address.
-  String url(Member member);
+  String url(RaftMember member);
 }

@@ -2,7 +2,7 @@
 package io.pawl.ports.peers;
 
 import io.pawl.domain.machine.LogPosition;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import java.util.List;
 
 /// A member's durable promise never to take part in its old cluster again. A node collects these
@@ -13,6 +13,6 @@ import java.util.List;
 /// @param recoverers the name of every node that has received the promise
 public record Promise(String id, LogPosition last, boolean completeLog, List<String> recoverers) {
   public String node() {
-    return Member.nodeOf(id);
+    return RaftMember.nodeOf(id);
   }
 }

@@ -3,7 +3,7 @@ package io.pawl.adapters.ratis.disk;
 
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.LogSummary;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +17,8 @@ import org.apache.ratis.util.ProtoUtils;
 /// Builds the [LogSummary] of a stopped member's log.
 public final class LogSummarizer {
   private LogPosition last = new LogPosition(0, 0);
-  private List<Member> members = List.of();
-  private List<Member> oldMembers = List.of();
+  private List<RaftMember> members = List.of();
+  private List<RaftMember> oldMembers = List.of();
   private long configurationIndex;
   private boolean isIntact = true;
 
@@ -63,10 +63,10 @@ public final class LogSummarizer {
     }
   }
 
-  private static List<Member> membersOf(List<RaftPeerProto> peers) {
+  private static List<RaftMember> membersOf(List<RaftPeerProto> peers) {
     return ProtoUtils.toRaftPeers(peers).stream()
-        .map(
-            peer -> new Member(peer.getId().toString(), peer.getAddress(), peer.getClientAddress()))
+        .map(peer ->
+            new RaftMember(peer.getId().toString(), peer.getAddress(), peer.getClientAddress()))
         .toList();
   }
 

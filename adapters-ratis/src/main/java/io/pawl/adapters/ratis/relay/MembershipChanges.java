@@ -14,7 +14,7 @@ import io.pawl.domain.machine.Upgrade;
 import io.pawl.domain.registry.NodeId;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.log.Applicant;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.support.Timers;
 import java.io.IOException;
 import java.time.Duration;
@@ -109,7 +109,7 @@ final class MembershipChanges {
   /// @return the last committed index that the node has acknowledged, once it is a member
   /// @throws Fault if the change is still in progress or was refused
   synchronized long join(Applicant applicant) {
-    Member node = applicant.member();
+    RaftMember node = applicant.member();
     List<RaftPeer> current = stableMembers();
     RaftPeer joining =
         RaftPeer.newBuilder(RaftPeers.peer(node))
@@ -148,7 +148,7 @@ final class MembershipChanges {
   /// Throws if a member has the applicant's name, or a name with the same slot. If that member is
   /// the applicant's unreachable predecessor, this first starts its removal.
   private void requireFreeName(Applicant applicant, List<RaftPeer> current) {
-    Member node = applicant.member();
+    RaftMember node = applicant.member();
     for (RaftPeer existing : current) {
       NodeName name = RaftPeers.member(existing).name();
       if (name.equals(node.name())) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.relay;
 
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import org.apache.ratis.protocol.RaftPeer;
 
 /// Converts between members and Ratis' peers.
@@ -9,7 +9,7 @@ public final class RaftPeers {
   private RaftPeers() {}
 
   /// Ratis replicates a peer's client address without using it.
-  public static RaftPeer peer(Member member) {
+  public static RaftPeer peer(RaftMember member) {
     return RaftPeer.newBuilder()
         .setId(member.id())
         .setAddress(member.address())
@@ -17,7 +17,7 @@ public final class RaftPeers {
         .build();
   }
 
-  public static Member member(RaftPeer peer) {
-    return new Member(peer.getId().toString(), peer.getAddress(), peer.getClientAddress());
+  public static RaftMember member(RaftPeer peer) {
+    return new RaftMember(peer.getId().toString(), peer.getAddress(), peer.getClientAddress());
   }
 }

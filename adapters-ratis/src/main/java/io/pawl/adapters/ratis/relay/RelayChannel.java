@@ -6,7 +6,7 @@ import io.pawl.adapters.ratis.timing.Timeouts;
 import io.pawl.adapters.ratis.transport.MessageLimits;
 import io.pawl.adapters.ratis.transport.NetworkThreads;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.support.Timers;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 /// so a call can stay open for the next one. Each has at most one request in flight, which pairs
 /// responses with requests. Thread-safe.
 final class RelayChannel implements AutoCloseable {
-  private final Member leader;
+  private final RaftMember leader;
   private final ManagedChannel channel;
   private final Stopwatch age = Stopwatch.createStarted();
   private final Map<MethodDescriptor<Bytes, Bytes>, RelayCall> idle = new ConcurrentHashMap<>();
 
   /// @param tls null disables TLS
-  RelayChannel(Member leader, @Nullable SslContext tls, NetworkThreads threads) {
+  RelayChannel(RaftMember leader, @Nullable SslContext tls, NetworkThreads threads) {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(leader.address())
             .proxyDetector(_ -> null)
@@ -47,7 +47,7 @@ final class RelayChannel implements AutoCloseable {
     this.channel = (tls == null ? builder.usePlaintext() : builder.sslContext(tls)).build();
   }
 
-  Member leader() {
+  RaftMember leader() {
     return leader;
   }
 

@@ -4,7 +4,7 @@ package io.pawl.adapters.ratis.relay;
 import com.google.common.net.UrlEscapers;
 import io.pawl.adapters.ratis.relay.RelayProtocol.RelayRequest;
 import io.pawl.domain.fault.RequestError;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.support.WarningLimit;
 import java.util.Optional;
 import javax.naming.NamingException;
@@ -36,7 +36,8 @@ final class SenderCheck {
 
   /// Returns the request, or throws `NOT_PERMITTED` if it claims to be from another node.
   RelayRequest verify(RelayRequest request) {
-    if (certifiedName.isEmpty() || certifiedName.get().equals(Member.nodeOf(request.sender()))) {
+    if (certifiedName.isEmpty()
+        || certifiedName.get().equals(RaftMember.nodeOf(request.sender()))) {
       return request;
     }
     String name = UrlEscapers.urlPathSegmentEscaper().escape(certifiedName.get());

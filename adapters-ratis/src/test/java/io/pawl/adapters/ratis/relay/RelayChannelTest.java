@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.net.InetAddresses;
 import io.pawl.adapters.ratis.TestCluster;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Queue;
@@ -55,7 +55,7 @@ final class RelayChannelTest {
             .start();
     channel =
         new RelayChannel(
-            new Member("n1-1", TestCluster.HOST + ":" + server.getPort(), "http"),
+            new RaftMember("n1-1", TestCluster.HOST + ":" + server.getPort(), "http"),
             null,
             TestCluster.NETWORK_THREADS);
     // The first request of a JVM loads gRPC's classes, which can take longer than its timeout.

@@ -11,7 +11,7 @@ import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
 import java.net.URI;
 import java.util.List;
@@ -69,7 +69,7 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
     return cluster.reachable().stream()
         .map(MemberStatus::member)
         .filter(other -> !other.equals(member.member()))
-        .map(Member::httpAddress)
+        .map(RaftMember::httpAddress)
         .toList();
   }
 
@@ -86,7 +86,7 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
     return Survey.of(
         member,
         cluster.list().members().stream()
-            .map(it -> new Member(it.id(), it.listen(), it.address()))
+            .map(it -> new RaftMember(it.id(), it.listen(), it.address()))
             .toList(),
         survey.clusters().stream().flatMap(it -> it.reachable().stream()).toList());
   }

@@ -14,7 +14,7 @@ import io.pawl.domain.registry.Registration;
 import io.pawl.domain.registry.RegistrationOutcome;
 import io.pawl.domain.registry.WriterKey;
 import io.pawl.domain.registry.WriterRow;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.registry.Cluster;
 import io.pawl.registry.ClusterKey;
@@ -80,7 +80,7 @@ final class RegistryTour implements Closeable {
     checkState(home.exists(), "The tour has been closed.");
     Cluster cluster =
         Cluster.create(home.path().resolve("registry"), FreePorts.find(ENGINES.size()));
-    for (Member member : cluster.members()) {
+    for (RaftMember member : cluster.members()) {
       members.add(
           RegistryMember.start(cluster, member, Engines.named(ENGINES.get(members.size()))));
     }

@@ -9,7 +9,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.net.httpserver.HttpExchange;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -140,7 +140,7 @@ class ClusterSurveyTest {
     return """
     {"name": "%s", "id": "%s", "address": "%s", "listen": "b:1", "state": "down"}\
     """
-        .formatted(Member.nodeOf(id), id, address);
+        .formatted(RaftMember.nodeOf(id), id, address);
   }
 
   /// A leader or a follower reports n2 as the leader.
@@ -153,6 +153,6 @@ class ClusterSurveyTest {
      "supported_version": 6, "cluster_version": 6, "kek": {"kind": "file", "ids": []},
      "cluster": "%s", "disk": {"free": 1, "reserve": 0}}\
     """
-        .formatted(Member.nodeOf(id), id, role, leader, cluster);
+        .formatted(RaftMember.nodeOf(id), id, role, leader, cluster);
   }
 }

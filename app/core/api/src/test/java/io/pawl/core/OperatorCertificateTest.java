@@ -16,7 +16,7 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.rotation.KeyChange;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.testkit.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,7 +126,7 @@ final class OperatorCertificateTest {
   }
 
   private static CompletableFuture<?> callAsOperator(PeerRoute route) {
-    Member member = leader.toStatus().member();
+    RaftMember member = leader.toStatus().member();
     String address = leader.address();
     String cluster = leader.cluster().orElseThrow();
     return switch (route) {

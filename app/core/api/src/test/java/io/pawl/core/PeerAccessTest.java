@@ -18,7 +18,7 @@ import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -75,7 +75,7 @@ final class PeerAccessTest {
           .hasMessageContaining("member certificate of n1");
       assertThatThrownBy(
               member.requestPromise(
-                      new Member("n0-1", address, address),
+                      new RaftMember("n0-1", address, address),
                       new MemberApi.PromiseRequest(cluster, "n1"))
                   ::join)
           .hasMessageContaining("member certificate of n1");

@@ -14,7 +14,7 @@ import io.pawl.core.simulation.Timeline.Mark;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applicant;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -212,7 +212,7 @@ final class Incidents {
   private CompletableFuture<?> replace(SimulatedNode node, CompletableFuture<?> end) {
     isReplacing = true;
     node.kill();
-    Member successor = nodes.newMember(node.self().node());
+    RaftMember successor = nodes.newMember(node.self().node());
     Applicant applicant =
         new Applicant(
             successor, ClusterVersion.SUPPORTED, /* wasMember= */ false, List.of(node.self().id()));

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.key.DekId;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Peers;
 import java.io.UncheckedIOException;
@@ -22,58 +22,59 @@ final class SimulatedPeers implements Peers {
 
   private final World world;
   private final BooleanSupplier isConnected;
-  private final Function<Member, Optional<Replica>> reachable;
+  private final Function<RaftMember, Optional<Replica>> reachable;
 
   /// @param isConnected whether the sender is running, and not partitioned
   /// @param reachable the replica of a member, if that is connected too
   SimulatedPeers(
-      World world, BooleanSupplier isConnected, Function<Member, Optional<Replica>> reachable) {
+      World world, BooleanSupplier isConnected, Function<RaftMember, Optional<Replica>> reachable) {
     this.world = world;
     this.isConnected = isConnected;
     this.reachable = reachable;
   }
 
   @Override
-  public CompletableFuture<MemberStatus> status(Member member) {
+  public CompletableFuture<MemberStatus> status(RaftMember member) {
     return call(member, replica -> completedFuture(replica.consensus().cluster().self().get()));
   }
 
   @Override
-  public CompletableFuture<Optional<Long>> digest(Member member, long index) {
+  public CompletableFuture<Optional<Long>> digest(RaftMember member, long index) {
     return call(
         member, replica -> completedFuture(replica.consensus().cluster().digestAfter(index)));
   }
 
   @Override
-  public CompletableFuture<?> compact(Member member) {
+  public CompletableFuture<?> compact(RaftMember member) {
     return callOnceCurrent(member, replica -> replica.compact(member.id()));
   }
 
   @Override
-  public CompletableFuture<?> erase(Member member) {
+  public CompletableFuture<?> erase(RaftMember member) {
     return callOnceCurrent(
         member, replica -> replica.keys().destruction().eraseLocally(member.id()));
   }
 
   @Override
-  public CompletableFuture<?> checkErasure(Member member) {
+  public CompletableFuture<?> checkErasure(RaftMember member) {
     return callOnceCurrent(
         member, replica -> replica.keys().destruction().checkLocally(member.id()));
   }
 
   @Override
-  public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
+  public CompletableFuture<Boolean> needsKey(RaftMember member, DekId key) {
     return callOnceCurrent(
         member,
         replica -> replica.keys().destruction().isNeededBy(member.id(), key, replica.state()));
   }
 
   @Override
-  public String url(Member member) {
+  public String url(RaftMember member) {
     return member.httpAddress();
   }
 
-  private <T> CompletableFuture<T> callOnceCurrent(Member member, Function<Replica, T> handler) {
+  private <T> CompletableFuture<T> callOnceCurrent(
+      RaftMember member, Function<Replica, T> handler) {
     return call(
         member,
         replica ->
@@ -85,14 +86,14 @@ final class SimulatedPeers implements Peers {
   }
 
   private <T> CompletableFuture<T> call(
-      Member member, Function<Replica, CompletableFuture<T>> handler) {
+      RaftMember member, Function<Replica, CompletableFuture<T>> handler) {
     return send(member)
         .thenCompose(handler)
         .thenCompose(value -> send(member).thenApply(_ -> value));
   }
 
   /// Delivers one message in either direction, or fails if one of the two is not connected.
-  private CompletableFuture<Replica> send(Member member) {
+  private CompletableFuture<Replica> send(RaftMember member) {
     return world
         .time()
         .after(world.upTo(MAX_LATENCY))

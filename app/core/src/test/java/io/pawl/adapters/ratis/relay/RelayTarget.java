@@ -17,7 +17,7 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.log.Applicant;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,8 @@ public final class RelayTarget implements FuzzTarget {
   public List<Bytes> seeds() {
     Bytes join =
         RelayProtocol.encode(
-            new Applicant(new Member("n2-2", "n2:7001", "n2:8001"), ClusterVersion.INITIAL, true));
+            new Applicant(
+                new RaftMember("n2-2", "n2:7001", "n2:8001"), ClusterVersion.INITIAL, true));
     List<Bytes> seeds = new ArrayList<>();
     seeds.add(new RelayRequest(TestStates.CLUSTER, "n1-1", "n2-2", join).encode());
     seeds.add(RelayProtocol.refusal(new Fault(LogError.NO_LEADER, "")));

@@ -17,7 +17,7 @@
 /// Three values describe a member:
 ///
 /// ```
-/// Member             its id and addresses, as the cluster's configuration lists them
+/// RaftMember         its id and addresses, as the cluster's configuration lists them
 /// MemberIdentity     what its own data directory records about it
 /// MemberStatus       what it reports to its peers, even while it is suspended and must not run
 /// ```

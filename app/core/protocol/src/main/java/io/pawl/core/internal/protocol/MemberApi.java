@@ -7,8 +7,8 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
@@ -131,7 +131,7 @@ public final class MemberApi {
           Optional.of(status.nextSnapshotBytes()));
     }
 
-    static MemberReport down(Member member) {
+    static MemberReport down(RaftMember member) {
       return new MemberReport(
           member.node(),
           member.id(),
@@ -166,7 +166,7 @@ public final class MemberApi {
     /// The inverse of [#of], for a member that is up.
     public MemberStatus toStatus() {
       return new MemberStatus(
-          new Member(id, listen, address),
+          new RaftMember(id, listen, address),
           ClusterId.parse(cluster.orElseThrow()),
           new ReplicatedLog.Status(
               MemberRole.valueOf(Ascii.toUpperCase(role.orElseThrow())),

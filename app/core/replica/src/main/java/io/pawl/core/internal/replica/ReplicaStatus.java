@@ -4,7 +4,7 @@ package io.pawl.core.internal.replica;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.ClusterVersion;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.log.RunningLog;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public record ReplicaStatus(
   static ReplicaStatus of(RunningLog log, StoreApplier applier, UnwrappedKeys keys) {
     return new ReplicaStatus(
         log.status(),
-        log.leader().map(Member::node),
+        log.leader().map(RaftMember::node),
         applier.revision(),
         applier.clusterVersion(),
         keys.problem(),

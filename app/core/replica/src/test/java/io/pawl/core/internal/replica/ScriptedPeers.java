@@ -7,8 +7,8 @@ import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.kek.Kek;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
@@ -22,13 +22,13 @@ import java.util.function.Predicate;
 /// What three members respond to direct queries. A test changes their fields.
 public final class ScriptedPeers implements Peers {
   public final Peer n1 = new Peer(ScriptedLog.SELF);
-  public final Peer n2 = new Peer(new Member("n2-1", "127.0.0.1:3", "127.0.0.1:4"));
-  public final Peer n3 = new Peer(new Member("n3-1", "127.0.0.1:5", "127.0.0.1:6"));
+  public final Peer n2 = new Peer(new RaftMember("n2-1", "127.0.0.1:3", "127.0.0.1:4"));
+  public final Peer n3 = new Peer(new RaftMember("n3-1", "127.0.0.1:5", "127.0.0.1:6"));
   public final List<Peer> all = List.of(n1, n2, n3);
 
   /// Whichever node listens at a member's address.
   public static final class Peer {
-    public Member member;
+    public RaftMember member;
     public boolean isUp = true;
 
     /// The node responds only once this has completed.
@@ -49,7 +49,7 @@ public final class ScriptedPeers implements Peers {
     public Runnable onErasure = () -> {};
     public Runnable onCompaction = () -> {};
 
-    Peer(Member member) {
+    Peer(RaftMember member) {
       this.member = member;
     }
 
@@ -76,41 +76,41 @@ public final class ScriptedPeers implements Peers {
   }
 
   @Override
-  public CompletableFuture<MemberStatus> status(Member member) {
+  public CompletableFuture<MemberStatus> status(RaftMember member) {
     return reach(member).thenApply(Peer::status);
   }
 
   @Override
-  public CompletableFuture<Optional<Long>> digest(Member member, long index) {
+  public CompletableFuture<Optional<Long>> digest(RaftMember member, long index) {
     return reach(member).thenApply(peer -> peer.digest);
   }
 
   @Override
-  public CompletableFuture<?> compact(Member member) {
+  public CompletableFuture<?> compact(RaftMember member) {
     return reach(member).thenAccept(peer -> peer.onCompaction.run());
   }
 
   @Override
-  public CompletableFuture<?> erase(Member member) {
+  public CompletableFuture<?> erase(RaftMember member) {
     return reach(member).thenAccept(peer -> peer.onErasure.run());
   }
 
   @Override
-  public CompletableFuture<?> checkErasure(Member member) {
+  public CompletableFuture<?> checkErasure(RaftMember member) {
     return reach(member).thenAccept(peer -> peer.onErasureCheck.run());
   }
 
   @Override
-  public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
+  public CompletableFuture<Boolean> needsKey(RaftMember member, DekId key) {
     return reach(member).thenApply(peer -> peer.needsKey.test(key));
   }
 
   @Override
-  public String url(Member member) {
+  public String url(RaftMember member) {
     return member.httpAddress();
   }
 
-  private CompletableFuture<Peer> reach(Member member) {
+  private CompletableFuture<Peer> reach(RaftMember member) {
     return all.stream()
         .filter(peer -> peer.isUp && peer.member.address().equals(member.address()))
         .findFirst()

@@ -9,7 +9,7 @@ import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ public final class CreatedMembers {
   /// Records a new member. Call this before creating its files, so that a crash cannot leave
   /// unrecorded ones.
   public MemberIdentity allocate(ClusterId cluster, boolean isFirstMember) {
-    String id = Member.id(settings.name(), new SecureRandom().nextInt());
+    String id = RaftMember.id(settings.name(), new SecureRandom().nextInt());
     String listen = settings.listen().advertised().toString();
     try {
       markDisposable(id);

@@ -4,7 +4,7 @@ package io.pawl.core.internal.node.lifecycle;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus.Origin;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +81,7 @@ public record MemberIdentity(
   /// Whether this member starts its cluster, and has not been confirmed yet. The claim is checked
   /// against the cluster id, because the manifest is not authenticated.
   public boolean isFirstMember() {
-    return bootstrapper && clusterId().isInitializedBy(Member.nodeOf(id));
+    return bootstrapper && clusterId().isInitializedBy(RaftMember.nodeOf(id));
   }
 
   /// Whether this member is waiting to be added to an existing cluster.

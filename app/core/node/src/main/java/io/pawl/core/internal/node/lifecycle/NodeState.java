@@ -2,7 +2,7 @@
 package io.pawl.core.internal.node.lifecycle;
 
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus.Origin;
 import io.pawl.ports.peers.Promise;
 import java.util.List;
@@ -86,10 +86,10 @@ public sealed interface NodeState {
       Event.Recover request,
       Event.Replayed replayed,
       Suspension fenced,
-      List<Member> unasked,
+      List<RaftMember> unasked,
       List<Promise> promises)
       implements NodeState {
-    Fencing with(List<Member> newUnasked, List<Promise> newPromises) {
+    Fencing with(List<RaftMember> newUnasked, List<Promise> newPromises) {
       return new Fencing(request, replayed, fenced, newUnasked, newPromises);
     }
 

@@ -24,7 +24,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.LogPosition;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Promise;
@@ -109,7 +109,7 @@ public final class Recovery {
     Suspension fenced = Suspension.fenced(member, replayed.log());
     // If a peer has a newer log, this recovery will be refused. Fence no peer in that case, because
     // the peers may yet regain a quorum.
-    List<Member> peers =
+    List<RaftMember> peers =
         findNewerLog(replayed.end(), List.of(fenced.promise()), survey).isPresent()
             ? List.of()
             : survey.reachable().skip(1).map(MemberStatus::member).toList();
@@ -136,7 +136,7 @@ public final class Recovery {
   private static Transition proceed(Fencing state) {
     Suspension fenced = state.fenced();
     if (!state.unasked().isEmpty()) {
-      List<Member> rest = state.unasked().stream().skip(1).toList();
+      List<RaftMember> rest = state.unasked().stream().skip(1).toList();
       return Transition.to(
           state.with(rest, state.promises()),
           new RequestPromise(state.unasked().get(0), fenced.identity().clusterId()));
@@ -280,7 +280,7 @@ public final class Recovery {
   ///   members may have committed more entries
   /// @param promises the recoverer's own comes first
   private static Optional<String> findRisk(
-      List<Member> members, List<Member> oldMembers, List<Promise> promises) {
+      List<RaftMember> members, List<RaftMember> oldMembers, List<Promise> promises) {
     Promise own = promises.get(0);
     Promise newest =
         promises.stream()
@@ -294,7 +294,7 @@ public final class Recovery {
     if (members.isEmpty()) {
       return Optional.of("The log of %s does not list the members.".formatted(own.node()));
     }
-    for (List<Member> voters : List.of(members, oldMembers)) {
+    for (List<RaftMember> voters : List.of(members, oldMembers)) {
       List<String> leftOut = membersWithout(voters, promises, Promise::completeLog);
       if (2 * leftOut.size() > voters.size()) {
         return Optional.of(
@@ -322,7 +322,8 @@ public final class Recovery {
   /// Promises name a recoverer only by its node. An earlier member therefore still passes for it if
   /// the configuration names neither of the two, and the earlier one was fenced under that name
   /// too.
-  private static boolean hasPromised(String node, List<Member> members, List<Promise> promises) {
+  private static boolean hasPromised(
+      String node, List<RaftMember> members, List<Promise> promises) {
     Predicate<Promise> isSucceeded =
         promise ->
             members.stream()
@@ -334,11 +335,11 @@ public final class Recovery {
 
   /// Returns the names of the members that have made no promise that meets a condition.
   private static List<String> membersWithout(
-      List<Member> members, List<Promise> promises, Predicate<Promise> condition) {
+      List<RaftMember> members, List<Promise> promises, Predicate<Promise> condition) {
     return members.stream()
         .filter(member ->
             promises.stream().filter(condition).noneMatch(it -> it.id().equals(member.id())))
-        .map(Member::node)
+        .map(RaftMember::node)
         .sorted()
         .toList();
   }

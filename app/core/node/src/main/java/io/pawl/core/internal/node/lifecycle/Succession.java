@@ -2,7 +2,7 @@
 package io.pawl.core.internal.node.lifecycle;
 
 import io.pawl.domain.key.ClusterId;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
 import java.util.Optional;
 import org.slf4j.event.Level;
@@ -50,7 +50,7 @@ public final class Succession {
                 .isPresent());
   }
 
-  private static boolean isSameNode(Member one, Member other) {
+  private static boolean isSameNode(RaftMember one, RaftMember other) {
     return one.node().equals(other.node()) && one.httpAddress().equals(other.httpAddress());
   }
 

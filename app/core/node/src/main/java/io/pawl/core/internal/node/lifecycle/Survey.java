@@ -8,7 +8,7 @@ import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.machine.LogPosition;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.MemberStatus.Origin;
 import io.pawl.ports.peers.Promise;
@@ -25,10 +25,11 @@ import java.util.stream.Stream;
 ///
 /// @param members the latest configuration in this member's log
 /// @param others the responses of the other nodes, which may belong to any cluster
-public record Survey(MemberStatus self, List<Member> members, List<MemberStatus> others) {
+public record Survey(MemberStatus self, List<RaftMember> members, List<MemberStatus> others) {
 
   /// Creates a survey from responses that may include this member's own, and duplicates.
-  public static Survey of(MemberStatus self, List<Member> members, List<MemberStatus> responses) {
+  public static Survey of(
+      MemberStatus self, List<RaftMember> members, List<MemberStatus> responses) {
     return new Survey(
         self,
         members,
@@ -187,7 +188,7 @@ public record Survey(MemberStatus self, List<Member> members, List<MemberStatus>
         : runningMajority(members.stream().map(this::statusOf).toList());
   }
 
-  private Optional<MemberStatus> statusOf(Member member) {
+  private Optional<MemberStatus> statusOf(RaftMember member) {
     return reachable().filter(it -> it.member().id().equals(member.id())).findFirst();
   }
 

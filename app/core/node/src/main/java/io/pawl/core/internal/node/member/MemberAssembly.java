@@ -32,7 +32,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.log.LogSettings;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.support.Halts;
 import io.pawl.ports.support.ResourceStack;
@@ -172,7 +172,7 @@ public final class MemberAssembly {
         .add(new Scrubber(identity.id(), store, log, fail))
         .start(threads, scrubThread, settings.limits().scrubInterval());
 
-    Member self = settings.self(identity.id());
+    RaftMember self = settings.self(identity.id());
     return new RunningMember(self, replica, spool, admission, monitor, backups, failure, resources);
   }
 
@@ -199,7 +199,7 @@ public final class MemberAssembly {
       Replica.LogContext context,
       Admission admission,
       Consumer<Fault> fail) {
-    Member self = settings.self(identity.id());
+    RaftMember self = settings.self(identity.id());
     LogSettings.Builder log =
         LogSettings.builder(self, directory.logOf(identity))
             .initialMembers(context.isInitialMember() ? List.of(self) : List.of())

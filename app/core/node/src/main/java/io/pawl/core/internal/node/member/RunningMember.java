@@ -7,7 +7,7 @@ import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.core.internal.replica.cluster.DivergenceCheck;
 import io.pawl.domain.fault.Fault;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.support.ResourceStack;
@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 /// A member of a cluster in this process: a [Replica] on the real adapters. [MemberAssembly] builds
 /// and starts it.
 public final class RunningMember implements AutoCloseable {
-  private final Member self;
+  private final RaftMember self;
   private final Replica replica;
   private final BackupSpool spool;
   private final Admission admission;
@@ -29,7 +29,7 @@ public final class RunningMember implements AutoCloseable {
   private final ResourceStack resources;
 
   RunningMember(
-      Member self,
+      RaftMember self,
       Replica replica,
       BackupSpool spool,
       Admission admission,
@@ -48,7 +48,7 @@ public final class RunningMember implements AutoCloseable {
     this.resources = resources;
   }
 
-  public Member self() {
+  public RaftMember self() {
     return self;
   }
 

@@ -20,7 +20,7 @@ import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.Applicant;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -118,8 +118,8 @@ public final class JoinClient {
   ///
   /// @return the index of the last log entry that the member has acknowledged
   /// @throws Fault until it is a member
-  long requestJoin(RunningMember local, MemberIdentity identity, List<Member> formerPeers) {
-    Member self = local.self();
+  long requestJoin(RunningMember local, MemberIdentity identity, List<RaftMember> formerPeers) {
+    RaftMember self = local.self();
     MemberApi.JoinRequest request =
         new MemberApi.JoinRequest(
             identity.cluster(),
@@ -162,9 +162,9 @@ public final class JoinClient {
         : List.of();
   }
 
-  private Set<String> contacts(RunningMember local, List<Member> formerPeers) {
-    Member self = local.self();
-    List<Member> members = new ArrayList<>();
+  private Set<String> contacts(RunningMember local, List<RaftMember> formerPeers) {
+    RaftMember self = local.self();
+    List<RaftMember> members = new ArrayList<>();
     // Try the leader first. If that is this node, use its current address, which may have changed.
     local.log().leader().ifPresent(it -> members.add(it.id().equals(self.id()) ? self : it));
     members.addAll(local.log().members());
@@ -194,7 +194,7 @@ public final class JoinClient {
   /// commits a removal is large enough for that. The first report alone is not trusted, because it
   /// may come from a member that was rolled back to an old configuration.
   private boolean isRemoved(RunningMember local, MemberApi.JoinRequest request) {
-    List<Member> members = local.log().members();
+    List<RaftMember> members = local.log().members();
     List<CompletableFuture<Boolean>> responses =
         members.stream()
             .filter(member -> !member.id().equals(request.id()))
@@ -206,7 +206,8 @@ public final class JoinClient {
 
   /// Asks a peer whether this member was removed. A response from a different member at the peer's
   /// address does not count, because that member may have joined a fork.
-  private CompletableFuture<Boolean> confirmsRemoval(Member peer, MemberApi.JoinRequest request) {
+  private CompletableFuture<Boolean> confirmsRemoval(
+      RaftMember peer, MemberApi.JoinRequest request) {
     return peers
         .status(peer)
         .thenCompose(status ->

@@ -21,8 +21,8 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.DatabaseId;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.support.Halts;
 import io.pawl.ports.support.ThreadOwner;
@@ -127,7 +127,7 @@ public final class Membership implements AutoCloseable {
 
   private Event findCluster(Lifecycle lifecycle) {
     Optional<Suspension> suspended = lifecycle.state().suspended();
-    List<Member> formerPeers = formerPeers(lifecycle.state());
+    List<RaftMember> formerPeers = formerPeers(lifecycle.state());
     List<MemberStatus> responses = peers.statuses(settings.addressesOf(formerPeers)).join();
     List<MemberStatus> joinable = lifecycle.joinable(responses);
     // A suspended member only replaces itself, so it cannot cost the others their quorum.
@@ -257,7 +257,7 @@ public final class Membership implements AutoCloseable {
   }
 
   private Survey survey(NodeState.Running running, RunningMember local) {
-    List<Member> known =
+    List<RaftMember> known =
         Stream.concat(local.log().members().stream(), formerPeers(running).stream()).toList();
     Duration timeout =
         local.admission().awaitsSurvey()
@@ -274,7 +274,7 @@ public final class Membership implements AutoCloseable {
     foreignPeerAdvice = survey.advice().filter(_ -> !survey.foreigners().isEmpty());
   }
 
-  private static List<Member> formerPeers(NodeState state) {
+  private static List<RaftMember> formerPeers(NodeState state) {
     return state.suspended().map(member -> member.log().members()).orElse(List.of());
   }
 

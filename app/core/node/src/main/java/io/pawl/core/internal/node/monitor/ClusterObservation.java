@@ -10,8 +10,8 @@ import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.machine.ClusterVersion;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
 import java.util.Comparator;
@@ -28,7 +28,7 @@ import org.slf4j.event.Level;
 /// @param pausedWork present while an erasure waits for this member's disk
 public record ClusterObservation(
     MemberStatus self,
-    List<Member> members,
+    List<RaftMember> members,
     List<Report> survey,
     Optional<KeyRing> ring,
     Optional<String> pausedWork) {
@@ -70,12 +70,12 @@ public record ClusterObservation(
         self.versions().release(), self.member().id(), self.cluster());
   }
 
-  private Stream<Change> membership(List<Member> before) {
+  private Stream<Change> membership(List<RaftMember> before) {
     if (members.equals(before) || members.isEmpty()) {
       return Stream.empty();
     }
     if (before.isEmpty()) {
-      String ids = members.stream().map(Member::id).collect(joining(", "));
+      String ids = members.stream().map(RaftMember::id).collect(joining(", "));
       return Stream.of(info("The members are %s.", ids));
     }
     return Stream.concat(
@@ -93,7 +93,7 @@ public record ClusterObservation(
                     member.address())));
   }
 
-  private static boolean hasId(List<Member> members, Member member) {
+  private static boolean hasId(List<RaftMember> members, RaftMember member) {
     return members.stream().anyMatch(it -> it.id().equals(member.id()));
   }
 
@@ -104,7 +104,7 @@ public record ClusterObservation(
   }
 
   private static Change describe(Report report) {
-    Member member = report.member();
+    RaftMember member = report.member();
     return switch (presenceOf(report)) {
       case REACHABLE -> info("Member %s is reachable again.", member.id());
       case SUSPENDED -> warn("Member %s is suspended. See its log.", member.id());

@@ -9,8 +9,8 @@ import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyRing;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
 import java.time.Duration;
@@ -99,7 +99,7 @@ public final class MemberMonitor {
   }
 
   private String describeAbsence(Report report) {
-    Member member = report.member();
+    RaftMember member = report.member();
     if (report.status().isPresent()) {
       return "%s is suspended.".formatted(member.node());
     }

@@ -4,7 +4,7 @@ package io.pawl.core.internal.node.peers;
 import io.pawl.core.internal.node.routes.PeerRoute;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.domain.key.DekId;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Peers;
 import io.pawl.ports.peers.Promise;
@@ -52,7 +52,7 @@ public final class PeerClient implements Peers {
   }
 
   @Override
-  public CompletableFuture<MemberStatus> status(Member member) {
+  public CompletableFuture<MemberStatus> status(RaftMember member) {
     return status(member.httpAddress(), STATUS_TIMEOUT);
   }
 
@@ -107,7 +107,7 @@ public final class PeerClient implements Peers {
   }
 
   @Override
-  public CompletableFuture<Optional<Long>> digest(Member member, long index) {
+  public CompletableFuture<Optional<Long>> digest(RaftMember member, long index) {
     PeerRequest request = PeerRequest.to(PeerRoute.DIGEST).with("index", index);
     return transport
         .send(member.httpAddress(), request, STATUS_TIMEOUT, MemberApi.Digest.class)
@@ -115,19 +115,19 @@ public final class PeerClient implements Peers {
   }
 
   @Override
-  public CompletableFuture<?> compact(Member member) {
+  public CompletableFuture<?> compact(RaftMember member) {
     PeerRequest request = PeerRequest.to(PeerRoute.COMPACTION).with("member", member.id());
     return sendWhileResponsive(member, request);
   }
 
   @Override
-  public CompletableFuture<?> erase(Member member) {
+  public CompletableFuture<?> erase(RaftMember member) {
     PeerRequest request = PeerRequest.to(PeerRoute.ERASURE).with("member", member.id());
     return sendWhileResponsive(member, request);
   }
 
   /// Sends a request that may take minutes, and gives up on it as soon as the member hangs.
-  private CompletableFuture<?> sendWhileResponsive(Member member, PeerRequest request) {
+  private CompletableFuture<?> sendWhileResponsive(RaftMember member, PeerRequest request) {
     CompletableFuture<?> response =
         transport.send(
             member.httpAddress(), request, COMPACTION_TIMEOUT, MemberApi.Compacted.class);
@@ -135,7 +135,7 @@ public final class PeerClient implements Peers {
     return response;
   }
 
-  private void probeUntilDone(Member member, CompletableFuture<?> response) {
+  private void probeUntilDone(RaftMember member, CompletableFuture<?> response) {
     Runnable probe =
         () -> {
           if (!response.isDone()) {
@@ -153,7 +153,7 @@ public final class PeerClient implements Peers {
   }
 
   @Override
-  public CompletableFuture<?> checkErasure(Member member) {
+  public CompletableFuture<?> checkErasure(RaftMember member) {
     PeerRequest request =
         PeerRequest.to(PeerRoute.ERASURE).with("member", member.id()).with("check", true);
     return transport.send(
@@ -161,7 +161,7 @@ public final class PeerClient implements Peers {
   }
 
   @Override
-  public CompletableFuture<Boolean> needsKey(Member member, DekId key) {
+  public CompletableFuture<Boolean> needsKey(RaftMember member, DekId key) {
     PeerRequest request =
         PeerRequest.to(PeerRoute.KEY_NEEDED).with("key", key).with("member", member.id());
     return transport
@@ -195,13 +195,13 @@ public final class PeerClient implements Peers {
 
   /// Waits until the other node has stopped its member, and has read its log.
   public CompletableFuture<Promise> requestPromise(
-      Member member, MemberApi.PromiseRequest recovery) {
+      RaftMember member, MemberApi.PromiseRequest recovery) {
     PeerRequest request = PeerRequest.to(PeerRoute.PROMISE, recovery);
     return transport.send(member.httpAddress(), request, LOG_SCAN_TIMEOUT, Promise.class);
   }
 
   @Override
-  public String url(Member member) {
+  public String url(RaftMember member) {
     return transport.url(member.httpAddress());
   }
 }

@@ -31,7 +31,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.log.LogSummary;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Promise;
 import io.pawl.ports.peers.Report;
@@ -211,7 +211,7 @@ public final class Supervisor implements Standby, AutoCloseable {
   public CompletableFuture<List<Report>> surveyWhileSuspended() {
     Suspension member = lifecycle().state().suspended().orElseThrow(this::refusal);
     MemberStatus self = status.ofSuspended(member);
-    List<Member> known = member.log().members();
+    List<RaftMember> known = member.log().members();
     return peers
         .statuses(settings.addressesOf(known))
         .thenApply(responses -> Survey.of(self, known, responses).requireNotRecovered().reports());
@@ -386,7 +386,7 @@ public final class Supervisor implements Standby, AutoCloseable {
     }
 
     @Override
-    public Optional<Promise> requestPromise(Member peer, ClusterId cluster) {
+    public Optional<Promise> requestPromise(RaftMember peer, ClusterId cluster) {
       var request = new MemberApi.PromiseRequest(cluster.toString(), settings.name().value());
       try {
         return Optional.of(peers.requestPromise(peer, request).join())

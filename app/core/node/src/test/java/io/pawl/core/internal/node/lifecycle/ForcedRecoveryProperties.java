@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Promise;
 import java.math.BigInteger;
@@ -132,7 +132,7 @@ final class ForcedRecoveryProperties {
   private static final class Remains {
     private final List<Survivor> survivors;
     private final List<SimulatedNode> nodes = new ArrayList<>();
-    private final List<Member> members = new ArrayList<>();
+    private final List<RaftMember> members = new ArrayList<>();
     private final AtomicInteger allocations = new AtomicInteger();
     private boolean hasQuorum;
 
@@ -146,7 +146,7 @@ final class ForcedRecoveryProperties {
       SimulatedNode node = new SimulatedNode(name, allocations, (peer, id) -> promise(peer, name));
       MemberIdentity member = node.allocate(CLUSTER).acceptedAt(name);
       nodes.add(node);
-      members.add(new Member(member.id(), name, name));
+      members.add(new RaftMember(member.id(), name, name));
       node.writeManifest(Optional.of(member));
       SimulatedLog log = node.storedLog().orElseThrow();
       for (int i = 1; i <= survivor.entries(); i++) {
@@ -162,7 +162,7 @@ final class ForcedRecoveryProperties {
       node.advance(TO_COMPLETION);
     }
 
-    private Optional<Promise> promise(Member member, String recoverer) {
+    private Optional<Promise> promise(RaftMember member, String recoverer) {
       int index = members.indexOf(member);
       if (survivors.get(index).condition() == Condition.NEVER_PROMISES) {
         return Optional.empty();

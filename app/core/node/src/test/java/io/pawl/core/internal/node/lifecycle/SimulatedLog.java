@@ -6,7 +6,7 @@ import com.google.common.collect.Lists;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.LogSummary;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,21 +18,22 @@ final class SimulatedLog {
   ///
   /// @param oldMembers not empty during joint consensus
   /// @param writes a bit for each
-  record Entry(long term, List<Member> members, List<Member> oldMembers, BigInteger writes) {
+  record Entry(
+      long term, List<RaftMember> members, List<RaftMember> oldMembers, BigInteger writes) {
     Entry plus(long newTerm, int write) {
       return new Entry(newTerm, members, oldMembers, writes.setBit(write));
     }
 
-    boolean includes(Member member) {
+    boolean includes(RaftMember member) {
       return members.contains(member) || oldMembers.contains(member);
     }
 
-    boolean isQuorum(List<Member> voters) {
+    boolean isQuorum(List<RaftMember> voters) {
       return isMajority(voters, members)
           && (oldMembers.isEmpty() || isMajority(voters, oldMembers));
     }
 
-    private static boolean isMajority(List<Member> voters, List<Member> of) {
+    private static boolean isMajority(List<RaftMember> voters, List<RaftMember> of) {
       return 2 * of.stream().filter(voters::contains).count() > of.size();
     }
   }

@@ -7,7 +7,7 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.log.Applicant;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,7 +45,7 @@ final class SimulatedRaft {
     }
     List<SimulatedNode> peers = peersOf(candidate, reachable);
     long term = 1 + peers.stream().mapToLong(peer -> peer.log().term).max().orElseThrow();
-    List<Member> voters = new ArrayList<>();
+    List<RaftMember> voters = new ArrayList<>();
     for (SimulatedNode peer : peers) {
       peer.log().term = term;
       peer.isLeader = false;
@@ -98,11 +98,11 @@ final class SimulatedRaft {
   /// member.
   Optional<Sentinel> join(
       SimulatedNode leader, List<SimulatedNode> reachable, SimulatedNode node, boolean wasMember) {
-    Member member = node.member();
+    RaftMember member = node.member();
     if (!commitConfiguration(leader, reachable)) {
       return Optional.of(LogError.NO_LEADER);
     }
-    List<Member> members = leader.log().last().members();
+    List<RaftMember> members = leader.log().last().members();
     if (members.contains(member)) {
       return Optional.empty();
     }
@@ -113,7 +113,7 @@ final class SimulatedRaft {
     if (conflict.isPresent()) {
       return conflict.map(Fault::sentinel);
     }
-    Stream<Member> others = members.stream().filter(it -> !it.node().equals(member.node()));
+    Stream<RaftMember> others = members.stream().filter(it -> !it.node().equals(member.node()));
     reconfigure(leader, Stream.concat(others, Stream.of(member)).toList());
     return Optional.of(LogError.MEMBERS_CHANGING);
   }
@@ -128,7 +128,7 @@ final class SimulatedRaft {
 
   void remove(SimulatedNode leader, List<SimulatedNode> reachable, String name) {
     if (!leader.name.equals(name) && commitConfiguration(leader, reachable)) {
-      List<Member> members = leader.log().last().members();
+      List<RaftMember> members = leader.log().last().members();
       reconfigure(leader, members.stream().filter(it -> !it.node().equals(name)).toList());
     }
   }
@@ -141,7 +141,7 @@ final class SimulatedRaft {
     return write(leader, reachable);
   }
 
-  private static void reconfigure(SimulatedNode leader, List<Member> members) {
+  private static void reconfigure(SimulatedNode leader, List<RaftMember> members) {
     SimulatedLog log = leader.log();
     log.entries.add(new Entry(log.term, members, log.last().members(), log.last().writes()));
   }

@@ -11,8 +11,8 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
@@ -140,8 +140,8 @@ final class SurveyTest {
         statuses.stream().skip(1).flatMap(Optional::stream).toList());
   }
 
-  private static Member member(int i) {
-    return new Member("n%s-1".formatted(i), "b:" + i, "a:" + i);
+  private static RaftMember member(int i) {
+    return new RaftMember("n%s-1".formatted(i), "b:" + i, "a:" + i);
   }
 
   private static List<Optional<MemberStatus>> statuses(String members) {
@@ -149,7 +149,7 @@ final class SurveyTest {
     return IntStream.range(0, each.size()).mapToObj(i -> status(member(i), each.get(i))).toList();
   }
 
-  private static Optional<MemberStatus> status(Member member, String description) {
+  private static Optional<MemberStatus> status(RaftMember member, String description) {
     List<String> parts = Splitter.on(':').splitToList(description + ":1:1");
     String state = parts.get(0);
     LogPosition last = new LogPosition(Long.parseLong(parts.get(1)), Long.parseLong(parts.get(2)));

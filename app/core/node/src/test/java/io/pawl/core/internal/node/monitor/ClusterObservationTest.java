@@ -13,8 +13,8 @@ import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.key.WrappedKey;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.Report;
 import java.util.List;
@@ -48,8 +48,8 @@ final class ClusterObservationTest {
 
   @Test
   void aJoiningNodeDoesNotReportTheConfigurationsThatItReplays() {
-    Member self = new Member("n3-1", "n3:1", "n3:2");
-    Member removed = new Member("n1-1", "n1:1", "n1:2");
+    RaftMember self = new RaftMember("n3-1", "n3:1", "n3:2");
+    RaftMember removed = new RaftMember("n1-1", "n1:1", "n1:2");
     ClusterObservation replaying =
         new ClusterObservation(
             TestStatuses.of(self, MemberRole.JOINING, new DiskSpace(0, 0)),

@@ -4,8 +4,8 @@ package io.pawl.core.internal.node.monitor;
 import io.pawl.core.internal.replica.TestStates;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
@@ -16,7 +16,7 @@ import java.util.Optional;
 final class TestStatuses {
   private TestStatuses() {}
 
-  static MemberStatus of(Member member, MemberRole role, DiskSpace disk) {
+  static MemberStatus of(RaftMember member, MemberRole role, DiskSpace disk) {
     return new MemberStatus(
         member,
         TestStates.CLUSTER,

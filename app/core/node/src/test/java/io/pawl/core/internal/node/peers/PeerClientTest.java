@@ -11,7 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.ClusterError;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,7 +31,7 @@ final class PeerClientTest {
   @Test
   void a_member_with_an_invalid_address_counts_as_unreachable() {
     PeerClient peers = new PeerClient(new HttpPeerTransport(null));
-    Member member = new Member("n1-00000001", "127.0.0.1:7001", "pawl_1:8001");
+    RaftMember member = new RaftMember("n1-00000001", "127.0.0.1:7001", "pawl_1:8001");
 
     assertThat(peers.status(member)).isCompletedExceptionally();
     assertThat(peers.digest(member, 1)).isCompletedExceptionally();

@@ -15,8 +15,8 @@ import io.pawl.domain.seal.KeyedDigest;
 import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.LogMaintenance;
 import io.pawl.ports.log.LogMembership;
-import io.pawl.ports.log.Member;
 import io.pawl.ports.log.MemberRole;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Peers;
 import io.pawl.ports.peers.Report;
@@ -91,7 +91,7 @@ public final class ClusterView {
   /// @param sentinel the error to fail with if any member objects, fails or is unreachable. The
   ///   fault names those members
   public CompletableFuture<List<String>> requireOfAll(
-      Sentinel sentinel, Function<Member, CompletableFuture<Optional<String>>> request) {
+      Sentinel sentinel, Function<RaftMember, CompletableFuture<Optional<String>>> request) {
     return memberStatuses()
         .thenCompose(members ->
             all(members, report -> objection(report, request))
@@ -105,7 +105,7 @@ public final class ClusterView {
   }
 
   private static CompletableFuture<Optional<String>> objection(
-      Report report, Function<Member, CompletableFuture<Optional<String>>> request) {
+      Report report, Function<RaftMember, CompletableFuture<Optional<String>>> request) {
     String node = report.member().node();
     Optional<String> unreachable = Optional.of(node + " is unreachable.");
     if (report.status().isEmpty()) {
@@ -122,7 +122,7 @@ public final class ClusterView {
 
   /// Like [#requireOfAll], for a request that has no response other than its success.
   public CompletableFuture<List<String>> runOnAll(
-      Sentinel sentinel, Function<Member, CompletableFuture<?>> request) {
+      Sentinel sentinel, Function<RaftMember, CompletableFuture<?>> request) {
     return requireOfAll(sentinel, member -> request.apply(member).thenApply(_ -> Optional.empty()));
   }
 
@@ -133,7 +133,7 @@ public final class ClusterView {
 
   /// If this member is the leader, transfers leadership to one that is ready. Never fails.
   public CompletableFuture<?> transferLeadership() {
-    if (!membership.leader().map(Member::id).equals(Optional.of(self.get().member().id()))) {
+    if (!membership.leader().map(RaftMember::id).equals(Optional.of(self.get().member().id()))) {
       return completedFuture(null);
     }
     return memberStatuses()
@@ -161,7 +161,7 @@ public final class ClusterView {
 
   /// Compacts this member's log, and returns its name. Blocks, and must follow a read barrier.
   public String compactLocally(String id) {
-    Member member = requireSelf(id);
+    RaftMember member = requireSelf(id);
     maintenance.compact();
     return member.node();
   }
@@ -189,8 +189,8 @@ public final class ClusterView {
 
   /// Returns this member, if it is the one that a request is meant for. A request can reach the
   /// wrong member, because a new member may have taken over an old one's address.
-  public Member requireSelf(String id) {
-    Member member = self.get().member();
+  public RaftMember requireSelf(String id) {
+    RaftMember member = self.get().member();
     checkArgument(member.id().equals(id), "The request is meant for a different member.");
     return member;
   }

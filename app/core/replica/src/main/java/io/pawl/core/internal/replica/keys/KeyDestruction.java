@@ -16,7 +16,7 @@ import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.rotation.KeyChange;
-import io.pawl.ports.log.Member;
+import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.Peers;
 import java.util.Comparator;
 import java.util.List;
@@ -76,7 +76,7 @@ public final class KeyDestruction {
     context.await(cluster.requireOfAll(ClusterError.KEY_IN_LOG, member -> objection(member, key)));
   }
 
-  private CompletableFuture<Optional<String>> objection(Member member, DekId key) {
+  private CompletableFuture<Optional<String>> objection(RaftMember member, DekId key) {
     String objection = "%s still needs key %s.".formatted(member.node(), key);
     return cluster
         .peers()
@@ -107,7 +107,7 @@ public final class KeyDestruction {
   @CanIgnoreReturnValue
   public List<String> erase(OperationContext context) {
     context.barrier();
-    List<Member> members = cluster.membership().members();
+    List<RaftMember> members = cluster.membership().members();
 
     requireRoomForErasure(context);
     List<String> names =

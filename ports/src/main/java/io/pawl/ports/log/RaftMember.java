@@ -12,16 +12,16 @@ import io.pawl.domain.registry.NodeName;
 /// @param address the Raft address, as `HOST:PORT`
 /// @param httpAddress the address for HTTP requests from members and operators, as `HOST:PORT`, or
 ///   empty if the member serves none. The log only replicates it
-public record Member(String id, String address, String httpAddress) {
+public record RaftMember(String id, String address, String httpAddress) {
   private static final char SEPARATOR = '-';
 
-  public Member {
+  public RaftMember {
     checkArgument(id.lastIndexOf(SEPARATOR) > 0, "Invalid member id '%s'.", id);
     checkArgument(!address.isEmpty(), "Member %s must have a Raft address.", id);
   }
 
   /// Creates a member that serves no HTTP requests.
-  public Member(String id, String address) {
+  public RaftMember(String id, String address) {
     this(id, address, "");
   }
 
