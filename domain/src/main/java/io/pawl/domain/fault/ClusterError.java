@@ -27,7 +27,7 @@ public enum ClusterError implements Sentinel {
   WRONG_DATABASE_KIND(
       Kind.CONFLICT,
       "The server is not a Pawl node. Nothing was changed.",
-      "Check that the address is the HTTP address of a node."),
+      "Check that the address is one at which a node serves requests."),
   NODE_NOT_READY(
       Kind.NOT_SERVING,
       "The node is not ready to serve.",
