@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 /// steps through this class. It follows three rules:
 ///
 /// - **It must be safe to run again from its start,** because that is how it is retried.
-/// - **It can end at any wait.** Once its call has ended or its replica is closed, each wait throws
-///   [CancellationException], which frees the thread and prevents any further step.
+/// - **It can end at any wait.** Once its call has ended, or the replica of its job is closed, each
+///   wait throws [CancellationException], which frees the thread and prevents any further step.
 /// - **It holds no lock,** because a simulation runs other tasks while it waits.
 public final class OperationContext {
   private final Consensus consensus;
