@@ -29,10 +29,14 @@ import java.util.stream.Stream;
 ///
 /// 1. [#retire] removes the key from the ring, once it is inactive and no member's log or snapshot
 ///    needs it. A member that cannot authenticate its log considers itself damaged, so retiring a
-///    key too early could take down the whole cluster.
+///    key too early could take down the whole cluster. Each member's [KeyMaintenance] then zeroes
+///    the key in memory.
 /// 2. [#erase] has every member replace its files, which still hold copies of earlier rings. One
 ///    erasure covers all keys that were retired before it, and the wrapped forms that a former KEK
 ///    can unwrap.
+///
+/// A retirement does not wait for the stores. A store's header has its own wrapped copy of its key,
+/// so the store still opens. Until the erasure, a retired key is therefore not gone from the disk.
 ///
 /// Any member can run them, and needs a response from every member, including itself. The methods
 /// at the end of this class give those responses.
@@ -58,17 +62,24 @@ public final class KeyDestruction {
     StateMachine.dryRun(context.state(), command).result().toResult().orThrow();
     context.await(cluster.requireAllReachable());
 
-    // The first round shows that no member will write more entries under the key.
+    freeFromLogs(key, context);
+    // The members have answered one after another, so that round can miss an entry in transit: n2
+    // answers, and then receives an entry from n1, which compacts its log before it answers too. By
+    // now, however, every member appends under a newer key, so a second round finds what is left.
+    requireUnused(key, context);
+
+    return context.propose(command);
+  }
+
+  /// Returns once every member has said that it does not need a key. If one objects or does not
+  /// respond, all members compact their logs, and are asked once more.
+  private void freeFromLogs(DekId key, OperationContext context) {
     try {
       requireUnused(key, context);
     } catch (Fault _) {
       compactLogs(context);
       requireUnused(key, context);
     }
-    // It can miss an entry that was still being replicated, which this second round finds.
-    requireUnused(key, context);
-
-    return context.propose(command);
   }
 
   /// Throws `KEY_IN_LOG` unless every member responds that it does not [need][#isNeededBy] a key.
@@ -135,8 +146,11 @@ public final class KeyDestruction {
     return DiskBudget.ofAll(context.await(cluster.memberStatuses()));
   }
 
-  // This member's responses. Each blocks, must follow a read barrier, and takes the ID of the
-  // member that the request is meant for.
+  // This member's responses. A request from the methods above goes out through Peers, and arrives
+  // at
+  // the recipient's PeerRoute, which passes a read barrier and then calls one of these. Each
+  // blocks,
+  // and takes the ID of the member that the request is meant for.
 
   /// Responds to [Peers#needsKey]: whether this member's log or snapshot needs a key, or may need
   /// it later. A snapshot carries its own copy of its storage key, but a member rejects the
