@@ -10,9 +10,11 @@ import io.pawl.core.internal.replica.keys.KekChoice;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.core.internal.replica.snapshot.Backup;
+import io.pawl.core.internal.replica.snapshot.Restore;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.registry.NodeName;
+import io.pawl.domain.rotation.KeyChange;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.system.Entropy;
@@ -72,10 +74,11 @@ final class FirstMembers {
     MemberIdentity first = directory.members().allocate(cluster, /* isFirstMember= */ true);
     try (LocalStore store = stores.openStopped(first);
         UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster))) {
-      KeyGenerator generator = keyGenerator(keys);
-      StoreApplier applier = new StoreApplier(cluster, store, keys::find);
-      applier.restore(backup, state -> generator.bootstrapFromBackup(state, backup.cluster()));
-      directory.logOf(first).createAfter(applier);
+      Restore restore = Restore.read(backup);
+      KeyChange.Bootstrap newKeys =
+          keyGenerator(keys).bootstrapFromBackup(restore.inherited(), backup.cluster());
+      restore.install(newKeys, store, keys::find);
+      directory.logOf(first).createAfter(new StoreApplier(cluster, store, keys::find));
     } catch (RuntimeException e) {
       directory.members().delete(first.id());
       throw e;

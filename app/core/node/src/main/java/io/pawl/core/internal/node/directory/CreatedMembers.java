@@ -59,6 +59,7 @@ public final class CreatedMembers {
     String listen = settings.listen().advertised().toString();
     try {
       markDisposable(id);
+      // The marker uses up some inodes there, so that no copy gets the same fingerprint.
       deleteTree(layout.scratch());
       String fingerprint = layout.marker(id).create(Files.createDirectory(layout.scratch()));
       deleteTree(layout.scratch());
@@ -69,7 +70,8 @@ public final class CreatedMembers {
     }
   }
 
-  /// Durably makes this the directory's current member. Does nothing if it is that already.
+  /// Durably makes this the directory's current member. Does nothing if it is that already. The
+  /// manifest outranks the member's mark as disposable, which [#deleteDisposable] removes later.
   public void adopt(MemberIdentity member) {
     if (manifest.holds(member)) {
       return;
