@@ -12,7 +12,8 @@ import java.util.Optional;
 /// The member that is stored in a data directory. This is all that the lifecycle keeps across a
 /// restart.
 ///
-/// @param bootstrapper whether it bootstraps the cluster as its only member
+/// @param bootstrapper whether the manifest claims that it is the [first member][#isFirstMember].
+///   Cleared once it is accepted
 /// @param accepted whether the cluster has accepted it as a member
 /// @param listen the Raft address that the other members know it by
 /// @param fingerprint distinguishes the directory from its copies

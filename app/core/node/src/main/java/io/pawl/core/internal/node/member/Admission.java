@@ -13,6 +13,19 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// Decides which proposals a member appends while it is the leader. Thread-safe.
+///
+/// A member that has just started must pass three conditions before a write succeeds. Calls retry
+/// while they wait for the first two.
+///
+/// 1. **The cluster has a leader with an active raft key.** In a new cluster, the leader's
+///    `KeyMaintenance` first commits the keys.
+/// 2. **That leader has surveyed its peers once,** because they may have moved on to a recovered
+///    cluster while it was down. `Membership` does that, and then calls [#admitWrites]. A peer that
+///    does not respond is no obstacle, so that an outage of a minority does not stop writes.
+/// 3. **Every member has enough disk space,** which is the [CapacityCheck].
+///
+/// None of this is *readiness*, which says that a member has caught up with a quorum, and can serve
+/// calls. A ready member may still have to retry a write, or be refused it.
 public final class Admission {
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
 
@@ -39,12 +52,10 @@ public final class Admission {
     return awaitsSurvey;
   }
 
-  /// Must be called once the log has started, and before another thread can find this member.
-  ///
-  /// @param hasPeers whether other members may have moved on to a recovered cluster. If so, writes
-  ///   wait until `Membership` has asked them
-  void start(boolean hasPeers) {
-    awaitsSurvey = hasPeers;
+  /// Waives the survey for a member that has no peers, or that no cluster has accepted yet. Must be
+  /// called before another thread can find this member.
+  void skipSurvey() {
+    awaitsSurvey = false;
   }
 
   /// Records that a survey has found no successor of this member's cluster.

@@ -135,7 +135,9 @@ public final class MemberAssembly {
                 context -> startLog(identity, context, admission, fail)));
     RunningLog log = replica.consensus().log();
     disk.attach(log);
-    admission.start(/* hasPeers= */ identity.accepted() && log.members().size() > 1);
+    if (!identity.accepted() || log.members().size() <= 1) {
+      admission.skipSurvey();
+    }
     directory.filesOf(identity).deleteOtherStores();
 
     // 3. What observes the member, and what serves its backups.

@@ -214,18 +214,21 @@ public final class Membership implements AutoCloseable {
             .collect(joining());
   }
 
-  /// Stops a member whose cluster has been superseded. Otherwise, lets it accept writes as a
-  /// leader.
+  /// Stops a member whose cluster has been superseded. Otherwise, its first survey lets it admit
+  /// writes.
   private Duration checkMember(
       Lifecycle lifecycle, NodeState.Running running, RunningMember local) {
-    boolean isDue = local.admission().awaitsSurvey() || scheduler.nanos() - nextSurveyNanos >= 0;
-    Optional<Event> superseded =
-        isDue ? Succession.detect(running, survey(running, local)) : Optional.empty();
-    if (superseded.isPresent()) {
-      supervisor.report(lifecycle, superseded.get());
-      return POLL_INTERVAL;
+    boolean isFirstSurvey = local.admission().awaitsSurvey();
+    if (isFirstSurvey || scheduler.nanos() - nextSurveyNanos >= 0) {
+      Optional<Event> superseded = Succession.detect(running, survey(running, local));
+      if (superseded.isPresent()) {
+        supervisor.report(lifecycle, superseded.get());
+        return POLL_INTERVAL;
+      }
     }
-    local.admission().admitWrites();
+    if (isFirstSurvey) {
+      local.admission().admitWrites();
+    }
     return confirmMembership(lifecycle, running, local);
   }
 
