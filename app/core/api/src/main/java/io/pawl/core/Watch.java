@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.pawl.core.internal.replica.call.Calls;
 import io.pawl.core.internal.replica.call.RunningWatch;
+import io.pawl.core.internal.replica.call.WatchListener;
 import io.pawl.domain.fault.Fault;
 import java.util.Optional;
 
@@ -39,7 +40,7 @@ public final class Watch implements AutoCloseable {
     this.watch =
         calls.watch(
             TypedView.adaptQuery(function),
-            new RunningWatch.Listener<T>() {
+            new WatchListener<T>() {
               @Override
               public void onResult(T result) throws Exception {
                 listener.onResult(result);

@@ -4,7 +4,7 @@ package io.pawl.core.simulation;
 import io.pawl.core.internal.replica.call.CallMode;
 import io.pawl.core.internal.replica.call.CallObserver;
 import io.pawl.core.internal.replica.call.CallObserver.Discard;
-import io.pawl.core.internal.replica.call.RunningWatch;
+import io.pawl.core.internal.replica.call.WatchListener;
 import io.pawl.core.simulation.Timeline.Activity;
 import io.pawl.core.simulation.Timeline.Kind;
 import io.pawl.core.simulation.Timeline.Mark;
@@ -100,11 +100,11 @@ final class ApplicationObserver implements CallObserver {
   }
 
   @Override
-  public <T> RunningWatch.Listener<T> onWatch(RunningWatch.Listener<T> listener) {
+  public <T> WatchListener<T> onWatch(WatchListener<T> listener) {
     node.checkCaller();
     watches++;
     Activity watch = world.timeline().newActivity(node, Kind.WATCH, "watch " + watches);
-    return new RunningWatch.Listener<>() {
+    return new WatchListener<>() {
       @Override
       public void onResult(T result) throws Exception {
         watch.record(Mark.MOMENT, "delivers " + Timeline.describe(result));

@@ -3,13 +3,14 @@ package io.pawl.core.simulation;
 
 import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.core.internal.replica.store.RewritePacer;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.log.LogMaintenance;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /// Rewrites a process's store, and lets the cluster commit or crash between the batches of rows.
-final class SimulatedEraser implements StoreEraser, LocalStore.Pacer {
+final class SimulatedEraser implements StoreEraser, RewritePacer {
   /// Long enough for a few writes.
   private static final Duration MAX_PAUSE = Duration.ofMillis(50);
 

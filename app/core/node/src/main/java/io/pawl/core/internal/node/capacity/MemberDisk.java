@@ -6,6 +6,7 @@ import com.google.common.io.Files;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.core.internal.replica.store.RewritePacer;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.log.LogMaintenance;
@@ -133,7 +134,7 @@ public final class MemberDisk {
   private void rewrite() {
     try {
       store.rewrite(
-          new LocalStore.Pacer() {
+          new RewritePacer() {
             @Override
             public void beforeBatch() {
               requireRoom(0);

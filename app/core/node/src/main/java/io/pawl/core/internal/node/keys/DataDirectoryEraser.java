@@ -12,6 +12,7 @@ import io.pawl.core.internal.replica.jobs.SingleFlight;
 import io.pawl.core.internal.replica.keys.DiskBudget;
 import io.pawl.core.internal.replica.keys.StoreEraser;
 import io.pawl.core.internal.replica.store.LocalStore;
+import io.pawl.core.internal.replica.store.RewritePacer;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
@@ -122,8 +123,8 @@ public final class DataDirectoryEraser implements StoreEraser {
     }
   }
 
-  private LocalStore.Pacer pacer(LogMaintenance log) {
-    return new LocalStore.Pacer() {
+  private RewritePacer pacer(LogMaintenance log) {
+    return new RewritePacer() {
       @Override
       public void beforeBatch() {
         budget(log).requireRoomForSnapshot();

@@ -14,6 +14,7 @@ import io.pawl.core.internal.replica.store.DiskLocation;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.core.internal.replica.store.StoreEncryption;
 import io.pawl.core.internal.replica.store.StoreLocation;
+import io.pawl.core.internal.replica.store.StoreSettings;
 import io.pawl.core.internal.replica.store.StoreSizes;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
@@ -66,7 +67,7 @@ public final class StoreOpener {
     try {
       return openFiles(
           member,
-          new LocalStore.Settings(
+          new StoreSettings(
               StoreSizes.of(settings.limits().maxCacheBytes(), settings.diskSpace().flushBytes()),
               onFailure,
               nanoClock));
@@ -85,10 +86,10 @@ public final class StoreOpener {
 
   /// Opens the store of a member that is not running, without any repair.
   public LocalStore openStopped(MemberIdentity member) {
-    return openFiles(member, LocalStore.Settings.OFFLINE);
+    return openFiles(member, StoreSettings.OFFLINE);
   }
 
-  private LocalStore openFiles(MemberIdentity member, LocalStore.Settings use) {
+  private LocalStore openFiles(MemberIdentity member, StoreSettings use) {
     StoreLocation location =
         new DiskLocation(
             new DiagnosingEngine(settings.engine()), directory.filesOf(member)::storeDirectory);

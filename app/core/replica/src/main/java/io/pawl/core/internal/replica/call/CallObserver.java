@@ -23,7 +23,7 @@ public interface CallObserver {
   }
 
   /// Reports a new watch, and returns the listener that it is to use.
-  default <T> RunningWatch.Listener<T> onWatch(RunningWatch.Listener<T> listener) {
+  default <T> WatchListener<T> onWatch(WatchListener<T> listener) {
     return listener;
   }
 

@@ -23,7 +23,7 @@ import java.util.concurrent.Executor;
 /// for elections, repairs and snapshots, and never goes back to an earlier state.
 public final class RunningWatch<T> {
   private final Run.Function<T> function;
-  private final Listener<T> listener;
+  private final WatchListener<T> listener;
   private final WatchReads reads;
   private final Watches watches;
   private final Executor threads;
@@ -46,15 +46,6 @@ public final class RunningWatch<T> {
   /// Whether the listener has been told that its last result may be outdated.
   private volatile boolean isStale;
 
-  /// Receives a watch's results and outages, one at a time, and finally any failure.
-  public interface Listener<T> {
-    void onResult(T result) throws Exception;
-
-    void onStale(Fault reason) throws Exception;
-
-    void onFailure(Throwable cause) throws Exception;
-  }
-
   /// A step of the loop. Unless it throws, it ends by awaiting what the next step needs.
   private interface Step<R> {
     void run(R value) throws Throwable;
@@ -62,7 +53,7 @@ public final class RunningWatch<T> {
 
   RunningWatch(
       Run.Function<T> function,
-      Listener<T> listener,
+      WatchListener<T> listener,
       WatchReads reads,
       Watches watches,
       Executor threads) {

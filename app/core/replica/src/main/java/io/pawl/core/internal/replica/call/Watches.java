@@ -74,7 +74,7 @@ public final class Watches {
   /// Starts a watch.
   ///
   /// @throws Fault if the node has stopped, or has too many watches
-  <T> RunningWatch<T> open(Run.Function<T> function, RunningWatch.Listener<T> listener) {
+  <T> RunningWatch<T> open(Run.Function<T> function, WatchListener<T> listener) {
     RunningWatch<T> watch = new RunningWatch<>(function, listener, reads, this, threads);
     add(watch);
     watch.start();

@@ -31,7 +31,7 @@ final class Generations {
 
   private final StoreLocation location;
   private final Cache<PageRef, byte[]> cache;
-  private final LocalStore.Settings settings;
+  private final StoreSettings settings;
 
   private final Lock generationLock = new ReentrantLock(/* fair= */ true);
 
@@ -49,7 +49,7 @@ final class Generations {
   private final AtomicLong copiedBytes = new AtomicLong();
   private volatile boolean isClosing;
 
-  Generations(StoreLocation location, Cache<PageRef, byte[]> cache, LocalStore.Settings settings) {
+  Generations(StoreLocation location, Cache<PageRef, byte[]> cache, StoreSettings settings) {
     this.location = location;
     this.cache = cache;
     this.settings = settings;

@@ -4,7 +4,6 @@ package io.pawl.core.internal.replica.store;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.collect.Iterators;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.core.internal.replica.store.LocalStore.Settings;
 import io.pawl.core.internal.replica.store.PageTree.Merge;
 import io.pawl.core.internal.replica.store.PageTree.PageSource;
 import io.pawl.core.internal.replica.store.TreePage.Cell;
@@ -154,7 +153,7 @@ final class PageStore {
       WriterRegistryStore engine,
       PageCipher cipher,
       Cache<PageRef, byte[]> cache,
-      Settings settings,
+      StoreSettings settings,
       Optional<PageTree> stored) {
     this.engine = engine;
     this.cipher = cipher;
@@ -175,7 +174,7 @@ final class PageStore {
       WriterRegistryStore engine,
       PageCipher cipher,
       Cache<PageRef, byte[]> cache,
-      Settings settings) {
+      StoreSettings settings) {
     PageTree checkpoint = readCheckpoint(engine, cipher);
     PageStore store = new PageStore(engine, cipher, cache, settings, Optional.of(checkpoint));
     store.garbage.recover(checkpoint);
@@ -188,7 +187,7 @@ final class PageStore {
       WriterRegistryStore engine,
       PageCipher cipher,
       Cache<PageRef, byte[]> cache,
-      Settings settings) {
+      StoreSettings settings) {
     return new PageStore(engine, cipher, cache, settings, /* stored= */ Optional.empty());
   }
 

@@ -3,7 +3,6 @@ package io.pawl.core.internal.replica.store;
 
 import com.google.common.base.Stopwatch;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.pawl.core.internal.replica.store.LocalStore.Pacer;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyRing;
@@ -29,9 +28,9 @@ final class Rewriter {
 
   private final Generations generations;
   private final StoreEncryption encryption;
-  private final LocalStore.Settings settings;
+  private final StoreSettings settings;
 
-  Rewriter(Generations generations, StoreEncryption encryption, LocalStore.Settings settings) {
+  Rewriter(Generations generations, StoreEncryption encryption, StoreSettings settings) {
     this.generations = generations;
     this.encryption = encryption;
     this.settings = settings;
@@ -40,7 +39,7 @@ final class Rewriter {
   /// Rewrites the current generation if that is due, after any rewrite that is in progress.
   ///
   /// @param ringIfDue returns the current key ring if a generation must be rewritten
-  synchronized void rewrite(Function<Generation, Optional<KeyRing>> ringIfDue, Pacer pacer) {
+  synchronized void rewrite(Function<Generation, Optional<KeyRing>> ringIfDue, RewritePacer pacer) {
     while (true) {
       deletePrevious(pacer); // An earlier rewrite may have failed before it could do this.
       Optional<Generation> source = generations.current();
@@ -52,7 +51,7 @@ final class Rewriter {
   }
 
   /// Returns false if an installation has replaced the source, whose ring may then be stale.
-  private boolean tryRewrite(Generation source, KeyRing ring, Pacer pacer) {
+  private boolean tryRewrite(Generation source, KeyRing ring, RewritePacer pacer) {
     StoreHeader header = StoreHeader.generate(ring, encryption.entropy());
     PageCipher cipher = header.cipher(encryption.cluster(), encryption.kek()::unwrap);
     pacer.beforeBatch();
@@ -72,7 +71,7 @@ final class Rewriter {
   }
 
   /// Returns false if the copy was canceled. Deletes its target if it fails.
-  private boolean copyAndSwitch(StoreCopy copy, Pacer pacer) {
+  private boolean copyAndSwitch(StoreCopy copy, RewritePacer pacer) {
     try {
       for (int batch = 1; !copy.hasCopiedAll(); batch++) {
         boolean flushes = batch % StoreSizes.BATCHES_PER_FLUSH == 0;
@@ -120,7 +119,7 @@ final class Rewriter {
   }
 
   /// Deletes the previous generation once its readers have finished, or have run out of time.
-  private void deletePrevious(Pacer pacer) {
+  private void deletePrevious(RewritePacer pacer) {
     long start = settings.nanoClock().getAsLong();
     if (hasOldReaders()) {
       LOG.info("Waiting for the reads, snapshots and backups that still use the old store.");

@@ -71,7 +71,7 @@ final class CallObserverTest implements CallObserver, CallObserver.Runs {
   void each_exception_of_a_watchs_listener_is_reported() {
     rows.calls.watch(
         run -> get(run, "a"),
-        new RunningWatch.Listener<String>() {
+        new WatchListener<String>() {
           @Override
           public void onResult(String result) {
             throw new IllegalStateException("From onResult.");

@@ -145,7 +145,7 @@ final class CallsRaceTest {
     return calls.read(run -> count(run, ROW)).join();
   }
 
-  private static final class Recorder implements RunningWatch.Listener<Integer> {
+  private static final class Recorder implements WatchListener<Integer> {
     final List<Integer> results = new CopyOnWriteArrayList<>();
     final List<Throwable> failures = new CopyOnWriteArrayList<>();
 

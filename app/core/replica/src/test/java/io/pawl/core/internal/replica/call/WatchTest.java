@@ -232,7 +232,7 @@ final class WatchTest {
   private RunningWatch<String> open(Run.Function<String> function) {
     return rows.calls.watch(
         function,
-        new RunningWatch.Listener<>() {
+        new WatchListener<>() {
           @Override
           public void onResult(String result) {
             events.add(result);

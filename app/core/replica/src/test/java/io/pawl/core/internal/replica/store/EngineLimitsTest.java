@@ -39,7 +39,7 @@ final class EngineLimitsTest {
   private int mostChanges;
 
   private LocalStore open() {
-    return TestStates.open(disk, new LocalStore.Settings(SIZES, failure -> {}, () -> 0));
+    return TestStates.open(disk, new StoreSettings(SIZES, failure -> {}, () -> 0));
   }
 
   @BeforeEach

@@ -29,7 +29,7 @@ final class ModelStore {
   static final int KEYS = 150;
 
   /// A pacer for a rewrite that needs no pauses.
-  static final LocalStore.Pacer UNPACED = pacer(() -> {});
+  static final RewritePacer UNPACED = pacer(() -> {});
 
   final TestLocation disk = new TestLocation();
   final List<Fault> failures = new CopyOnWriteArrayList<>();
@@ -50,7 +50,7 @@ final class ModelStore {
   }
 
   LocalStore open() {
-    return TestStates.open(disk, new LocalStore.Settings(TINY, failures::add, nanos::get));
+    return TestStates.open(disk, new StoreSettings(TINY, failures::add, nanos::get));
   }
 
   /// The rows that the store should have.
@@ -159,12 +159,12 @@ final class ModelStore {
   }
 
   /// Returns a pacer that takes the same action before each batch, and while it waits.
-  static LocalStore.Pacer pacer(Runnable action) {
+  static RewritePacer pacer(Runnable action) {
     return pacer(action, action);
   }
 
-  static LocalStore.Pacer pacer(Runnable beforeBatch, Runnable awaitReaders) {
-    return new LocalStore.Pacer() {
+  static RewritePacer pacer(Runnable beforeBatch, Runnable awaitReaders) {
+    return new RewritePacer() {
       @Override
       public void beforeBatch() {
         beforeBatch.run();

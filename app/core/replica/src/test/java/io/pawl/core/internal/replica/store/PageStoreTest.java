@@ -44,7 +44,7 @@ final class PageStoreTest {
   }
 
   private LocalStore open(StoreSizes sizes) {
-    return TestStates.open(disk, new LocalStore.Settings(sizes, failure -> {}, () -> nanos));
+    return TestStates.open(disk, new StoreSettings(sizes, failure -> {}, () -> nanos));
   }
 
   private LocalStore filled(StoreSizes sizes) {
