@@ -77,8 +77,9 @@ final class FirstMembers {
       Restore restore = Restore.read(backup);
       KeyChange.Bootstrap newKeys =
           keyGenerator(keys).bootstrapFromBackup(restore.inherited(), backup.cluster());
-      restore.install(newKeys, store, keys::find);
-      directory.logOf(first).createAfter(new StoreApplier(cluster, store, keys::find));
+      StoreApplier applier = new StoreApplier(cluster, store, keys::find);
+      applier.install(restore.withKeys(newKeys));
+      directory.logOf(first).createAfter(applier);
     } catch (RuntimeException e) {
       directory.members().delete(first.id());
       throw e;

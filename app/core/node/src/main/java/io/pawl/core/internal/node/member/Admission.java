@@ -15,14 +15,15 @@ import java.util.Optional;
 /// Decides which proposals a member appends while it is the leader. Thread-safe.
 ///
 /// A member that has just started must pass three conditions before a write succeeds. Calls retry
-/// while they wait for the first two.
+/// while they wait for the first two, and while the leader slows down writes.
 ///
 /// 1. **The cluster has a leader with an active raft key.** In a new cluster, the leader's
 ///    `KeyMaintenance` first commits the keys.
 /// 2. **That leader has surveyed its peers once,** because they may have moved on to a recovered
-///    cluster while it was down. `Membership` does that, and then calls [#admitWrites]. A peer that
-///    does not respond is no obstacle, so that an outage of a minority does not stop writes.
-/// 3. **Every member has enough disk space,** which is the [CapacityCheck].
+///    cluster while it was down. `Membership` does that, and then calls [#admitWrites]. A member
+///    without peers [skips this][#skipSurvey]. A peer that does not respond is no obstacle, so that
+///    an outage of a minority does not stop writes.
+/// 3. **No member is known to be short of disk space,** which is the [CapacityCheck].
 ///
 /// None of this is *readiness*, which says that a member has caught up with a quorum, and can serve
 /// calls. A ready member may still have to retry a write, or be refused it.
@@ -52,8 +53,9 @@ public final class Admission {
     return awaitsSurvey;
   }
 
-  /// Waives the survey for a member that has no peers, or that no cluster has accepted yet. Must be
-  /// called before another thread can find this member.
+  /// Waives the survey for a member that has no peers, or that no cluster has accepted yet. The
+  /// latter has just been created, or is still joining, so it has missed nothing. Must be called
+  /// before another thread can find this member.
   void skipSurvey() {
     awaitsSurvey = false;
   }

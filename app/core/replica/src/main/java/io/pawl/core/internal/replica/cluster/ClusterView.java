@@ -160,7 +160,7 @@ public final class ClusterView {
   }
 
   /// Compacts this member's log, and returns its name. Blocks, and must follow a read barrier.
-  public String compactLocally(String id) {
+  public String compactOwnLog(String id) {
     RaftMember member = requireSelf(id);
     maintenance.compact();
     return member.node();

@@ -146,11 +146,9 @@ public final class KeyDestruction {
     return DiskBudget.ofAll(context.await(cluster.memberStatuses()));
   }
 
-  // This member's responses. A request from the methods above goes out through Peers, and arrives
-  // at
-  // the recipient's PeerRoute, which passes a read barrier and then calls one of these. Each
-  // blocks,
-  // and takes the ID of the member that the request is meant for.
+  // This member's responses. A request goes out through Peers, and arrives at the recipient's
+  // PeerRoute, which passes a read barrier and then calls one of these. Each blocks, and takes the
+  // ID of the member that the request is meant for. Replica.compact responds to a compaction.
 
   /// Responds to [Peers#needsKey]: whether this member's log or snapshot needs a key, or may need
   /// it later. A snapshot carries its own copy of its storage key, but a member rejects the
@@ -170,7 +168,7 @@ public final class KeyDestruction {
   /// Responds to [Peers#erase] with this member's name. Replaces the log and the snapshots with one
   /// new snapshot, and then rewrites the store.
   public String eraseLocally(String member) {
-    String name = cluster.compactLocally(member);
+    String name = cluster.compactOwnLog(member);
     store.erase(cluster.maintenance());
     return name;
   }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.snapshot;
 
-import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.dispatch.StateTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyRing;
@@ -17,13 +16,15 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 
 /// Turns a backup into the initial state of a new cluster, in two passes over its rows:
 ///
 /// 1. [#read] keeps the few rows that a restore must change: the keys and the revision. The caller
 ///    generates new keys to suit them.
-/// 2. [#install] copies all rows into a store, with those changes.
+/// 2. [#withKeys] decides the changes, and the applier then copies all rows into a store, with
+///    those changes.
 ///
 /// The backup's keys are thus replaced before any row is stored, and the store's files never hold
 /// them.
@@ -57,25 +58,27 @@ public final class Restore {
     return inherited;
   }
 
-  /// Makes the second pass. The store is durable when this returns.
+  /// Returns the new cluster's state.
   ///
   /// @param newKeys must have other ids than the [#inherited] ones
-  public void install(KeyChange.Bootstrap newKeys, LocalStore store, KeyUnwrapper storageKeys) {
+  public NewState withKeys(KeyChange.Bootstrap newKeys) {
     StateMachine machine = new StateMachine(inherited);
     machine.restore(tx -> RestoredKeys.activate(tx, newKeys));
-    Map<Bytes, Optional<Bytes>> changes = machine.pendingWrites();
+    return new NewState(
+        KeyRing.storedIn(machine.state()).orElseThrow(), machine.pendingWrites(), backup);
+  }
 
-    store.install(
-        KeyRing.storedIn(machine.state()).orElseThrow(),
-        storageKeys,
-        visitor -> {
-          changes.forEach((key, row) -> row.ifPresent(it -> visitor.accept(key, it)));
-          backup.forEachRow((key, row) -> {
-            if (!changes.containsKey(key)) {
-              visitor.accept(key, row);
-            }
-          });
-        });
+  /// The rows of a backup, with the changes that a restore makes to them.
+  public record NewState(KeyRing ring, Map<Bytes, Optional<Bytes>> changes, Backup backup) {
+    /// Makes the second pass.
+    public void forEachRow(BiConsumer<Bytes, Bytes> visitor) {
+      changes.forEach((key, row) -> row.ifPresent(it -> visitor.accept(key, it)));
+      backup.forEachRow((key, row) -> {
+        if (!changes.containsKey(key)) {
+          visitor.accept(key, row);
+        }
+      });
+    }
   }
 
   private record InMemoryRows(NavigableMap<Bytes, Bytes> rows) implements OrderedBytes {
