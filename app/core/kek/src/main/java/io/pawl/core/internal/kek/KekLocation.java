@@ -122,8 +122,7 @@ public sealed interface KekLocation {
   record InService(String key, Path tokenFile, Optional<Path> caFile) implements KekLocation {
     public InService {
       checkArgument(
-          key.matches("https?://[^/@?#]+/v1(/[\\w.-]+)+/keys/[\\w.-]+")
-              && URI.create(key).getHost() != null,
+          key.matches("https?://[^/@?#]+/v1(/[\\w.-]+)+/keys/[\\w.-]+") && Locator.hasHost(key),
           "The URL of a transit key must have the form https://HOST:PORT/v1/MOUNT/keys/NAME.");
       checkArgument(
           key.startsWith("https:") || Credentials.isLoopback(URI.create(key).getHost()),

@@ -13,35 +13,49 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// The attributes of a KEK's URI. Errors do not quote them, in case one is a misplaced secret.
-record Locator(Map<String, String> attributes) {
+/// Parses the text that locates a KEK. It has one of four forms, with optional parts in brackets:
+///
+/// ```
+/// FILE
+/// pkcs11:slot-id=SLOT;object=LABEL?module-path=LIBRARY[&pin-source=FILE]
+/// https://HOST:PORT/v1/MOUNT/keys/NAME?token-file=FILE[&ca-file=FILE]
+/// arn:aws:kms:REGION:ACCOUNT:key/ID[?endpoint=URL]
+/// ```
+///
+/// A malformed URI may contain a misplaced PIN or token, so syntax errors do not quote it. Paths
+/// and labels are not treated as secrets, and do appear in messages.
+final class Locator {
   /// A 32-byte key in hex or Base64, perhaps with a prefix such as `base64:`. Base64 must contain a
   /// capital letter, as it practically always does, because many paths would match otherwise.
   private static final Pattern ENCODED_KEY =
       Pattern.compile("(\\w+:|0x)?(\\p{XDigit}{64}|(?=.*[A-Z])[\\w+/-]{43,44}=?)");
 
+  /// The decoded attributes of one URI.
+  private final Map<String, String> attributes = new HashMap<>();
+
+  /// Reads the attributes that follow the first occurrence of `start`.
+  private Locator(String locator, char start, List<String> names) {
+    String list = locator.substring(locator.indexOf(start) + 1);
+    for (String attribute : Splitter.onPattern("[;?&]").split(list)) {
+      List<String> pair = Splitter.on('=').limit(2).splitToList(attribute);
+      checkArgument(
+          pair.size() == 2 && names.contains(pair.get(0)) && !attributes.containsKey(pair.get(0)),
+          "The KEK's URI has an unknown, repeated or malformed attribute. Supported: %s.",
+          String.join(", ", names));
+      attributes.put(pair.get(0), percentDecode(pair.get(1)));
+    }
+  }
+
   static KekLocation parse(String locator) {
-    if (locator.startsWith("pkcs11:")) {
-      Locator uri = of(locator, ':', List.of("slot-id", "object", "module-path", "pin-source"));
-      return new KekLocation.InToken(
-          Path.of(uri.required("module-path")),
-          Long.parseLong(uri.required("slot-id")),
-          uri.required("object"),
-          uri.file("pin-source").map(Pin::inFile).orElseGet(Locator::pinFromEnvironment));
-    }
-    if (locator.startsWith("https:") || locator.startsWith("http:")) {
-      checkArgument(locator.contains("?"), "The KEK's URI requires ?token-file=FILE.");
-      Locator uri = of(locator, '?', List.of("token-file", "ca-file"));
-      Path tokenFile = Path.of(uri.required("token-file"));
-      return new KekLocation.InService(
-          locator.substring(0, locator.indexOf('?')), tokenFile, uri.file("ca-file"));
-    }
-    if (locator.startsWith("arn:")) {
-      return parseArn(locator);
-    }
-    return ofFile(Path.of(locator), locator);
+    return switch (locator.substring(0, locator.indexOf(':') + 1)) {
+      case "pkcs11:" -> parsePkcs11(locator);
+      case "https:", "http:" -> parseService(locator);
+      case "arn:" -> parseArn(locator);
+      default -> ofFile(Path.of(locator), locator);
+    };
   }
 
   /// Refuses a key that was passed in place of a path, because errors and logs quote paths.
@@ -55,36 +69,63 @@ record Locator(Map<String, String> attributes) {
     return new KekLocation.InFile(file);
   }
 
+  private static KekLocation parsePkcs11(String locator) {
+    var uri = new Locator(locator, ':', List.of("slot-id", "object", "module-path", "pin-source"));
+    Path library = Path.of(uri.required("module-path"));
+    String slot = uri.required("slot-id");
+    return new KekLocation.InToken(
+        library,
+        withoutQuoting(() -> Long.parseLong(slot), "The KEK's slot-id must be a decimal number."),
+        uri.required("object"),
+        uri.file("pin-source").map(Pin::inFile).orElseGet(Locator::pinFromEnvironment));
+  }
+
+  private static KekLocation parseService(String locator) {
+    int query = locator.indexOf('?');
+    checkArgument(query >= 0, "The KEK's URI requires ?token-file=FILE.");
+    var uri = new Locator(locator, '?', List.of("token-file", "ca-file"));
+    return new KekLocation.InService(
+        locator.substring(0, query), Path.of(uri.required("token-file")), uri.file("ca-file"));
+  }
+
   private static KekLocation parseArn(String locator) {
     int query = locator.indexOf('?');
     if (query < 0) {
       return new KekLocation.InAwsKms(locator, Optional.empty());
     }
-    String endpoint = of(locator, '?', List.of("endpoint")).required("endpoint");
+    String endpoint = new Locator(locator, '?', List.of("endpoint")).required("endpoint");
     checkArgument(
-        endpoint.matches("https?://[^@?#]+") && URI.create(endpoint).getHost() != null,
+        endpoint.matches("https?://[^@?#]+") && hasHost(endpoint),
         "The KMS endpoint must have the form https://HOST:PORT.");
     return new KekLocation.InAwsKms(locator.substring(0, query), Optional.of(URI.create(endpoint)));
   }
 
-  private static Locator of(String locator, char start, List<String> names) {
-    Map<String, String> attributes = new HashMap<>();
-    String list = locator.substring(locator.indexOf(start) + 1);
-    for (String attribute : Splitter.onPattern("[;?&]").split(list)) {
-      List<String> pair = Splitter.on('=').limit(2).splitToList(attribute);
-      checkArgument(
-          pair.size() == 2 && names.contains(pair.get(0)) && !attributes.containsKey(pair.get(0)),
-          "The KEK's URI has an unknown, repeated or malformed attribute. Supported: %s.",
-          String.join(", ", names));
-      attributes.put(pair.get(0), URLDecoder.decode(pair.get(1).replace("+", "%2B"), UTF_8));
+  /// Returns whether a URL has a host, and throws without quoting it if it is malformed.
+  static boolean hasHost(String url) {
+    String error = "The KEK's URL has an illegal character. Remove or percent-encode it.";
+    return withoutQuoting(() -> URI.create(url), error).getHost() != null;
+  }
+
+  /// [URLDecoder] is for HTML forms, in which `+` means a space. In a URI it means itself, so it is
+  /// escaped first.
+  private static String percentDecode(String value) {
+    String error = "The KEK's URI has a malformed escape. Write a percent sign as %25.";
+    return withoutQuoting(() -> URLDecoder.decode(value.replace("+", "%2B"), UTF_8), error);
+  }
+
+  /// Runs one of the JDK's parsers, and replaces its exception, which would quote the input.
+  private static <T> T withoutQuoting(Supplier<T> parser, String error) {
+    try {
+      return parser.get();
+    } catch (IllegalArgumentException _) {
+      throw new IllegalArgumentException(error);
     }
-    return new Locator(attributes);
   }
 
   private String required(String name) {
-    return Optional.ofNullable(attributes.get(name))
-        .orElseThrow(
-            () -> new IllegalArgumentException("The KEK's URI requires %s.".formatted(name)));
+    String value = attributes.get(name);
+    checkArgument(value != null, "The KEK's URI requires %s.", name);
+    return value;
   }
 
   private Optional<Path> file(String name) {

@@ -91,12 +91,23 @@ final class LocatorTest {
         "arn:aws:kms:eu-west-1:111122223333:key/1?endpoint=kms",
         "arn:aws:kms:eu-west-1:111122223333:key/1?endpoint=https://a:s3cret@kms",
         "pkcs11:slot-id=first;object=k?module-path=/l.so&pin-source=pin",
+        "pkcs11:object=k;slot-id=0,pin-value=s3cret?module-path=/l.so",
+        "https://user:s3cret vault/v1/transit/keys/k?token-file=t",
+        "arn:aws:kms:eu-west-1:111122223333:key/1?endpoint=https://kms secret-key=s3cret",
         "pkcs11:object=k?module-path=/l.so&pin-source=pin",
       })
   void an_unsafe_or_incomplete_uri_is_rejected_without_quoting_a_secret(String uri) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> KekLocation.parse(uri))
-        .withMessageNotContaining("s3cret");
+        .satisfies(e -> assertThat(Throwables.getStackTraceAsString(e)).doesNotContain("s3cret"));
+  }
+
+  @Test
+  void a_malformed_escape_is_rejected_without_being_quoted() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> KekLocation.parse("https://vault/v1/transit/keys/k?token-file=%zz"))
+        .withMessage("The KEK's URI has a malformed escape. Write a percent sign as %25.")
+        .withNoCause();
   }
 
   @Test
