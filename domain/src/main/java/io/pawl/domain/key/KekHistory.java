@@ -8,9 +8,11 @@ import java.util.stream.Stream;
 
 /// The KEK that wraps a key ring, and those that wrapped it before.
 ///
-/// @param former the KEKs that have been replaced, newest first. None can become current again
-/// @param unreleased how many of them, from the start of the list, a member's files may still need
-public record KekHistory(KekId current, List<KekId> former, int unreleased) {
+/// @param former the last [#MAX_FORMER] KEKs that were replaced, newest first. A KEK cannot become
+///   current again while it is in this list
+/// @param unreleasedCount how many of them, from the start of the list, a member's files may still
+///   need
+public record KekHistory(KekId current, List<KekId> former, int unreleasedCount) {
   /// Older KEKs are forgotten.
   public static final int MAX_FORMER = 64;
 
@@ -18,7 +20,10 @@ public record KekHistory(KekId current, List<KekId> former, int unreleased) {
     former = List.copyOf(former);
     checkArgument(former.size() <= MAX_FORMER, "Too many former KEKs: %s.", former.size());
     checkArgument(!former.contains(current), "KEK %s is both current and former.", current);
-    checkArgument(unreleased >= 0 && unreleased <= former.size(), "Invalid count %s.", unreleased);
+    checkArgument(
+        unreleasedCount >= 0 && unreleasedCount <= former.size(),
+        "Invalid count %s.",
+        unreleasedCount);
   }
 
   public static KekHistory startingWith(KekId first) {
@@ -27,22 +32,26 @@ public record KekHistory(KekId current, List<KekId> former, int unreleased) {
 
   /// The former KEKs that must be kept, because a member's files may still need them.
   public List<KekId> stillNeeded() {
-    return former.subList(0, unreleased);
+    return former.subList(0, unreleasedCount);
   }
 
   /// The former KEKs that only earlier backups need.
   public List<KekId> released() {
-    return former.subList(unreleased, former.size());
+    return former.subList(unreleasedCount, former.size());
   }
 
   /// Makes another KEK current. Has no effect if that KEK is current already, or is a former one.
+  ///
+  /// A full history forgets its oldest KEK, even an unreleased one, which [#stillNeeded] then
+  /// omits. Nothing prevents that, but it takes dozens of replacements in a row that all stop
+  /// before their release. One replacement adds at most two former KEKs.
   public KekHistory replacedBy(KekId next) {
     if (next.equals(current) || former.contains(next)) {
       return this;
     }
     List<KekId> extended =
         Stream.concat(Stream.of(current), former.stream()).limit(MAX_FORMER).toList();
-    return new KekHistory(next, extended, Math.min(unreleased + 1, MAX_FORMER));
+    return new KekHistory(next, extended, Math.min(unreleasedCount + 1, MAX_FORMER));
   }
 
   /// This history once no member's files need a former KEK.

@@ -36,7 +36,7 @@ public final class KeyRingCodec {
   }
 
   private static void write(ByteWriter out, KekHistory history) {
-    history.current().writeTo(out).u8(history.unreleased()).u8(history.former().size());
+    history.current().writeTo(out).u8(history.unreleasedCount()).u8(history.former().size());
     history.former().forEach(kek -> kek.writeTo(out));
   }
 

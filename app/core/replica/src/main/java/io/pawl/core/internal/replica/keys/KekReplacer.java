@@ -62,7 +62,7 @@ public final class KekReplacer implements KeyProcedure {
     // Read this first, so that the release is refused if the KEK changes during the erasure.
     KekHistory history = UnwrappedKeys.ringOf(context.state()).kek();
     Rekey.Progress progress = rekey.step(since, context);
-    if (progress.stage() == Rekey.Stage.DONE && history.unreleased() > 0) {
+    if (progress.stage() == Rekey.Stage.DONE && history.unreleasedCount() > 0) {
       // The release needs a request ID of its own. An earlier attempt of this step may have used up
       // the call's ID on a retirement, and the release would then pass for a duplicate.
       context.await(consensus.proposeOwn(new KekChange.Release(history.current()))).orThrow();
@@ -86,7 +86,7 @@ public final class KekReplacer implements KeyProcedure {
   private boolean needsRewrap(KeyRing ring) {
     KekChoice keks = generator.kekChoice();
     keks.requireOrder(ring);
-    boolean isUnfinished = ring.kek().unreleased() > 0;
+    boolean isUnfinished = ring.kek().unreleasedCount() > 0;
     // With only the old KEK, a success would invite the caller to destroy the KEK that is in use.
     if (!keks.isReplacing() && !isUnfinished) {
       throw ClusterError.MEMBERS_NOT_READY.fault(

@@ -201,7 +201,7 @@ final class Release5BackupTest {
     writeKey(out, storage, storageKek);
     writeKey(out, raft, KEK);
     history.ifPresent(it -> {
-      it.current().writeTo(out).u8(it.unreleased()).u8(it.former().size());
+      it.current().writeTo(out).u8(it.unreleasedCount()).u8(it.former().size());
       it.former().forEach(former -> former.writeTo(out));
     });
     return out.toBytes();
