@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis.disk;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
 import java.io.Closeable;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /// The mark is written after each sync of the log and before the entries are acknowledged, so it is
 /// exact after a process crash. It is itself synced in the background, which spares every commit a
 /// second fsync, and so may lag after a power failure.
+///
+/// Thread-safe. Ratis' log worker reports syncs and finished truncations, while the threads that
+/// handle the leader's requests report queued truncations and snapshots. No sync holds the lock.
 public final class SyncMarkWriter implements Closeable {
   private static final Duration SYNC_DELAY = Duration.ofMillis(100);
 
@@ -32,16 +36,21 @@ public final class SyncMarkWriter implements Closeable {
   private final ThreadOwner threads = new ThreadOwner();
   private final Executor thread = threads.pool(ThreadRole.SYNC_MARK, 1);
 
-  /// Unlike a channel, this is not closed by an interrupt. Null until the log starts.
+  /// Null until the log starts. It is not a channel, which would close if Ratis interrupted a
+  /// thread that was writing. Only [#sync] uses the file's channel, on a thread that is not
+  /// interrupted until [#close] has closed the file.
   private volatile @Nullable RandomAccessFile file;
 
+  @GuardedBy("this")
   private long mark;
 
   /// The sync that has yet to start, if the mark has changed since the last one.
+  @GuardedBy("this")
   private @Nullable Future<?> nextSync;
 
   /// For each queued truncation, the last index that it keeps. The mark must not exceed any of
   /// them.
+  @GuardedBy("this")
   private final List<Long> ceilings = new ArrayList<>();
 
   private volatile long commitLimit = Long.MAX_VALUE;
@@ -55,12 +64,13 @@ public final class SyncMarkWriter implements Closeable {
   public synchronized void open() throws IOException {
     mark = stored.read().orElse(RaftLog.INVALID_LOG_INDEX);
     file = new RandomAccessFile(stored.file().toFile(), "rw");
-    scheduleSync(); // Also starts the thread, which could fail later.
+    // Starts the sync thread early, because the process may run out of threads later.
+    scheduleSync();
   }
 
   /// Advances the mark. Call this once the log is synced, and before it acknowledges the entries.
   public void afterSync(long index) throws IOException {
-    write(index);
+    updateLimitAndMark(index);
   }
 
   /// Durably lowers the mark, when the removal of the entries from `index` on is queued. The mark
@@ -80,7 +90,7 @@ public final class SyncMarkWriter implements Closeable {
 
   /// Records a snapshot from the leader, which replaces the log.
   public synchronized void onSnapshotReceived(long index) throws IOException {
-    write(Math.max(mark, index));
+    updateLimitAndMark(Math.max(mark, index));
   }
 
   /// Returns the last index that may be committed. While a truncation is queued, Ratis' flush index
@@ -92,10 +102,11 @@ public final class SyncMarkWriter implements Closeable {
 
   private synchronized void addCeiling(long index) throws IOException {
     ceilings.add(index);
-    write(mark);
+    updateLimitAndMark(mark);
   }
 
-  private synchronized void write(long index) throws IOException {
+  /// Sets the commit limit to the lowest ceiling, and writes the mark, capped at that limit.
+  private synchronized void updateLimitAndMark(long index) throws IOException {
     commitLimit = ceilings.stream().reduce(Long.MAX_VALUE, Math::min);
     mark = Math.min(index, commitLimit);
     file().seek(0);
