@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Adds or removes keys of the key ring. [KeyChangeCodec] describes the encoding.
 public sealed interface KeyChange extends Command {
-  /// The raft key that this command would add, with 0 as a placeholder for its revision.
+  /// The raft key that this command would add. Its revision is a placeholder.
   default Optional<RingKey> addedRaftKey() {
     return Optional.empty();
   }
@@ -92,7 +92,8 @@ public sealed interface KeyChange extends Command {
       KeyChangeCodec.write(out, raft);
       out.u32(cohort.size());
       cohort.forEach(writer -> writer.writeTo(out));
-      clusterVersion.writeTo(kek.writeTo(out));
+      kek.writeTo(out);
+      clusterVersion.writeTo(out);
     }
 
     public static Bootstrap read(ByteReader in) {
@@ -111,18 +112,12 @@ public sealed interface KeyChange extends Command {
 
     @Override
     public Optional<RingKey> addedRaftKey() {
-      return added(raft, Purpose.RAFT);
+      return proposed(raft, Purpose.RAFT, createdAt);
     }
 
     /// Like [#addedRaftKey], for the storage key.
     public Optional<RingKey> addedStorageKey() {
-      return added(storage, Purpose.STORAGE);
-    }
-
-    private Optional<RingKey> added(WrappedKey key, Purpose purpose) {
-      return key.wrapped().isEmpty()
-          ? Optional.empty()
-          : Optional.of(new RingKey(key, purpose, createdAt, 0));
+      return proposed(storage, Purpose.STORAGE, createdAt);
     }
   }
 
@@ -138,7 +133,7 @@ public sealed interface KeyChange extends Command {
       Optional<Registration> proposer,
       KekId kek)
       implements KeyChange {
-    /// The original design has other kinds, such as one that turns encryption on.
+    /// The encoding has a byte for the kind of rotation. This is its only valid value.
     private static final int KIND = 1;
 
     public Rotate {
@@ -196,9 +191,7 @@ public sealed interface KeyChange extends Command {
 
     @Override
     public Optional<RingKey> addedRaftKey() {
-      return purpose == Purpose.RAFT
-          ? Optional.of(new RingKey(key, purpose, createdAt, 0))
-          : Optional.empty();
+      return purpose == Purpose.RAFT ? proposed(key, purpose, createdAt) : Optional.empty();
     }
   }
 
@@ -215,7 +208,8 @@ public sealed interface KeyChange extends Command {
 
     @Override
     public void writeTo(ByteWriter out) {
-      rotation.writeTo(CommandHeader.write(out, Opcode.AUTO_ROTATE).u32(replacing.value()));
+      CommandHeader.write(out, Opcode.AUTO_ROTATE).u32(replacing.value());
+      rotation.writeTo(out);
     }
 
     public static AutoRotate read(ByteReader in) {
@@ -234,11 +228,12 @@ public sealed interface KeyChange extends Command {
   ///
   /// @param period in milliseconds; 0 turns the schedule off
   record ScheduleRotation(long period) implements KeyChange {
-    public static final long MIN_PERIOD = TimeUnit.HOURS.toMillis(1);
+    public static final long MIN_PERIOD_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     public ScheduleRotation {
       checkArgument(
-          period == 0 || period >= MIN_PERIOD, "The rotation period must be at least an hour.");
+          period == 0 || period >= MIN_PERIOD_MILLIS,
+          "The rotation period must be at least an hour.");
     }
 
     @Override
@@ -288,6 +283,14 @@ public sealed interface KeyChange extends Command {
     public static Retire read(ByteReader in) {
       return new Retire(DekId.read(CommandHeader.requireCurrentFormat(in)));
     }
+  }
+
+  /// Returns a key before its command is applied, which is when it gets its revision.
+  private static Optional<RingKey> proposed(WrappedKey key, Purpose purpose, CreatedAt createdAt) {
+    long unknownRevision = 0;
+    return key.wrapped().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new RingKey(key, purpose, createdAt, unknownRevision));
   }
 
   /// Registers a command's writers, and refuses any that are not under the raft key that it adds.

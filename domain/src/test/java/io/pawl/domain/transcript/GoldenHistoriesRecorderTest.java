@@ -134,7 +134,7 @@ class GoldenHistoriesRecorderTest {
     explain("Of two automatic rotations of the same key, only the first takes effect.");
     accept(KeyFixtures.rotation(Purpose.STORAGE, NEW_KEY));
     refuse(KEY_CONFLICT, KeyFixtures.rotation(Purpose.RAFT, NEW_KEY));
-    accept(new ScheduleRotation(ScheduleRotation.MIN_PERIOD));
+    accept(new ScheduleRotation(ScheduleRotation.MIN_PERIOD_MILLIS));
     accept(new AutoRotate(RAFT, KeyFixtures.rotation(Purpose.RAFT, NEWER_KEY)));
     refuse(KEY_REPLACED, new AutoRotate(RAFT, KeyFixtures.rotation(Purpose.RAFT, new DekId(11))));
     accept(new ScheduleRotation(0));
