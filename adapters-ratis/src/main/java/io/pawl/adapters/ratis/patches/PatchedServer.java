@@ -45,6 +45,8 @@ import org.slf4j.LoggerFactory;
 /// - It allows only the RPCs that Raft needs. Ratis also serves its admin and client APIs, so
 ///   anyone who can connect could delete the log. An allowlist covers RPCs that future versions
 ///   add.
+///
+/// It also refuses an RPC while [#MAX_CONCURRENT_CALLS] others are in progress.
 final class PatchedServer {
   private static final Logger LOG = LoggerFactory.getLogger(PatchedServer.class);
   private static final int MAX_CONCURRENT_CALLS = 32;
@@ -110,9 +112,11 @@ final class PatchedServer {
     };
   }
 
+  /// The log chain is checked inside the lock of [EarlyAckPatch], so that no other request can
+  /// change the log between that check and the append.
   private Object appendEntries(Invocation invocation) throws IOException {
     var request = invocation.firstArgument(AppendEntriesRequestProto.class);
-    Group group = group(request.getServerRequest());
+    Group group = requireOwnGroup(request.getServerRequest());
     try {
       return group.acks().append(request, () -> append(group.division(), request));
     } finally {
@@ -129,9 +133,11 @@ final class PatchedServer {
     return SlowHeartbeatPatch.append(server, request);
   }
 
+  /// A disruptive pre-vote is refused first, because the lock's holder may be waiting for the disk.
+  /// Any other vote takes the lock, so that it cannot overlook entries that are being appended.
   private Object requestVote(Invocation invocation) throws IOException {
     var request = invocation.firstArgument(RequestVoteRequestProto.class);
-    Group group = group(request.getServerRequest());
+    Group group = requireOwnGroup(request.getServerRequest());
     Optional<RequestVoteReplyProto> refusal = group.elections().refuseIfDisruptive(request);
     if (refusal.isPresent()) {
       return refusal.get();
@@ -143,9 +149,12 @@ final class PatchedServer {
             () -> group.elections().vote(request, () -> server.requestVote(request)));
   }
 
+  /// The path is checked before anything is written. [PartialSnapshotPatch] wraps the installation,
+  /// so that it can clean up after any failure, and so that its periodic syncs do not hold the lock
+  /// that votes and appends need.
   private Object installSnapshot(Invocation invocation) throws IOException {
     var request = invocation.firstArgument(InstallSnapshotRequestProto.class);
-    Group group = group(request.getServerRequest());
+    Group group = requireOwnGroup(request.getServerRequest());
     checkPath(request);
     CheckedSupplier<InstallSnapshotReplyProto, IOException> install =
         () ->
@@ -157,9 +166,7 @@ final class PatchedServer {
     boolean continues = false;
     try {
       InstallSnapshotReplyProto reply = group.snapshots().receive(request, install);
-      continues =
-          reply.getResult() == InstallSnapshotResult.SUCCESS
-              && !request.getSnapshotChunk().getDone();
+      continues = expectsMoreChunks(request, reply);
       return reply;
     } finally {
       group.elections().followConfiguration();
@@ -167,6 +174,12 @@ final class PatchedServer {
         group.elections().restartTimer(request.getLeaderTerm());
       }
     }
+  }
+
+  private static boolean expectsMoreChunks(
+      InstallSnapshotRequestProto request, InstallSnapshotReplyProto reply) {
+    return reply.getResult() == InstallSnapshotResult.SUCCESS
+        && !request.getSnapshotChunk().getDone();
   }
 
   private void checkPath(InstallSnapshotRequestProto request) throws IOException {
@@ -195,7 +208,7 @@ final class PatchedServer {
   }
 
   /// Throws if the request is addressed to another member or cluster.
-  private Group group(RaftRpcRequestProto request) throws IOException {
+  private Group requireOwnGroup(RaftRpcRequestProto request) throws IOException {
     checkRecipient(request);
     RaftGroupId id = ProtoUtils.toRaftGroupId(request.getRaftGroupId());
     Group group = groups.get(id);
