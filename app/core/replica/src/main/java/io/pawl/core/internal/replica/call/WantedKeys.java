@@ -6,16 +6,19 @@ import io.pawl.domain.commit.Footprint;
 import java.util.List;
 import java.util.Optional;
 
-/// The keys on which a transaction wants a turn. They fit in a claim.
+/// The keys that a transaction wants to claim, so that it can run without a conflict. A claim goes
+/// into the log, so each footprint must already be cut down to [Footprint#MAX_BYTES].
 record WantedKeys(Footprint reads, Footprint writes) {
 
-  /// Includes every key that a run has used.
+  /// Includes every key that a run used, and others too if the exact keys would not fit.
   static WantedKeys covering(Changes changes) {
     return new WantedKeys(changes.keysRead().widened(), changes.keysWritten().widened());
   }
 
-  /// Returns the first range on which claims on these keys and on the other's would conflict, as
-  /// the keys of a transaction that both reads and writes it.
+  /// Finds a range that one transaction writes and the other reads. Returns empty if there is none.
+  ///
+  /// The result lists that range as both read and written, so that it contends with every later
+  /// transaction that uses the range in either way.
   Optional<WantedKeys> contendedWith(WantedKeys other) {
     return writes
         .firstCommonRange(other.reads)

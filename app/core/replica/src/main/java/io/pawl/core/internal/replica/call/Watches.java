@@ -26,7 +26,11 @@ import org.slf4j.LoggerFactory;
 /// A node's open watches. Thread-safe.
 ///
 /// A partitioned member applies no changes, so its watches would silently fall behind. While any
-/// watch is open, this class therefore checks that the member can catch up. One check serves all.
+/// watch is open, this class therefore probes whether the member can catch up. One probe serves all
+/// watches. A failed probe makes them stale, and a successful one lets them read again.
+///
+/// A watch that fails is no longer open. Its failure is logged, and is listed among the `failures`
+/// until the application closes that watch.
 public final class Watches {
   /// The most open watches on a node. The process can afford a blocked thread for each.
   public static final int MAX_WATCHES = 10_000;
@@ -99,7 +103,18 @@ public final class Watches {
     recoveries.remove(watch);
   }
 
-  /// Completes after the next successful check.
+  /// Ends all watches, and refuses new ones.
+  void abort(Fault reason) {
+    synchronized (this) {
+      abortReason = Optional.of(reason);
+    }
+    all().forEach(watch -> watch.end(reason));
+  }
+
+  // Probes.
+
+  /// Completes after the next successful probe. If the watch has ended, the future is not kept and
+  /// no probe completes it. The watch cancels it instead, as it does whatever it waits for.
   synchronized CompletableFuture<Void> recoveryOf(RunningWatch<?> watch) {
     CompletableFuture<Void> recovery = new CompletableFuture<>();
     if (open.contains(watch)) {
@@ -137,6 +152,9 @@ public final class Watches {
     return List.copyOf(open);
   }
 
+  // Failed watches.
+
+  /// Logs the type and the stack trace of a failure, and tells the observer.
   void reportFailure(Throwable failure) {
     Throwable location = new Throwable("The message is withheld.");
     location.setStackTrace(failure.getStackTrace());
@@ -165,13 +183,5 @@ public final class Watches {
   /// Leaves out the message, because that of an application's exception may contain a secret.
   private static String nameOf(Throwable failure) {
     return failure instanceof Fault fault ? fault.sentinel().name() : failure.getClass().getName();
-  }
-
-  /// Ends all watches, and refuses new ones.
-  void abort(Fault reason) {
-    synchronized (this) {
-      abortReason = Optional.of(reason);
-    }
-    all().forEach(watch -> watch.end(reason));
   }
 }
