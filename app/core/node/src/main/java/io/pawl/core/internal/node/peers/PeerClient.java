@@ -19,7 +19,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// Calls the [routes][PeerRoute] of other nodes.
+/// Calls the [routes][PeerRoute] of other nodes. Thread-safe.
+///
+/// Most methods send one request. The client also does two things of its own:
+///
+/// - It remembers the outcome of each status request, for [#lastName] and [#lastFailure].
+/// - While a compaction or an erasure runs, it probes the member, so that one that hangs is noticed
+///   in seconds, although the request may take minutes.
 public final class PeerClient implements Peers {
   /// For routine surveys, in which a missed response does no harm.
   public static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
@@ -44,8 +50,8 @@ public final class PeerClient implements Peers {
   private static final int MAX_ADDRESSES = 256;
 
   private final Transport transport;
-  private final Map<String, PeerFailure> failures = new ConcurrentHashMap<>();
-  private final Map<String, String> names = new ConcurrentHashMap<>();
+  private final Map<String, PeerFailure> lastFailures = new ConcurrentHashMap<>();
+  private final Map<String, String> lastNames = new ConcurrentHashMap<>();
 
   public PeerClient(Transport transport) {
     this.transport = transport;
@@ -75,16 +81,17 @@ public final class PeerClient implements Peers {
         .thenApply(_ -> responses.stream().flatMap(CompletableFuture::join).toList());
   }
 
+  /// Requests a node's status, and updates its [#lastName] and [#lastFailure].
   public CompletableFuture<MemberStatus> status(String address, Duration timeout) {
     return transport
         .send(address, STATUS_EVEN_IF_SUSPENDED, timeout, MemberApi.MemberReport.class)
         .thenApply(MemberApi.MemberReport::toStatus)
         .whenComplete((status, failure) -> {
           if (failure == null) {
-            failures.remove(address);
-            remember(names, address, status.member().node());
+            lastFailures.remove(address);
+            remember(lastNames, address, status.member().node());
           } else {
-            remember(failures, address, PeerFailure.of(failure));
+            remember(lastFailures, address, PeerFailure.of(failure));
           }
         });
   }
@@ -98,12 +105,12 @@ public final class PeerClient implements Peers {
 
   /// The name of the node that last reported its status at an address.
   public Optional<String> lastName(String address) {
-    return Optional.ofNullable(names.get(address));
+    return Optional.ofNullable(lastNames.get(address));
   }
 
   /// Why the latest request for a node's status has failed, if it has.
   public Optional<PeerFailure> lastFailure(String address) {
-    return Optional.ofNullable(failures.get(address));
+    return Optional.ofNullable(lastFailures.get(address));
   }
 
   @Override
@@ -124,32 +131,6 @@ public final class PeerClient implements Peers {
   public CompletableFuture<?> erase(RaftMember member) {
     PeerRequest request = PeerRequest.to(PeerRoute.ERASURE).with("member", member.id());
     return sendWhileResponsive(member, request);
-  }
-
-  /// Sends a request that may take minutes, and gives up on it as soon as the member hangs.
-  private CompletableFuture<?> sendWhileResponsive(RaftMember member, PeerRequest request) {
-    CompletableFuture<?> response =
-        transport.send(
-            member.httpAddress(), request, COMPACTION_TIMEOUT, MemberApi.Compacted.class);
-    probeUntilDone(member, response);
-    return response;
-  }
-
-  private void probeUntilDone(RaftMember member, CompletableFuture<?> response) {
-    Runnable probe =
-        () -> {
-          if (!response.isDone()) {
-            status(member.httpAddress(), SLOW_NODE_TIMEOUT)
-                .whenComplete((_, failure) -> {
-                  if (failure == null) {
-                    probeUntilDone(member, response);
-                  } else {
-                    response.completeExceptionally(failure);
-                  }
-                });
-          }
-        };
-    Timers.schedule(probe, PROBE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override
@@ -179,7 +160,9 @@ public final class PeerClient implements Peers {
     return transport.send(address, request, CLUSTER_TIMEOUT, MemberApi.Ring.class);
   }
 
-  /// Whether a peer's cluster has a quorum. Only then does the peer serve its key ring. Blocks.
+  /// Returns true if a peer serves its key ring, which it does only with a quorum. Blocks.
+  ///
+  /// False does not prove that the quorum is lost, because any failure counts, even a timeout.
   public boolean hasQuorum(MemberStatus peer) {
     return keyRing(peer.member().httpAddress()).handle((_, failure) -> failure == null).join();
   }
@@ -203,5 +186,33 @@ public final class PeerClient implements Peers {
   @Override
   public String url(RaftMember member) {
     return transport.url(member.httpAddress());
+  }
+
+  /// Sends a request that may take minutes, and gives up on it as soon as the member hangs.
+  private CompletableFuture<?> sendWhileResponsive(RaftMember member, PeerRequest request) {
+    CompletableFuture<?> response =
+        transport.send(
+            member.httpAddress(), request, COMPACTION_TIMEOUT, MemberApi.Compacted.class);
+    scheduleProbe(member, response);
+    return response;
+  }
+
+  private void scheduleProbe(RaftMember member, CompletableFuture<?> response) {
+    Timers.schedule(
+        () -> probe(member, response), PROBE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /// Fails a pending response unless the member still reports its status.
+  private void probe(RaftMember member, CompletableFuture<?> response) {
+    if (!response.isDone()) {
+      status(member.httpAddress(), SLOW_NODE_TIMEOUT)
+          .whenComplete((_, failure) -> {
+            if (failure == null) {
+              scheduleProbe(member, response);
+            } else {
+              response.completeExceptionally(failure);
+            }
+          });
+    }
   }
 }
