@@ -147,8 +147,9 @@ final class PeerListener implements AutoCloseable {
       return sender.filter(Sender::isOperator).isPresent();
     }
 
+    /// Throws if the sender's certificate names another node. Without TLS, anyone passes.
     void requireFrom(NodeName node) {
-      if (!sender.map(Sender::name).orElse(node).equals(node)) {
+      if (sender.isPresent() && !sender.get().name().equals(node)) {
         throw RequestError.NOT_PERMITTED.fault(
             "This takes the member certificate of %s.", node.value());
       }
@@ -226,6 +227,7 @@ final class PeerListener implements AutoCloseable {
 
     @Override
     protected void handleOversizedMessage(ChannelHandlerContext channel, HttpMessage request) {
+      // The sender is not needed, but one that fails these checks must get no response.
       authenticate(channel, request, address);
       channel.writeAndFlush(problem(handler.unknownRoute()));
     }
@@ -268,7 +270,12 @@ final class PeerListener implements AutoCloseable {
     }
   }
 
-  /// Checks every request, because a certificate can expire or lose its CA after the handshake.
+  /// Returns the sender, or throws, which closes the connection. It checks every request, because a
+  /// certificate can expire or lose its CA after the handshake.
+  ///
+  /// Without TLS, a web page that a local user opens could send requests to the node. The browser
+  /// adds `Origin` to those that could change something. A page can also point its own host name at
+  /// the node (DNS rebinding) to read responses, but `Host` then has that name.
   private Optional<Sender> authenticate(
       ChannelHandlerContext channel, HttpMessage message, Address address) {
     checkArgument(!message.headers().contains("Origin"), "Request from a web page.");
