@@ -4,7 +4,7 @@ package io.pawl.app.cli.offline;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
-import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 
 /// One line of an export. It has either the readable or the hexadecimal form of the key, and
@@ -25,26 +25,26 @@ public record ExportedRow(
     return new ExportedRow(
         table,
         keyText,
-        keyText.isPresent() ? Optional.empty() : Optional.of(hex(key)),
+        keyText.isPresent() ? Optional.empty() : Optional.of(key.toHex()),
         valueText.map(ExportedRow::objectOrText),
-        valueText.isPresent() ? Optional.empty() : Optional.of(hex(value)));
-  }
-
-  private static String hex(Bytes bytes) {
-    return HexFormat.of().formatHex(bytes.toArray());
+        valueText.isPresent() ? Optional.empty() : Optional.of(value.toHex()));
   }
 
   /// Returns an object only if it prints as exactly this text, as those of the record codec do.
   private static Object objectOrText(String text) {
     try {
-      Object json = text.startsWith("{") ? Json.read(text) : null;
-      return json != null && Json.write(json).equals(text) ? json : text;
+      return text.startsWith("{")
+              && Json.read(text) instanceof Map<?, ?> object
+              && Json.write(object).equals(text)
+          ? object
+          : text;
     } catch (Fault notJson) {
       return text;
     }
   }
 
-  /// The line of JSON, which contains plaintext.
+  /// The line of JSON, which a command prints like any other result. It contains plaintext, so it
+  /// must never be logged.
   @Override
   public String toString() {
     return Json.writeLine(this);
