@@ -30,7 +30,7 @@ final class EnvelopeSearch {
   private final OfflineKeys keys;
   private final BiConsumer<Envelope, String> onEnvelope;
   private final Set<Path> visited = new HashSet<>();
-  private final List<Defect> problems = new ArrayList<>();
+  private final List<ScanProblem> problems = new ArrayList<>();
 
   private EnvelopeSearch(
       List<Path> roots, OfflineKeys keys, BiConsumer<Envelope, String> onEnvelope) {
@@ -43,7 +43,7 @@ final class EnvelopeSearch {
   /// segment is skipped, unless the user has named it.
   ///
   /// @param onEnvelope receives every occurrence of every envelope, with its location
-  static List<Defect> in(
+  static List<ScanProblem> in(
       List<Path> paths, KekLocation kek, BiConsumer<Envelope, String> onEnvelope) {
     try (OfflineKeys keys = new OfflineKeys(kek)) {
       EnvelopeSearch search = new EnvelopeSearch(paths, keys, onEnvelope);
@@ -69,13 +69,13 @@ final class EnvelopeSearch {
         }
       }
     } catch (IOException | UncheckedIOException e) {
-      problems.add(new Defect(RequestError.FILE_UNREADABLE.name(), "%s: %s.".formatted(path, e)));
+      problems.add(ScanProblem.of(RequestError.FILE_UNREADABLE, "%s: %s.".formatted(path, e)));
     } catch (Fault e) {
       if (e.sentinel() == KekError.KEK_REQUIRED || e.sentinel() == KekError.KEK_UNAVAILABLE) {
         // Abort the search, because without the KEK every encrypted file would fail.
         throw e;
       }
-      problems.add(new Defect(e.sentinel().name(), e.detail()));
+      problems.add(ScanProblem.of(e.sentinel(), e.detail()));
     }
   }
 

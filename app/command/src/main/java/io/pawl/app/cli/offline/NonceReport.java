@@ -42,7 +42,7 @@ public record NonceReport(
     int repeated,
     int repeatedKeystreams,
     List<Repetition> repetitions,
-    List<Defect> problems)
+    List<ScanProblem> problems)
     implements IExitCodeGenerator {
   private static final int MAX_REPETITIONS = 5;
 
@@ -125,11 +125,12 @@ public record NonceReport(
   /// Scans files and directories. Uses about 200 bytes of memory per envelope.
   public static NonceReport of(List<Path> paths, KekLocation kek) {
     Tally tally = new Tally();
-    List<Defect> problems = EnvelopeSearch.in(paths, kek, (envelope, _) -> tally.add(envelope));
+    List<ScanProblem> problems =
+        EnvelopeSearch.in(paths, kek, (envelope, _) -> tally.add(envelope));
     if (tally.keys.isEmpty() && problems.isEmpty()) {
       problems.add(
-          new Defect(
-              RequestError.FILE_UNREADABLE.name(),
+          ScanProblem.of(
+              RequestError.FILE_UNREADABLE,
               "Nothing in %s has a nonce. Only the commits in a log have one, and compaction removes them."
                   .formatted(paths)));
     }
@@ -155,14 +156,14 @@ public record NonceReport(
         problems);
   }
 
-  private static Defect verdict(int reused, int withSameSalt) {
+  private static ScanProblem verdict(int reused, int withSameSalt) {
     return withSameSalt == 0
-        ? new Defect(
-            CliError.NONCE_REPEATED.name(),
+        ? ScanProblem.of(
+            CliError.NONCE_REPEATED,
             "Reused nonces: %s. The salts kept the keystreams apart, so no plaintext is exposed."
                 .formatted(reused))
-        : new Defect(
-            CliError.KEYSTREAM_REPEATED.name(),
+        : ScanProblem.of(
+            CliError.KEYSTREAM_REPEATED,
             "Reused nonces: %s. The salt, and so the keystream, repeats too for %s of them."
                 .formatted(reused, withSameSalt));
   }
@@ -191,7 +192,9 @@ public record NonceReport(
 
   @Override
   public int getExitCode() {
-    return repeated > 0 ? ExitCode.of(CliError.NONCE_REPEATED).code() : Defect.exitCode(problems);
+    return repeated > 0
+        ? ExitCode.of(CliError.NONCE_REPEATED).code()
+        : ScanProblem.exitCode(problems);
   }
 
   @Override

@@ -11,10 +11,16 @@ import io.pawl.domain.fault.Sentinels;
 import java.util.List;
 
 /// A defect found in the scanned files, or an error that prevented reading them completely.
-public record Defect(String sentinel, String detail) {
+///
+/// @param sentinel the error's name, because this record is also the JSON that `--json` prints
+public record ScanProblem(String sentinel, String detail) {
+
+  static ScanProblem of(Sentinel error, String detail) {
+    return new ScanProblem(error.name(), detail);
+  }
 
   /// Returns the highest exit code among the problems, or 0 if there are none.
-  static int exitCode(List<Defect> problems) {
+  static int exitCode(List<ScanProblem> problems) {
     return problems.stream()
         .mapToInt(problem -> ExitCode.of(problem.error()).code())
         .max()
@@ -27,6 +33,7 @@ public record Defect(String sentinel, String detail) {
     return requireNonNull(new Fault(error(), detail).getMessage());
   }
 
+  /// [Sentinels] lists only the library's errors. Any other is the command's own.
   private Sentinel error() {
     return Sentinels.named(sentinel).orElseGet(() -> CliError.valueOf(sentinel));
   }
