@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Adds up the tables of a backup, as it visits the rows.
-public final class BackupTables {
-  private final SortedMap<String, Size> tables = new TreeMap<>();
+/// The sizes of the application's tables in a backup, in the order of their names.
+public record BackupTables(List<Size> tables) {
 
   /// The size of a table.
   ///
@@ -27,29 +26,40 @@ public final class BackupTables {
   /// Returns the tables of a backup that have rows.
   ///
   /// @throws Fault `TABLE_UNKNOWN`, because skipping a row could hide data
-  public static List<Size> of(Backup backup) {
-    BackupTables visitor = new BackupTables();
-    backup.forEachRow(visitor::add);
-    return visitor.sizes();
+  public static BackupTables of(Backup backup) {
+    Tally tally = new Tally();
+    backup.forEachRow(tally::add);
+    return new BackupTables(tally.sizes());
   }
 
-  public static String format(List<Size> tables) {
+  public BackupTables startingWith(String prefix) {
+    return new BackupTables(tables.stream().filter(it -> it.table().startsWith(prefix)).toList());
+  }
+
+  @Override
+  public String toString() {
     return tables.isEmpty()
         ? "No table matches."
         : TextTable.format(
             "TABLE, ROWS, BYTES", tables, it -> List.of(it.table(), it.rows(), it.bytes()));
   }
 
-  void add(Bytes key, Bytes row) {
-    if (StateTable.of(key) == StateTable.APPLICATION_ROWS) {
-      String table = ApplicationRows.tableOf(key);
-      int keyBytes = key.length() - ApplicationRows.prefixOf(table).length();
-      int valueBytes = ApplicationRows.valueOf(row).length();
-      tables.merge(table, new Size(table, 1, (long) keyBytes + valueBytes), Size::plus);
-    }
-  }
+  /// Adds up the sizes while a backup is read.
+  static final class Tally {
+    private final SortedMap<String, Size> sizes = new TreeMap<>();
 
-  List<Size> sizes() {
-    return List.copyOf(tables.values());
+    /// Counts a row of the application, and ignores Pawl's own rows.
+    void add(Bytes key, Bytes row) {
+      if (StateTable.of(key) == StateTable.APPLICATION_ROWS) {
+        String table = ApplicationRows.tableOf(key);
+        int keyBytes = key.length() - ApplicationRows.prefixOf(table).length();
+        int valueBytes = ApplicationRows.valueOf(row).length();
+        sizes.merge(table, new Size(table, 1, (long) keyBytes + valueBytes), Size::plus);
+      }
+    }
+
+    List<Size> sizes() {
+      return List.copyOf(sizes.values());
+    }
   }
 }
