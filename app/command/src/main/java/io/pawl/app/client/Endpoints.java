@@ -20,8 +20,9 @@ final class Endpoints {
   /// The member that the next request goes to.
   private URI current;
 
-  /// The first cluster that has responded.
-  private Optional<ClusterId> cluster = Optional.empty();
+  /// The ID of the first cluster that responded. It is not parsed, so that a malformed one counts
+  /// as a different cluster, and the client fails over.
+  private Optional<String> cluster = Optional.empty();
 
   Endpoints(Connection connection) {
     this.connection = connection;
@@ -57,21 +58,17 @@ final class Endpoints {
 
   /// Learns the members from a response. Returns false if it came from a different cluster.
   boolean update(HttpHeaders headers) {
-    Optional<ClusterId> sender = clusterOf(headers);
-    if (sender.isEmpty()) {
+    List<String> parts = clusterAndMembers(headers).orElse(List.of());
+    if (parts.isEmpty()) {
       return true;
     }
-    if (cluster.isPresent() && !cluster.equals(sender)) {
+    if (cluster.isPresent() && !cluster.get().equals(parts.getFirst())) {
       return false;
     }
-    cluster = sender;
+    cluster = Optional.of(parts.getFirst());
     ImmutableSet.Builder<URI> known = ImmutableSet.builder();
     known.addAll(connection.members()).add(current);
-    clusterAndMembers(headers).orElseThrow().stream()
-        .skip(1)
-        .map(URI::create)
-        .filter(connection::allows)
-        .forEach(known::add);
+    parts.stream().skip(1).map(URI::create).filter(connection::allows).forEach(known::add);
     urls = known.build().asList();
     return true;
   }
