@@ -10,10 +10,12 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /// The addresses, credentials and timeouts with which a client reaches a cluster.
 ///
@@ -104,9 +106,21 @@ public record Connection(
   }
 
   HttpClient.Builder httpClientBuilder() {
-    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-    tls.ifPresent(builder::sslContext);
-    return builder;
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .sslContext(tls.orElseGet(Connection::trustingNobody));
+  }
+
+  /// The JDK's HTTP client needs a context even for plain HTTP. The default one loads all public
+  /// CAs, which would slow down every command.
+  private static SSLContext trustingNobody() {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[0], null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("Every JDK supports TLS.", e);
+    }
   }
 
   /// Returns a copy with the given timeout, which also limits bulk requests.
