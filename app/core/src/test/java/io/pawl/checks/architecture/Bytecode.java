@@ -22,7 +22,8 @@ import java.util.regex.Pattern;
 ///
 /// @param casts the names of the types that the class casts to
 /// @param strings its string literals
-/// @param synchronizers the names of its methods that are `synchronized`, or have such a block
+/// @param synchronizers the names of its methods that take a monitor, for their whole body or a
+///   block
 record Bytecode(List<String> casts, List<String> strings, List<String> synchronizers) {
   private static final Pattern PAWL_CLASS = Pattern.compile("io/pawl/[\\w/$-]+");
 
