@@ -54,6 +54,9 @@ final class RocksOptions implements AutoCloseable {
             // Small write buffers produce more level-0 files, which should not mean more
             // compactions.
             .setLevel0FileNumCompactionTrigger(8)
+            // A compaction would preallocate the size of its inputs, including their garbage. On a
+            // nearly full disk, that can take the space that the Raft log needs.
+            .setAllowFAllocate(false)
             // Sync SSTs incrementally. One large fsync would stall those of the Raft log.
             .setBytesPerSync(MIB)
             // Spare a lookup the search of a memtable that does not have its key.
