@@ -69,10 +69,12 @@ final class BlockingCallsTest {
     Scenarios.drive(
         simulation,
         cluster -> {
-          cluster.await(cluster.start(db -> Thread.currentThread().interrupt()));
+          for (int round = 0; round < 4; round++) {
+            cluster.start(_ -> Thread.currentThread().interrupt());
 
-          assertThat(cluster.await(cluster.start(BlockingCallsTest::write)))
-              .isEqualTo(Outcome.SUCCEEDED);
+            assertThat(cluster.await(cluster.start(BlockingCallsTest::write)))
+                .isEqualTo(Outcome.SUCCEEDED);
+          }
         });
   }
 
