@@ -99,7 +99,8 @@ final class OperatorClientTest {
               () -> operator.backup(directory.resolve("backup"), (bytes, total) -> {}));
 
       for (ThrowingCallable request : requests) {
-        assertThatThrownBy(request).hasMessageContainingAll("WRONG_DATABASE_KIND", "HTTP address");
+        assertThatThrownBy(request)
+            .hasMessageContainingAll("WRONG_DATABASE_KIND", "at which a node serves requests");
       }
       assertThat(server.requests()).allMatch(request -> request.startsWith("GET "));
     }
