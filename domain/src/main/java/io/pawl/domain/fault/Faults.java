@@ -10,8 +10,18 @@ public final class Faults {
 
   /// Returns a copy of a fault, for a situation in which its usual remedy would be wrong.
   public static Fault withRemedy(Fault fault, String remedy) {
-    Fault copy = new Fault(fault.sentinel(), fault.detail(), remedy, fault.getCause());
+    Fault copy = copyOf(fault, remedy);
     copy.setStackTrace(fault.getStackTrace());
+    return copy;
+  }
+
+  /// Returns a copy of a fault, with the stack trace of the calling thread.
+  public static Fault withCurrentStack(Fault fault) {
+    return copyOf(fault, fault.remedy());
+  }
+
+  private static Fault copyOf(Fault fault, String remedy) {
+    Fault copy = new Fault(fault.sentinel(), fault.detail(), remedy, fault.getCause());
     for (Throwable suppressed : fault.getSuppressed()) {
       copy.addSuppressed(suppressed);
     }

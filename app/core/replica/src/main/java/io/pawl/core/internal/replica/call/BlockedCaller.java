@@ -8,7 +8,6 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Faults;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
@@ -49,24 +48,24 @@ final class BlockedCaller {
       CompletableFuture<Throwable> cancellation,
       Function<BlockedCaller, CompletableFuture<T>> operation)
       throws Exception {
-    try {
-      return eventLoop
-          .run(
-              executor -> operation.apply(new BlockedCaller(executor, cancellation)),
-              /* onInterrupt= */ () -> cancellation.complete(interrupted()))
-          .join();
-    } catch (CompletionException e) {
-      Throwable cause = forCaller(Failures.causeOf(e));
-      Throwables.throwIfInstanceOf(cause, Error.class);
-      throw (Exception) cause;
+    CompletableFuture<T> result =
+        eventLoop.run(
+            executor -> operation.apply(new BlockedCaller(executor, cancellation)),
+            /* onInterrupt= */ () -> cancellation.complete(interrupted()));
+    if (!result.isCompletedExceptionally()) {
+      return result.join();
     }
+    // Stack traces are most of the cost of a failed call, and `join` would record another one.
+    Throwable failure = result.handle((_, thrown) -> forCaller(Failures.causeOf(thrown))).join();
+    Throwables.throwIfInstanceOf(failure, Error.class);
+    throw (Exception) failure;
   }
 
   private static Throwable forCaller(Throwable failure) {
     return switch (failure) {
       case ApplicationException own -> own.thrown;
-      // Change a copy, because several calls may fail with the same fault.
-      case Fault fault -> Faults.withRemedy(fault, fault.remedy()).fillInStackTrace();
+      // Several calls may fail with the same fault, so each caller gets a copy.
+      case Fault fault -> Faults.withCurrentStack(fault);
       default -> failure;
     };
   }
