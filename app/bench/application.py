@@ -1,5 +1,6 @@
 """Builds the Java application in embedded/, and runs it on Pawl and on its peers."""
 
+import functools
 import os
 import subprocess
 import time
@@ -8,11 +9,17 @@ from typing import NamedTuple
 
 from clusters import HOST, MEMBERS, MEMBERS_CA, Cluster, url
 from script import progress, require, run
+from usage import Usage, usage_of_jvm
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 MODULE = "app/bench/embedded"
 JAVA = Path(os.environ["JAVA_HOME"], "bin/java") if "JAVA_HOME" in os.environ else "java"
-JAVA_OPTIONS = ["-Dlogback.configurationFile=pawl-logback.xml", *os.environ.get("PAWL_JAVA_OPTS", "").split()]
+JAVA_OPTIONS = [
+    "-Dlogback.configurationFile=pawl-logback.xml",
+    # The CPU time of a thread that has ended could no longer be attributed to the compilers.
+    "-XX:-UseDynamicNumberOfCompilerThreads",
+    *os.environ.get("PAWL_JAVA_OPTS", "").split(),
+]
 
 # Otherwise, glibc retains more of the native memory that a process has freed.
 ENVIRONMENT = {**os.environ, "MALLOC_ARENA_MAX": "2"}
@@ -23,19 +30,28 @@ STANDALONE = MEMBERS[:1]
 SMALL_RECORDS = {"fieldcount": 1, "insertorder": "ordered", "requestdistribution": "uniform"}
 
 
-def build():
-    """Builds the application, and writes the certificates for TLS to the working directory."""
-    progress(f"Building {MODULE}")
+def generate_certificates():
+    """Writes the certificates for TLS to the working directory."""
     run(CHECKOUT / "app/pawl", "certs", "generate", "certs", f"--members={','.join(MEMBERS)}")
+
+
+@functools.cache
+def build(checkout):
+    """Builds a checkout's application. Returns its class path, with the jars that its Pawl ships."""
+    progress(f"Building {checkout / MODULE}")
+    run(checkout / "app/pawl", "--version")  # Builds those jars.
     options = ["-q", "-B", "-ntp", "-Ppeers", "-Dmaven.test.skip", "-pl", MODULE, "-am"]
-    run("mvn", "-f", CHECKOUT, *options, "compile")
+    run("mvn", "-f", checkout, *options, "compile")
+    target = checkout / MODULE / "target"
+    return f"{target / 'classes'}:{checkout / 'app/target/pawl/lib/*'}:{(target / 'classpath').read_text()}"
 
 
 def class_path_on(checkout):
-    """Returns the class path of this application, with the jars that a checkout's Pawl ships."""
-    run(checkout / "app/pawl", "--version")  # Builds those jars.
-    target = CHECKOUT / MODULE / "target"
-    return f"{target / 'classes'}:{checkout / 'app/target/pawl/lib/*'}:{(target / 'classpath').read_text()}"
+    """A baseline runs its own application, because its API may differ. It may lack the meter."""
+    if checkout == CHECKOUT:
+        return build(CHECKOUT)
+    build(CHECKOUT)
+    return f"{build(checkout)}:{CHECKOUT / MODULE / 'target/classes'}"
 
 
 class Result(NamedTuple):
@@ -46,9 +62,17 @@ class Result(NamedTuple):
     micros: int
     p99_micros: int
     slowest_micros: int
+    usage: Usage = Usage()  # Of the whole system. Only run_workload() measures it.
 
     def per_second(self):
         return self.operations * 1e6 / self.micros
+
+    def cpu_micros_per_operation(self):
+        """Includes the garbage collectors, but not the JIT compilers."""
+        return (self.usage.cpu_seconds - self.usage.compiler_seconds) * 1e6 / self.operations
+
+    def kilobytes_per_operation(self):
+        return self.usage.allocated_bytes / 1000 / self.operations
 
 
 class Instances(Cluster):
@@ -69,7 +93,7 @@ class Instances(Cluster):
         command = [JAVA, f"-Xmx{self.heap_mb}m", *self.java_options, *JAVA_OPTIONS]
         command += [f"-Djava.io.tmpdir={self.directory}"]
         command += [f"-D{key}={value}" for key, value in settings.items()]
-        return [*command, "-cp", self.class_path, "io.pawl.app.bench.embedded.Application", argument]
+        return [*command, "-cp", self.class_path, "io.pawl.app.bench.embedded.MeteredApplication", argument]
 
     def spawn_instance(self, member, command):
         with self.path(member, ".out").open("a") as errors:
@@ -98,6 +122,11 @@ class Instances(Cluster):
     def is_leader(self, member):
         return self.ask(member, "role") == ["leader"]
 
+    def usage(self):
+        """Counts the CPU time of a server beside the instances too, but not its allocation."""
+        instances = [usage_of_jvm(self.processes[member].pid) for member in self.members]
+        return functools.reduce(Usage.plus, instances)._replace(cpu_seconds=self.cpu_seconds())
+
     def load(self, records):
         progress(f"Loading {records:,} records into {self.name}")
         self.ask(self.member_with_role("leader"), "load", self.records, records)
@@ -116,9 +145,10 @@ class Instances(Cluster):
         application would wait for that election too."""
         leader = self.member_with_role("leader")
         member = self.member_with_role(role)
+        before = self.usage()
         self.start_workload(member, workload, threads)
         time.sleep(seconds)
-        result = self.finish_workload(member)
+        result = self.finish_workload(member)._replace(usage=self.usage().since(before))
         if self.member_with_role("leader") != leader:
             progress(f"{self.name} elected another leader during {workload}")
             self.leader_changes += 1

@@ -3,7 +3,6 @@
 import contextlib
 import functools
 import http.client
-import os
 import re
 import socket
 import ssl
@@ -13,6 +12,7 @@ import time
 from pathlib import Path
 
 from script import Failure
+from usage import cpu_seconds_of
 
 HOST = "127.0.0.1"
 MEMBERS = ("n1", "n2", "n3")
@@ -117,8 +117,4 @@ class Cluster:
 
     def cpu_seconds(self):
         """Returns the CPU time that the running members have used."""
-        ticks = 0
-        for process in self.processes.values():
-            stat = Path(f"/proc/{process.pid}/stat").read_text()
-            ticks += sum(map(int, stat.rpartition(")")[2].split()[11:13]))
-        return ticks / os.sysconf("SC_CLK_TCK")
+        return sum(cpu_seconds_of(Path(f"/proc/{process.pid}")) for process in self.processes.values())

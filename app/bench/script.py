@@ -50,7 +50,7 @@ def argument_parser(description):
         type=int,
         default=30,
         metavar="SECONDS",
-        help="the warm-up of each JVM (default: %(default)s)",
+        help="the warm-up of each JVM, for --fairness and --scale (default: %(default)s)",
     )
     return parser
 
