@@ -12,8 +12,10 @@ import io.pawl.core.internal.node.settings.Address;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.testkit.Deadline;
+import io.pawl.ports.testkit.InMemoryKek;
 import java.io.File;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,7 +48,12 @@ public final class DataDirectories {
             List.of(),
             /* tls= */ null,
             NodeSettings.Limits.DEFAULT,
-            /* backups= */ null);
-    return DataDirectory.open(settings, new RatisEngine(), stored -> {});
+            /* backups= */ null,
+            () -> new InMemoryKek(1),
+            new RatisEngine(),
+            InstantSource.system(),
+            "test",
+            /* servesOperators= */ false);
+    return DataDirectory.open(settings, stored -> {});
   }
 }

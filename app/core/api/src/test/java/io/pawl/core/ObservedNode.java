@@ -22,7 +22,7 @@ final class ObservedNode {
   private final Node node;
 
   ObservedNode(NodeConfig config) {
-    running = new NodeAssembly(config.dependencies(), config.settings()).start(cause -> {});
+    running = new NodeAssembly(config.settings()).start(cause -> {});
     node = new Node(running);
   }
 

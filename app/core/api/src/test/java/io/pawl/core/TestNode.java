@@ -54,14 +54,13 @@ final class TestNode {
 
   /// Creates a database in the data directory, and returns its ID.
   String create() {
-    return new NewDatabase(config.dependencies(), config.settings()).create().toString();
+    return new NewDatabase(config.settings()).create().toString();
   }
 
   /// Stops the node, recovers its cluster, and configures the node with the resulting ID.
   void recover(boolean force) {
     stop();
-    config.database =
-        new NodeAssembly(config.dependencies(), config.settings()).recover(force).toString();
+    config.database = new NodeAssembly(config.settings()).recover(force).toString();
   }
 
   /// Starts the node, without waiting until it is ready.

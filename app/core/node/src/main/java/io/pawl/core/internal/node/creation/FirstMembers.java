@@ -37,17 +37,12 @@ final class FirstMembers {
     ClusterId of(ClusterId old, String node, long random);
   }
 
-  FirstMembers(
-      NodeSettings settings,
-      DataDirectory directory,
-      Kek kek,
-      Entropy entropy,
-      InstantSource wallClock) {
+  FirstMembers(NodeSettings settings, DataDirectory directory, Kek kek, Entropy entropy) {
     this.node = settings.name();
     this.directory = directory;
     this.kek = kek;
     this.entropy = entropy;
-    this.wallClock = wallClock;
+    this.wallClock = settings.wallClock();
     this.stores = new StoreOpener(settings, directory, kek, entropy);
   }
 

@@ -5,7 +5,6 @@ import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.directory.StoredIdentity;
 import io.pawl.core.internal.node.keys.CachingKek;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
-import io.pawl.core.internal.node.settings.Dependencies;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
@@ -33,11 +32,9 @@ import org.slf4j.LoggerFactory;
 public final class NewDatabase {
   private static final Logger LOG = LoggerFactory.getLogger(NewDatabase.class);
 
-  private final Dependencies dependencies;
   private final NodeSettings settings;
 
-  public NewDatabase(Dependencies dependencies, NodeSettings settings) {
-    this.dependencies = dependencies;
+  public NewDatabase(NodeSettings settings) {
     this.settings = settings;
   }
 
@@ -74,14 +71,13 @@ public final class NewDatabase {
   }
 
   private DatabaseId write(Function<FirstMembers, MemberIdentity> firstMember) {
-    dependencies.check(settings);
+    settings.checkEngines();
     try (ResourceStack resources = new ResourceStack()) {
-      Kek kek = resources.add(new CachingKek(dependencies.kek().get()));
+      Kek kek = resources.add(new CachingKek(settings.kek().get()));
       DataDirectory directory =
-          resources.add(DataDirectory.open(settings, dependencies.log(), this::requireNoDatabase));
+          resources.add(DataDirectory.open(settings, this::requireNoDatabase));
       directory.members().deleteDisposable();
-      FirstMembers members =
-          new FirstMembers(settings, directory, kek, new SystemEntropy(), dependencies.wallClock());
+      FirstMembers members = new FirstMembers(settings, directory, kek, new SystemEntropy());
       MemberIdentity first = firstMember.apply(members);
       directory.version().raiseTo(ClusterVersion.SUPPORTED);
       directory.members().adopt(first);

@@ -23,7 +23,6 @@ import io.pawl.domain.machine.LogPosition;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.system.Entropy;
-import java.time.InstantSource;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,16 +53,11 @@ public final class RecoveryReplay {
   private final StoreOpener stores;
   private final FirstMembers firstMembers;
 
-  public RecoveryReplay(
-      NodeSettings settings,
-      DataDirectory directory,
-      Kek kek,
-      Entropy entropy,
-      InstantSource wallClock) {
+  public RecoveryReplay(NodeSettings settings, DataDirectory directory, Kek kek, Entropy entropy) {
     this.directory = directory;
     this.kek = kek;
     this.stores = new StoreOpener(settings, directory, kek, entropy);
-    this.firstMembers = new FirstMembers(settings, directory, kek, entropy, wallClock);
+    this.firstMembers = new FirstMembers(settings, directory, kek, entropy);
   }
 
   /// Implements [Platform#replay].

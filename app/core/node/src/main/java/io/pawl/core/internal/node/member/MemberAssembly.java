@@ -19,7 +19,6 @@ import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.peers.PeerFailure;
 import io.pawl.core.internal.node.repair.Scrubber;
 import io.pawl.core.internal.node.repair.StoreOpener;
-import io.pawl.core.internal.node.settings.Dependencies;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
@@ -55,7 +54,6 @@ import org.slf4j.LoggerFactory;
 public final class MemberAssembly {
   private static final Logger LOG = LoggerFactory.getLogger(MemberAssembly.class);
 
-  private final Dependencies dependencies;
   private final NodeSettings settings;
   private final DataDirectory directory;
   private final CachingKek kek;
@@ -69,7 +67,6 @@ public final class MemberAssembly {
   private final Executor scrubThread;
 
   public MemberAssembly(
-      Dependencies dependencies,
       NodeSettings settings,
       DataDirectory directory,
       CachingKek kek,
@@ -80,7 +77,6 @@ public final class MemberAssembly {
       SystemScheduler scheduler,
       Optional<ScheduledBackups> schedule,
       NodeStatus status) {
-    this.dependencies = dependencies;
     this.settings = settings;
     this.directory = directory;
     this.kek = kek;
@@ -211,9 +207,9 @@ public final class MemberAssembly {
                 () -> status.shutdown().map(ReadinessProblem::message).or(context.notReadyReason()))
             .admission(proposal -> admission.admit(proposal, context.stored()));
     settings.raftBind().ifPresent(log::bind);
-    credentials.ifPresent(it -> log.tls(it.members().context(), dependencies.wallClock()));
-    return dependencies
-        .log()
+    credentials.ifPresent(it -> log.tls(it.members().context(), settings.wallClock()));
+    return settings
+        .logEngine()
         .start(log.build(), context.applier(), context.snapshots(), context.cipher(), fail);
   }
 

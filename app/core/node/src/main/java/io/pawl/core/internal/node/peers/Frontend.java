@@ -33,18 +33,12 @@ public final class Frontend implements PeerListener.Handler {
   private static final Logger LOG = LoggerFactory.getLogger(Frontend.class);
 
   private final NodeSettings settings;
-  private final boolean servesOperators;
   private final Supplier<RouteContext> node;
   private final OperatorRequests operators;
   private final WarningLimit warnings = new WarningLimit();
 
-  public Frontend(
-      NodeSettings settings,
-      boolean servesOperators,
-      Supplier<RouteContext> node,
-      OperatorRequests operators) {
+  public Frontend(NodeSettings settings, Supplier<RouteContext> node, OperatorRequests operators) {
     this.settings = settings;
-    this.servesOperators = servesOperators;
     this.node = node;
     this.operators = operators;
   }
@@ -98,7 +92,7 @@ public final class Frontend implements PeerListener.Handler {
 
   private Record respondToOperator(PeerListener.Request request) {
     Supplier<Record> operation = operators.find(request).orElseThrow(this::unknownRoute);
-    if (!servesOperators) {
+    if (!settings.servesOperators()) {
       throw notPermitted(
           "The application has turned off the routes for operators.",
           "Use the application's own means of administration, or have it turn the routes on.");

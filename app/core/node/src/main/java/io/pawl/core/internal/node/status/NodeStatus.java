@@ -13,7 +13,6 @@ import io.pawl.core.internal.node.monitor.ReadinessProblem;
 import io.pawl.core.internal.node.monitor.ReadinessProblem.Kind;
 import io.pawl.core.internal.node.monitor.WarningReport;
 import io.pawl.core.internal.node.peers.PeerClient;
-import io.pawl.core.internal.node.settings.Dependencies;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.domain.key.DatabaseId;
@@ -29,7 +28,6 @@ import java.util.Set;
 
 /// Gathers what a node reports about itself, whether or not a member is running. Thread-safe.
 public final class NodeStatus {
-  private final Dependencies dependencies;
   private final NodeSettings settings;
   private final DataDirectory directory;
   private final Kek kek;
@@ -40,21 +38,19 @@ public final class NodeStatus {
   private volatile boolean isShuttingDown;
 
   public NodeStatus(
-      Dependencies dependencies,
       NodeSettings settings,
       DataDirectory directory,
       Kek kek,
       Optional<MemberCredentials> credentials,
       PeerClient peers,
       Optional<ScheduledBackups> backups) {
-    this.dependencies = dependencies;
     this.settings = settings;
     this.directory = directory;
     this.kek = kek;
     this.credentials = credentials;
     this.peers = peers;
     this.backups = backups;
-    this.warnings = new NodeWarnings(dependencies.wallClock().instant());
+    this.warnings = new NodeWarnings(settings.wallClock().instant());
   }
 
   /// From now on, this node is not ready, and must not lead.
@@ -71,7 +67,7 @@ public final class NodeStatus {
   /// Why this node's certificate cannot be used at the moment. Always empty without TLS.
   public Optional<ReadinessProblem> certificateProblem() {
     return credentials
-        .flatMap(it -> it.members().problemAt(dependencies.wallClock().instant()))
+        .flatMap(it -> it.members().problemAt(settings.wallClock().instant()))
         .map(Kind.CERTIFICATE::because);
   }
 
@@ -105,7 +101,7 @@ public final class NodeStatus {
         leader,
         revision,
         settings.engine().name(),
-        new MemberStatus.Versions(dependencies.release(), ClusterVersion.SUPPORTED, clusterVersion),
+        new MemberStatus.Versions(settings.release(), ClusterVersion.SUPPORTED, clusterVersion),
         kek.kind(),
         kekIds(),
         notReadyReason,
@@ -132,7 +128,7 @@ public final class NodeStatus {
       List<String> watchFailures) {
     warnings.update(
         new NodeCondition(
-            dependencies.wallClock().instant(),
+            settings.wallClock().instant(),
             certificate(),
             backups.map(ScheduledBackups::status),
             settings.diskSpace(),

@@ -16,10 +16,12 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
+import io.pawl.ports.testkit.InMemoryKek;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -304,8 +306,12 @@ final class DataDirectoryTest {
             List.of(),
             /* tls= */ null,
             NodeSettings.Limits.DEFAULT,
-            /* backups= */ null),
-        new RatisEngine(),
+            /* backups= */ null,
+            () -> new InMemoryKek(1),
+            new RatisEngine(),
+            InstantSource.system(),
+            "test",
+            /* servesOperators= */ false),
         stored -> {});
   }
 
