@@ -54,7 +54,7 @@ final class TestNode {
 
   /// Creates a database in the data directory, and returns its ID.
   String create() {
-    return new NewDatabase(config.settings()).create().toString();
+    return NewDatabase.create(config.settings()).toString();
   }
 
   /// Stops the node, recovers its cluster, and configures the node with the resulting ID.

@@ -5,7 +5,15 @@ import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.directory.StoredIdentity;
 import io.pawl.core.internal.node.keys.CachingKek;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.repair.StoreOpener;
 import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.core.internal.replica.StoreApplier;
+import io.pawl.core.internal.replica.keys.KekChoice;
+import io.pawl.core.internal.replica.keys.KeyGenerator;
+import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.core.internal.replica.snapshot.Backup;
+import io.pawl.core.internal.replica.snapshot.RestoredState;
+import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Faults;
@@ -15,47 +23,136 @@ import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.machine.ClusterVersion;
+import io.pawl.domain.machine.State;
+import io.pawl.domain.rotation.KeyChange.Bootstrap;
+import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.system.Entropy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes a database of one member into a directory that has none, without starting a node.
+/// Writes a database of one member into a directory that has none. It works on the calling thread,
+/// and starts no node. The member runs for the first time when a node starts on that directory.
 ///
-/// The database exists once its manifest does, and the manifest is written last. Until then, all
-/// files belong to disposable members, which the next attempt deletes.
+/// The database exists once its manifest does, and the manifest is written last. Until then, the
+/// member is *disposable*: after a crash, the next attempt deletes its files.
 public final class NewDatabase {
   private static final Logger LOG = LoggerFactory.getLogger(NewDatabase.class);
 
   private final NodeSettings settings;
+  private final DataDirectory directory;
+  private final Kek kek;
+  private final Entropy entropy;
 
-  public NewDatabase(NodeSettings settings) {
+  NewDatabase(NodeSettings settings, DataDirectory directory, Kek kek, Entropy entropy) {
     this.settings = settings;
+    this.directory = directory;
+    this.kek = kek;
+    this.entropy = entropy;
   }
 
   /// Creates an empty database, which generates its data keys when it first starts.
-  public DatabaseId create() {
-    return write(FirstMembers::empty);
+  public static DatabaseId create(NodeSettings settings) {
+    try (ResourceStack opened = new ResourceStack()) {
+      NewDatabase target = lockEmptyDirectory(settings, opened);
+      MemberIdentity member = target.writeEmptyMember();
+      return target.writeManifest(member);
+    }
   }
 
-  /// Creates a database that has the state of a backup, and a new ID.
-  public DatabaseId restore(Path backup) {
-    Path file = readableFile(backup);
-    try {
-      return write(members -> members.fromBackup(file, ClusterId::succeededBy));
+  /// Creates a database that has the rows of a backup, new keys and a new ID.
+  public static DatabaseId restore(NodeSettings settings, Path path) {
+    Path file = readableFile(path);
+    try (ResourceStack opened = new ResourceStack()) {
+      NewDatabase target = lockEmptyDirectory(settings, opened);
+      Backup backup = Backup.open(file, target.kek); // Authenticates the whole file.
+      ClusterId cluster = backup.cluster().succeededBy(settings.name().value(), target.random());
+      MemberIdentity member = target.writeRestoredMember(backup, cluster);
+      return target.writeManifest(member);
     } catch (Fault fault) {
-      // The usual remedy is to restart the node, which would find no database.
-      throw fault.sentinel().isAnyOf(StoreError.STORE_UNAVAILABLE, LogError.LOG_FAILED)
-          ? Faults.withRemedy(
-              fault,
-              "Check the disk, its free space and the file permissions, then repeat the restore.")
-          : fault;
+      throw withRemedyForRestore(fault);
     }
+  }
+
+  /// Opens the KEK, locks the directory, and deletes what an interrupted attempt has left there.
+  private static NewDatabase lockEmptyDirectory(NodeSettings settings, ResourceStack opened) {
+    settings.checkEngines();
+    Kek kek = opened.add(new CachingKek(settings.kek().get()));
+    DataDirectory directory =
+        opened.add(DataDirectory.open(settings, stored -> requireNoDatabase(settings, stored)));
+    directory.members().deleteDisposable();
+    return new NewDatabase(settings, directory, kek, new SystemEntropy());
+  }
+
+  /// Writes a member without any state. Its store is encrypted under a throwaway key, so that a
+  /// start with another KEK fails. The first start generates the real keys, and replaces that
+  /// store.
+  private MemberIdentity writeEmptyMember() {
+    KekChoice.requireSingle(kek);
+    ClusterId cluster = ClusterId.initializedBy(settings.name().value(), random());
+    MemberIdentity member = directory.members().allocate(cluster, /* isFirstMember= */ true);
+    directory.logOf(member).create();
+    try (LocalStore store = openStore(member);
+        UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster))) {
+      store.createEmpty(keyGenerator(keys).throwawayRing(), keys::find);
+    }
+    return member;
+  }
+
+  /// Writes a member whose store has the rows of a backup under new keys, and whose log begins
+  /// after a snapshot of that store. Both are durable when this method returns.
+  MemberIdentity writeRestoredMember(Backup backup, ClusterId cluster) {
+    MemberIdentity member = directory.members().allocate(cluster, /* isFirstMember= */ true);
+    try (LocalStore store = openStore(member);
+        UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster))) {
+      // The backup lacks the epochs that were used after it, so its keys could repeat a nonce.
+      State oldKeys = RestoredState.readKeys(backup);
+      Bootstrap newKeys = keyGenerator(keys).bootstrapFromBackup(oldKeys, backup.cluster());
+
+      StoreApplier applier = new StoreApplier(cluster, store, keys::find);
+      applier.install(new RestoredState(backup, oldKeys, newKeys));
+      directory.logOf(member).createAfter(applier);
+    } catch (RuntimeException e) {
+      directory.members().delete(member.id());
+      throw e;
+    }
+    return member;
+  }
+
+  /// Commits the database. The version comes first, so that no earlier release can open it.
+  private DatabaseId writeManifest(MemberIdentity member) {
+    directory.version().raiseTo(ClusterVersion.SUPPORTED);
+    directory.members().adopt(member);
+    DatabaseId id = member.clusterId().database();
+    LOG.info("Wrote database {} to {}.", id, settings.data());
+    return id;
+  }
+
+  private LocalStore openStore(MemberIdentity member) {
+    return new StoreOpener(settings, directory, kek, entropy).openStopped(member);
+  }
+
+  private KeyGenerator keyGenerator(UnwrappedKeys keys) {
+    return new KeyGenerator(settings.name(), keys, entropy, settings.wallClock()::millis);
+  }
+
+  /// The random part of a new cluster's id.
+  long random() {
+    return entropy.nextBytes(Long.BYTES).getLong();
+  }
+
+  private static void requireNoDatabase(NodeSettings settings, StoredIdentity stored) {
+    if (stored.database().isPresent()) {
+      throw ClusterError.ALREADY_INITIALIZED.fault(
+          "Nothing was changed, because %s already holds database %s.",
+          settings.data(), stored.database().get());
+    }
+    stored.requireNoUnrecordedMember();
   }
 
   /// Resolves links, because backups are opened without following them.
@@ -70,29 +167,12 @@ public final class NewDatabase {
     }
   }
 
-  private DatabaseId write(Function<FirstMembers, MemberIdentity> firstMember) {
-    settings.checkEngines();
-    try (ResourceStack resources = new ResourceStack()) {
-      Kek kek = resources.add(new CachingKek(settings.kek().get()));
-      DataDirectory directory =
-          resources.add(DataDirectory.open(settings, this::requireNoDatabase));
-      directory.members().deleteDisposable();
-      FirstMembers members = new FirstMembers(settings, directory, kek, new SystemEntropy());
-      MemberIdentity first = firstMember.apply(members);
-      directory.version().raiseTo(ClusterVersion.SUPPORTED);
-      directory.members().adopt(first);
-      DatabaseId id = first.clusterId().database();
-      LOG.info("Wrote database {} to {}.", id, settings.data());
-      return id;
-    }
-  }
-
-  private void requireNoDatabase(StoredIdentity stored) {
-    if (stored.database().isPresent()) {
-      throw ClusterError.ALREADY_INITIALIZED.fault(
-          "Nothing was changed, because %s already holds database %s.",
-          settings.data(), stored.database().get());
-    }
-    stored.requireNoUnrecordedMember();
+  /// The usual remedy for a disk error is to restart the node, which would find no database.
+  private static Fault withRemedyForRestore(Fault fault) {
+    return fault.sentinel().isAnyOf(StoreError.STORE_UNAVAILABLE, LogError.LOG_FAILED)
+        ? Faults.withRemedy(
+            fault,
+            "Check the disk, its free space and the file permissions, then repeat the restore.")
+        : fault;
   }
 }

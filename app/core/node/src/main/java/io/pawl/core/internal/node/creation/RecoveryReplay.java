@@ -12,6 +12,7 @@ import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.keys.RaftCipher;
 import io.pawl.core.internal.replica.keys.UnwrappedKeys;
+import io.pawl.core.internal.replica.snapshot.Backup;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
@@ -20,6 +21,7 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.LogPosition;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.system.Entropy;
@@ -48,16 +50,18 @@ public final class RecoveryReplay {
           StoreError.NATIVE_LIBRARY_UNAVAILABLE,
           KekError.KEK_MISMATCH);
 
+  private final NodeName node;
   private final DataDirectory directory;
   private final Kek kek;
   private final StoreOpener stores;
-  private final FirstMembers firstMembers;
+  private final NewDatabase newDatabase;
 
   public RecoveryReplay(NodeSettings settings, DataDirectory directory, Kek kek, Entropy entropy) {
+    this.node = settings.name();
     this.directory = directory;
     this.kek = kek;
     this.stores = new StoreOpener(settings, directory, kek, entropy);
-    this.firstMembers = new FirstMembers(settings, directory, kek, entropy);
+    this.newDatabase = new NewDatabase(settings, directory, kek, entropy);
   }
 
   /// Implements [Platform#replay].
@@ -82,7 +86,9 @@ public final class RecoveryReplay {
     }
 
     try {
-      MemberIdentity first = firstMembers.fromBackup(backups.recovery(), mode::successorOf);
+      Backup backup = Backup.open(backups.recovery(), kek);
+      ClusterId successor = mode.successorOf(backup.cluster(), node.value(), newDatabase.random());
+      MemberIdentity first = newDatabase.writeRestoredMember(backup, successor);
       return new Platform.Rebuilt(first, applied, isComplete);
     } finally {
       backups.deleteRecovery();
