@@ -95,7 +95,7 @@ public final class NewDatabase {
   private MemberIdentity writeEmptyMember() {
     KekChoice.requireSingle(kek);
     ClusterId cluster = ClusterId.initializedBy(settings.name().value(), random());
-    MemberIdentity member = directory.members().allocate(cluster, /* isFirstMember= */ true);
+    MemberIdentity member = directory.members().allocate(cluster, /* bootstrapper= */ true);
     directory.logOf(member).create();
     try (LocalStore store = openStore(member);
         UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster))) {
@@ -107,7 +107,7 @@ public final class NewDatabase {
   /// Writes a member whose store has the rows of a backup under new keys, and whose log begins
   /// after a snapshot of that store. Both are durable when this method returns.
   MemberIdentity writeRestoredMember(Backup backup, ClusterId cluster) {
-    MemberIdentity member = directory.members().allocate(cluster, /* isFirstMember= */ true);
+    MemberIdentity member = directory.members().allocate(cluster, /* bootstrapper= */ true);
     try (LocalStore store = openStore(member);
         UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster))) {
       // The backup lacks the epochs that were used after it, so its keys could repeat a nonce.

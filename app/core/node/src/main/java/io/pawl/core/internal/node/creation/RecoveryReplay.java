@@ -71,7 +71,7 @@ public final class RecoveryReplay {
     boolean isComplete;
     LogPosition applied;
 
-    MemberIdentity scratch = directory.members().allocate(cluster, /* isFirstMember= */ false);
+    MemberIdentity scratch = directory.members().allocate(cluster, /* bootstrapper= */ false);
     try (LocalStore store = stores.openStopped(scratch)) {
       StoreApplier applier = new StoreApplier(cluster, store, kek::unwrap);
       copyStore(stopped, applier);

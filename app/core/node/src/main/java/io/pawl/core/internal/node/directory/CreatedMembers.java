@@ -54,7 +54,7 @@ public final class CreatedMembers {
 
   /// Records a new member. Call this before creating its files, so that a crash cannot leave
   /// unrecorded ones.
-  public MemberIdentity allocate(ClusterId cluster, boolean isFirstMember) {
+  public MemberIdentity allocate(ClusterId cluster, boolean bootstrapper) {
     String id = RaftMember.id(settings.name(), new SecureRandom().nextInt());
     String listen = settings.listen().advertised().toString();
     try {
@@ -63,7 +63,7 @@ public final class CreatedMembers {
       deleteTree(layout.scratch());
       String fingerprint = layout.marker(id).create(Files.createDirectory(layout.scratch()));
       deleteTree(layout.scratch());
-      return MemberIdentity.of(id, cluster, isFirstMember, listen, fingerprint);
+      return MemberIdentity.of(id, cluster, bootstrapper, listen, fingerprint);
     } catch (IOException e) {
       // If the directory was replaced meanwhile, the layout throws that cause instead.
       throw DiskFaults.unavailable(layout.root(), e);

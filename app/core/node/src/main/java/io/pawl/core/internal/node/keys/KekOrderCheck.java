@@ -40,7 +40,7 @@ public final class KekOrderCheck {
     KeyGenerator.check(kek, entropy);
     onceRingExists();
     if (!hasPassed
-        && member.isFirstMember()
+        && member.mayBootstrap(stored)
         && directory.logOf(member).summarize().members().isEmpty()) {
       KekChoice.requireSingle(kek);
     }

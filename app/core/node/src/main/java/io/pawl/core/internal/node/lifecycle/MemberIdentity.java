@@ -4,6 +4,8 @@ package io.pawl.core.internal.node.lifecycle;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.machine.State;
 import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus.Origin;
 import java.util.List;
@@ -12,8 +14,8 @@ import java.util.Optional;
 /// The member that is stored in a data directory. This is all that the lifecycle keeps across a
 /// restart.
 ///
-/// @param bootstrapper whether the manifest claims that it is the [first member][#isFirstMember].
-///   Cleared once it is accepted
+/// @param bootstrapper whether it was written as the first member of a new cluster, by a creation,
+///   a restore or a recovery. Cleared once it is accepted
 /// @param accepted whether the cluster has accepted it as a member
 /// @param listen the Raft address that the other members know it by
 /// @param fingerprint distinguishes the directory from its copies
@@ -79,10 +81,16 @@ public record MemberIdentity(
     return predecessor.orElse(this);
   }
 
-  /// Whether this member starts its cluster, and has not been confirmed yet. The claim is checked
-  /// against the cluster id, because the manifest is not authenticated.
-  public boolean isFirstMember() {
-    return bootstrapper && clusterId().isInitializedBy(RaftMember.nodeOf(id));
+  /// Whether this member may start a cluster by itself, if its log has none yet. Any other member
+  /// with such a log waits for a leader to add it.
+  ///
+  /// The manifest is not authenticated, so its claim is checked against the cluster id and the
+  /// store. A store that has keys but no position is neither new nor restored: it is damaged, and
+  /// belongs to an existing cluster.
+  public boolean mayBootstrap(State stored) {
+    return bootstrapper
+        && clusterId().isInitializedBy(RaftMember.nodeOf(id))
+        && (KeyRing.storedIn(stored).isEmpty() || stored.applied().index() > 0);
   }
 
   /// Whether this member is waiting to be added to an existing cluster.

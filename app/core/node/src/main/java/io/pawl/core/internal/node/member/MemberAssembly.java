@@ -24,12 +24,14 @@ import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.replica.BackgroundTasks;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.State;
+import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.LogSettings;
 import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.log.RunningLog;
@@ -125,10 +127,11 @@ public final class MemberAssembly {
         new StatusReporter(status, identity, disk, admission.capacity(), lifecycle);
     Replica replica =
         resources.add(
-            Replica.open(
-                replicaSettings(identity, reporter, erasure, disk),
+            Replica.start(
+                replicaSettings(identity, stored, reporter, erasure, disk),
                 store,
-                context -> startLog(identity, context, admission, fail)));
+                (applier, cipher, whyCannotLead) ->
+                    startLog(identity, applier, cipher, whyCannotLead, admission, fail)));
     RunningLog log = replica.consensus().log();
     disk.attach(log);
     if (!identity.accepted() || log.members().size() <= 1) {
@@ -176,13 +179,14 @@ public final class MemberAssembly {
 
   private Replica.Settings replicaSettings(
       MemberIdentity identity,
+      State stored,
       StatusReporter reporter,
       DataDirectoryEraser erasure,
       MemberDisk disk) {
     return new Replica.Settings(
         identity.clusterId(),
         settings.self(identity.id()).name(),
-        identity.isFirstMember(),
+        identity.mayBootstrap(stored),
         new Replica.Ports(kek, peers, entropy, scheduler),
         settings.diskSpace().reserve(),
         directory.version()::raiseTo,
@@ -194,23 +198,23 @@ public final class MemberAssembly {
 
   private RunningLog startLog(
       MemberIdentity identity,
-      Replica.LogContext context,
+      StoreApplier applier,
+      LogCipher cipher,
+      Supplier<Optional<String>> whyCannotLead,
       Admission admission,
       Consumer<Fault> fail) {
     RaftMember self = settings.self(identity.id());
     LogSettings.Builder log =
         LogSettings.builder(self, directory.logOf(identity))
-            .initialMembers(context.isInitialMember() ? List.of(self) : List.of())
+            .initialMembers(identity.mayBootstrap(applier.state()) ? List.of(self) : List.of())
             .snapshotEvery(settings.limits().snapshotEvery())
-            .clusterVersion(context.clusterVersion())
+            .clusterVersion(applier::clusterVersion)
             .notReadyReason(
-                () -> status.shutdown().map(ReadinessProblem::message).or(context.notReadyReason()))
-            .admission(proposal -> admission.admit(proposal, context.stored()));
+                () -> status.shutdown().map(ReadinessProblem::message).or(whyCannotLead))
+            .admission(proposal -> admission.admit(proposal, applier.state()));
     settings.raftBind().ifPresent(log::bind);
     credentials.ifPresent(it -> log.tls(it.members().context(), settings.wallClock()));
-    return settings
-        .logEngine()
-        .start(log.build(), context.applier(), context.snapshots(), context.cipher(), fail);
+    return settings.logEngine().start(log.build(), applier, applier, cipher, fail);
   }
 
   /// Syncs the store if the log or the snapshot is damaged. Closing a store may drop its latest

@@ -302,7 +302,7 @@ public final class Supervisor implements Standby, AutoCloseable {
     /// Creates the log before the member is recorded, so that a missing log always means data loss.
     @Override
     public MemberIdentity allocate(ClusterId cluster) {
-      MemberIdentity member = directory.members().allocate(cluster, /* isFirstMember= */ false);
+      MemberIdentity member = directory.members().allocate(cluster, /* bootstrapper= */ false);
       directory.logOf(member).create();
       return member;
     }
