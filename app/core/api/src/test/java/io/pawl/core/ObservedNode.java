@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
-import io.pawl.core.internal.node.NodeAssembly;
 import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.fault.Fault;
@@ -22,7 +21,7 @@ final class ObservedNode {
   private final Node node;
 
   ObservedNode(NodeConfig config) {
-    running = new NodeAssembly(config.settings()).start(cause -> {});
+    running = RunningNode.start(config.settings(), cause -> {});
     node = new Node(running);
   }
 

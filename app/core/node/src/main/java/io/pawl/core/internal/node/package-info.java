@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 /// Runs a replica as a process with real files and connections. Start at
-/// [io.pawl.core.internal.node.NodeAssembly].
+/// [io.pawl.core.internal.node.RunningNode#start].
 ///
 /// A *node* is one process with one data directory. A *member* is a participant in a Raft cluster,
 /// with its own id, log and store. A node runs at most one member at a time, and none before it has
 /// joined. To repair itself, it restarts its member or replaces it with a new one.
 ///
-/// Three objects contain one another:
+/// Three objects contain one another, and each has a method `start`:
 ///
 /// ```
 /// RunningNode        the directory, the threads and the listener, until the node is closed

@@ -4,12 +4,15 @@ package io.pawl.core.internal.node.member;
 import com.google.common.base.Suppliers;
 import io.pawl.core.internal.node.capacity.CapacityCheck;
 import io.pawl.core.internal.node.capacity.MemberDisk;
+import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
 import io.pawl.domain.machine.State;
+import io.pawl.ports.log.RaftMember;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// Decides which proposals a member appends while it is the leader. Thread-safe.
@@ -21,8 +24,8 @@ import java.util.Optional;
 ///    `KeyMaintenance` first commits the keys.
 /// 2. **That leader has surveyed its peers once,** because they may have moved on to a recovered
 ///    cluster while it was down. `Membership` does that, and then calls [#admitWrites]. A member
-///    without peers [skips this][#skipSurvey]. A peer that does not respond is no obstacle, so that
-///    an outage of a minority does not stop writes.
+///    without peers [skips this][#skipSurveyIfNeedless]. A peer that does not respond is no
+///    obstacle, so that an outage of a minority does not stop writes.
 /// 3. **No member is known to be short of disk space,** which is the [CapacityCheck].
 ///
 /// None of this is *readiness*, which says that a member has caught up with a quorum, and can serve
@@ -56,11 +59,13 @@ public final class Admission {
   /// Waives the survey for a member that has no peers, or that no cluster has accepted yet. The
   /// latter has just been created, or is still joining, so it has missed nothing. Must be called
   /// before another thread can find this member.
-  void skipSurvey() {
-    awaitsSurvey = false;
+  void skipSurveyIfNeedless(MemberIdentity self, List<RaftMember> members) {
+    if (!self.accepted() || members.size() <= 1) {
+      admitWrites();
+    }
   }
 
-  /// Records that a survey has found no successor of this member's cluster.
+  /// Records that this member's cluster has no successor, as far as a survey can tell.
   public void admitWrites() {
     awaitsSurvey = false;
   }

@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /// The requests with which a node finds its cluster and joins it. Most methods block.
-public final class JoinClient {
+final class JoinClient {
   /// Errors that are reported even if a node that is asked later fails for another reason.
   private static final Set<Sentinel> MOST_TELLING =
       Set.of(
@@ -42,7 +42,7 @@ public final class JoinClient {
   private final Kek kek;
   private final PeerClient peers;
 
-  public JoinClient(NodeSettings settings, DataDirectory directory, Kek kek, PeerClient peers) {
+  JoinClient(NodeSettings settings, DataDirectory directory, Kek kek, PeerClient peers) {
     this.settings = settings;
     this.directory = directory;
     this.kek = kek;

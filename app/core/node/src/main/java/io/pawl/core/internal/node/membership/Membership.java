@@ -13,6 +13,7 @@ import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.core.internal.node.member.RunningMember;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.peers.PeerFailure;
+import io.pawl.core.internal.node.resources.NodeResources;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.node.supervisor.Supervisor;
@@ -58,19 +59,13 @@ public final class Membership implements AutoCloseable {
   // Confined to the polling thread.
   private long nextSurveyNanos;
 
-  public Membership(
-      NodeSettings settings,
-      PeerClient peers,
-      JoinClient client,
-      Supervisor supervisor,
-      NodeStatus status,
-      Scheduler scheduler) {
-    this.settings = settings;
-    this.peers = peers;
-    this.client = client;
+  public Membership(NodeResources node, Supervisor supervisor) {
+    this.settings = node.settings();
+    this.peers = node.peers();
+    this.client = new JoinClient(settings, node.directory(), node.kek(), peers);
     this.supervisor = supervisor;
-    this.status = status;
-    this.scheduler = scheduler;
+    this.status = node.status();
+    this.scheduler = node.scheduler();
     this.nextSurveyNanos = scheduler.nanos();
   }
 

@@ -10,6 +10,7 @@ import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.core.internal.node.peers.PeerClient;
+import io.pawl.core.internal.node.resources.NodeResources;
 import io.pawl.core.internal.node.routes.Initializer;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.status.NodeStatus;
@@ -41,16 +42,11 @@ public final class ClusterRecovery implements Initializer {
   private final NodeStatus status;
   private final Supervisor supervisor;
 
-  public ClusterRecovery(
-      NodeSettings settings,
-      DataDirectory directory,
-      PeerClient peers,
-      NodeStatus status,
-      Supervisor supervisor) {
-    this.settings = settings;
-    this.directory = directory;
-    this.peers = peers;
-    this.status = status;
+  public ClusterRecovery(NodeResources node, Supervisor supervisor) {
+    this.settings = node.settings();
+    this.directory = node.directory();
+    this.peers = node.peers();
+    this.status = node.status();
     this.supervisor = supervisor;
   }
 
