@@ -39,7 +39,7 @@ final class ObservedNode {
   }
 
   Replica replica() {
-    return serving().orElseThrow(running.routeContext().standby()::refusal);
+    return running.routeContext().replica();
   }
 
   /// Returns the status of the member, unless it is not serving.

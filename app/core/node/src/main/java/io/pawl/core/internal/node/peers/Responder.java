@@ -22,7 +22,7 @@ final class Responder {
       throw node.standby().refusal();
     }
     if (route.needs() == PeerRoute.Needs.READ_BARRIER) {
-      node.serving().orElseThrow().consensus().catchUp().join();
+      node.replica().consensus().catchUp().join();
     }
     return call.work().get().join();
   }

@@ -11,7 +11,7 @@ import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.resources.NodeResources;
-import io.pawl.core.internal.node.routes.Initializer;
+import io.pawl.core.internal.node.routes.RecoveryRequests;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.node.supervisor.Supervisor;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /// Turns the requests to recover a cluster into events of the lifecycle. It consults the peers on
 /// the caller's thread, so that a slow peer does not hold up the lifecycle.
-public final class ClusterRecovery implements Initializer {
+public final class ClusterRecovery implements RecoveryRequests {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterRecovery.class);
 
   private static final int MAX_MORE_PEERS = 64;

@@ -2,15 +2,34 @@
 package io.pawl.core.internal.node.routes;
 
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// What a [PeerRoute] can use of the node that received the request.
-///
-/// @param serving empty while the node is in standby
-public record RouteContext(Standby standby, Initializer initializer, Optional<Replica> serving) {
+/// The node as one request to a [PeerRoute] sees it. The serving replica is fixed when the request
+/// arrives, so that a read barrier and the work after it use the same one, even during a repair.
+public final class RouteContext {
+  private final Standby standby;
+  private final RecoveryRequests recovery;
+  private final Optional<Replica> serving;
+
+  public RouteContext(Standby standby, RecoveryRequests recovery, Optional<Replica> serving) {
+    this.standby = standby;
+    this.recovery = recovery;
+    this.serving = serving;
+  }
+
+  /// Empty while the node is in standby.
+  public Optional<Replica> serving() {
+    return serving;
+  }
+
+  /// Returns the replica that is [#serving], or throws why there is none.
+  public Replica replica() {
+    return serving.orElseThrow(standby::refusal);
+  }
 
   /// Asks the members that this node knows of for their status, even if it is suspended.
   public CompletableFuture<List<Report>> survey() {
@@ -19,7 +38,19 @@ public record RouteContext(Standby standby, Initializer initializer, Optional<Re
         .orElseGet(standby::surveyWhileSuspended);
   }
 
-  Replica replica() {
-    return serving.orElseThrow(standby::refusal);
+  /// Returns the status of the serving or suspended member, or throws why there is none.
+  MemberStatus status() {
+    return serving
+        .map(member -> member.consensus().cluster().self().get())
+        .or(standby::suspendedStatus)
+        .orElseThrow(standby::refusal);
+  }
+
+  public Standby standby() {
+    return standby;
+  }
+
+  RecoveryRequests recovery() {
+    return recovery;
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 
 /// This node's part in the recovery of a cluster, whether this node or another leads that recovery.
 /// Its methods block.
-public interface Initializer {
+public interface RecoveryRequests {
 
   /// Starts a cluster from this node's own data, unless its cluster can still elect a leader.
   ///
