@@ -4,6 +4,7 @@ package io.pawl.core.internal.node.member;
 import io.pawl.core.internal.node.backup.ScheduledBackups;
 import io.pawl.core.internal.node.capacity.MemberDisk;
 import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.keys.CachingKek;
 import io.pawl.core.internal.node.keys.DataDirectoryEraser;
 import io.pawl.core.internal.node.keys.KekOrderCheck;
 import io.pawl.core.internal.node.keys.SpaceReclaimer;
@@ -39,10 +40,13 @@ import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.support.Halts;
 import io.pawl.ports.support.ResourceStack;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +55,7 @@ import org.slf4j.LoggerFactory;
 /// one when it starts or joins, and again after each repair. Its parts stop in the reverse order.
 public final class RunningMember implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningMember.class);
+  private static final Duration TASK_INTERVAL = Duration.ofSeconds(1);
 
   private final NodeResources node;
   private final ReplicaHost host;
@@ -130,7 +135,7 @@ public final class RunningMember implements AutoCloseable {
     private final LocalStore store;
     private final State stored;
     private final CompletableFuture<Fault> failure;
-    private final boolean resumesJoin;
+    private final AtomicBoolean isResumingJoin;
     private final KekOrderCheck kekOrder;
     private final MemberDisk disk;
     private final DataDirectoryEraser eraser;
@@ -144,6 +149,7 @@ public final class RunningMember implements AutoCloseable {
         Supplier<Lifecycle> lifecycle,
         CompletableFuture<Fault> failure) {
       DataDirectory directory = node.directory();
+      Consumer<Fault> fail = failure::complete;
       this.node = node;
       this.settings = node.settings();
       this.identity = identity;
@@ -151,14 +157,14 @@ public final class RunningMember implements AutoCloseable {
       this.store = store;
       this.stored = new State(store);
       this.failure = failure;
-      this.resumesJoin = identity.isJoining() && ApplicationRows.count(stored) > 0;
-      this.kekOrder = new KekOrderCheck(node.kek(), identity, stored, this::fail);
+      this.isResumingJoin =
+          new AtomicBoolean(identity.isJoining() && ApplicationRows.count(stored) > 0);
+      this.kekOrder = new KekOrderCheck(node.kek(), identity, stored, fail);
       this.disk =
           new MemberDisk(
-              settings::diskSpace, store, directory.filesOf(identity)::storeDirectory, this::fail);
+              settings::diskSpace, store, directory.filesOf(identity)::storeDirectory, fail);
       this.eraser =
-          new DataDirectoryEraser(
-              settings, directory, node.scheduler(), identity, store, this::fail);
+          new DataDirectoryEraser(settings, directory, node.scheduler(), identity, store, fail);
       this.admission = new Admission(settings, disk);
       this.reporter =
           new StatusReporter(node.status(), identity, disk, admission.capacity(), lifecycle);
@@ -201,11 +207,7 @@ public final class RunningMember implements AutoCloseable {
       node.credentials().ifPresent(it -> log.tls(it.members().context(), settings.wallClock()));
       return settings
           .logEngine()
-          .start(log.build(), applier, /* snapshots= */ applier, cipher, this::fail);
-    }
-
-    void fail(Fault reason) {
-      failure.complete(reason);
+          .start(log.build(), applier, /* snapshots= */ applier, cipher, failure::complete);
     }
   }
 
@@ -242,12 +244,14 @@ public final class RunningMember implements AutoCloseable {
         reclaimer::pause);
   }
 
-  /// Repeats each task on the background threads.
+  /// Repeats the replica's tasks on the background threads, and those that need a real disk or KEK.
   private void startPeriodicTasks() {
     List<Task> periodic = new ArrayList<>(tasks.list());
-    periodic.addAll(
-        new Housekeeping(node.kek(), replica, monitor, host.resumesJoin)
-            .list(host.eraser, reclaimer, host.disk));
+    periodic.add(new Task(TASK_INTERVAL, this::clearKekCache));
+    periodic.add(new Task(DataDirectoryEraser.INTERVAL, () -> host.eraser.tick(log())));
+    periodic.add(new Task(TASK_INTERVAL, this::eraseOnceJoined));
+    periodic.add(new Task(TASK_INTERVAL, reclaimer::tick));
+    periodic.add(new Task(TASK_INTERVAL, host.disk::tick));
     periodic.add(
         new Task(BackupSpool.CHECK_INTERVAL, () -> spool.discardIfAbandoned(System.nanoTime())));
     if (node.backups().isPresent()) {
@@ -265,12 +269,37 @@ public final class RunningMember implements AutoCloseable {
     try {
       task.action().run();
     } catch (Error e) {
-      host.fail(Halts.faultOf(e));
+      failure().complete(Halts.faultOf(e));
+    }
+  }
+
+  /// Rewrites the files of a member that has resumed an interrupted join, once it is ready. It had
+  /// stored rows before it was a member, so a rekey may have missed them.
+  private void eraseOnceJoined() {
+    if (monitor.latest().problems().isEmpty() && host.isResumingJoin.getAndSet(false)) {
+      host.eraser.rewriteSoon(log());
+    }
+  }
+
+  /// Zeroes the keys in the [CachingKek], so that a retired key does not stay in memory. The cache
+  /// is kept while this member lacks a key or is catching up, because the member may have to start
+  /// over and unwrap the keys again.
+  private void clearKekCache() {
+    CachingKek kek = node.kek();
+    if (!kek.isEmpty()) {
+      log()
+          .readBarrier()
+          .thenAccept(isCurrent -> {
+            if (isCurrent && replica.keys().unwrapped().problem().isEmpty()) {
+              kek.clear();
+            }
+          });
     }
   }
 
   private void startScrubber() {
-    Scrubber scrubber = parts.add(new Scrubber(self().id(), replica.store(), log(), host::fail));
+    Scrubber scrubber =
+        parts.add(new Scrubber(self().id(), replica.store(), log(), failure()::complete));
     scrubber.start(node.threads(), node.scrubThread(), node.settings().limits().scrubInterval());
   }
 
