@@ -3,17 +3,13 @@ package io.pawl.core.internal.node.recovery;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.lifecycle.Event;
 import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.node.lifecycle.Suspension;
-import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.resources.NodeResources;
 import io.pawl.core.internal.node.routes.RecoveryRequests;
-import io.pawl.core.internal.node.settings.NodeSettings;
-import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.node.supervisor.Supervisor;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
@@ -36,17 +32,11 @@ public final class ClusterRecovery implements RecoveryRequests {
   /// Excludes a path or a query, which would let the caller send any request as this member.
   private static final Pattern ADDRESS = Pattern.compile("[\\w.:\\[\\]-]+:\\d+");
 
-  private final NodeSettings settings;
-  private final DataDirectory directory;
-  private final PeerClient peers;
-  private final NodeStatus status;
+  private final NodeResources node;
   private final Supervisor supervisor;
 
   public ClusterRecovery(NodeResources node, Supervisor supervisor) {
-    this.settings = node.settings();
-    this.directory = node.directory();
-    this.peers = node.peers();
-    this.status = node.status();
+    this.node = node;
     this.supervisor = supervisor;
   }
 
@@ -61,7 +51,7 @@ public final class ClusterRecovery implements RecoveryRequests {
   }
 
   private ClusterId recover(RecoveryMode mode, List<String> morePeers) {
-    Survey survey = new RecoverySurvey(settings, peers, status, supervisor, morePeers).take(mode);
+    Survey survey = new RecoverySurvey(node, supervisor, morePeers).take(mode);
     Event request = new Event.Recover(survey, mode);
     return supervisor.request(request).cluster().orElseThrow();
   }
@@ -83,7 +73,7 @@ public final class ClusterRecovery implements RecoveryRequests {
 
   /// Recovers the cluster. A standalone node cannot ask other members, so it must have none.
   public ClusterId recoverFromOwnData(boolean force) {
-    if (settings.isStandalone()) {
+    if (node.settings().isStandalone()) {
       NodeState state = supervisor.lifecycle().state();
       state.suspended().ifPresent(this::requireAlone);
       if (!force && state instanceof NodeState.Running running && !running.self().isJoining()) {
@@ -110,20 +100,20 @@ public final class ClusterRecovery implements RecoveryRequests {
       throw damaged(member);
     }
     // A move cannot be told from a copy, whose original may still be running under the same ID.
-    boolean isCopy = directory.isCopy();
-    if (isCopy && settings.database().isPresent()) {
+    boolean isCopy = node.directory().isCopy();
+    if (isCopy && node.settings().database().isPresent()) {
       throw ClusterError.NODE_NOT_READY.fault(
           "%s was copied or moved, or has lost its identity. "
               + "If this is the only current copy, and the original will never run again, call"
               + " `NodeBuilder.recover`, which keeps the ID. To run this directory as a separate"
               + " database with a new ID, start it once without `NodeBuilder.database`.",
-          settings.data());
+          node.settings().data());
     }
     LOG.warn(
         isCopy
             ? "{} was copied or moved, or has lost its identity. Continuing under new keys and a new database ID."
             : "{} has lost its vote, or its recovery was interrupted. Continuing under new keys.",
-        settings.data());
+        node.settings().data());
     recover(isCopy ? RecoveryMode.FORK : RecoveryMode.LOSSLESS, List.of());
   }
 
@@ -137,14 +127,14 @@ public final class ClusterRecovery implements RecoveryRequests {
   private Fault notStandalone(String owner) {
     return ClusterError.NODE_NOT_READY.fault(
         "%s belongs to %s, but this node is standalone. Configure it with `NodeBuilder.listen`, and with its name, peers and database ID.",
-        settings.data(), owner);
+        node.settings().data(), owner);
   }
 
   /// Returns the error for a damaged member. If the store of a previous engine still exists, the
   /// error advises switching back to that engine first, because a forced recovery would not read
   /// that store.
   private Fault damaged(Suspension member) {
-    Optional<String> engine = directory.filesOf(member.identity()).previousEngine();
+    Optional<String> engine = node.directory().filesOf(member.identity()).previousEngine();
     return engine.isPresent()
         ? ClusterError.NODE_NOT_READY.fault(
             "The new engine cannot build its store, because the log or the snapshot is damaged. First start this node with the engine %s, whose store may repair them.",

@@ -15,6 +15,7 @@ import io.pawl.core.internal.node.lifecycle.RollCall.Response;
 import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.peers.PeerFailure;
+import io.pawl.core.internal.node.resources.NodeResources;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.node.supervisor.Supervisor;
@@ -47,15 +48,10 @@ final class RecoverySurvey implements RollCall.Network {
   private final Stopwatch elapsed = Stopwatch.createStarted();
 
   /// @param morePeers addresses to ask besides those of the members and of the configured peers
-  RecoverySurvey(
-      NodeSettings settings,
-      PeerClient peers,
-      NodeStatus nodeStatus,
-      Supervisor supervisor,
-      List<String> morePeers) {
-    this.settings = settings;
-    this.peers = peers;
-    this.nodeStatus = nodeStatus;
+  RecoverySurvey(NodeResources node, Supervisor supervisor, List<String> morePeers) {
+    this.settings = node.settings();
+    this.peers = node.peers();
+    this.nodeStatus = node.status();
     this.supervisor = supervisor;
     this.morePeers = morePeers;
     this.self = surveyOf(List.of()).self();
