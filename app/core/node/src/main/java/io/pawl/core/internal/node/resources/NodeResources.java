@@ -16,7 +16,6 @@ import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
 import io.pawl.core.internal.protocol.tls.TlsFiles;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.SystemEntropy;
 import io.pawl.ports.support.SystemScheduler;
@@ -106,10 +105,6 @@ public final class NodeResources implements AutoCloseable {
   private static Optional<MemberCredentials> loadCredentials(NodeSettings settings) {
     TlsFiles files = settings.tls();
     if (files == null) {
-      if (!settings.isLoopbackOnly()) {
-        throw RequestError.TLS_REQUIRED.fault(
-            "%s would listen on a non-loopback address without TLS.", settings.name().value());
-      }
       return Optional.empty();
     }
     return Optional.of(
