@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
+import io.pawl.app.cli.offline.report.ScanProblem;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.pawl.app.cli.offline;
+package io.pawl.app.cli.offline.report;
 
 import static java.util.Objects.requireNonNull;
 
@@ -15,12 +15,12 @@ import java.util.List;
 /// @param sentinel the error's name, because this record is also the JSON that `--json` prints
 public record ScanProblem(String sentinel, String detail) {
 
-  static ScanProblem of(Sentinel error, String detail) {
+  public static ScanProblem of(Sentinel error, String detail) {
     return new ScanProblem(error.name(), detail);
   }
 
   /// Returns the highest exit code among the problems, or 0 if there are none.
-  static int exitCode(List<ScanProblem> problems) {
+  public static int exitCode(List<ScanProblem> problems) {
     return problems.stream()
         .mapToInt(problem -> ExitCode.of(problem.error()).code())
         .max()

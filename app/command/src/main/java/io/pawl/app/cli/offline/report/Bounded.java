@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.offline.report;
+
+import java.util.Collection;
+import java.util.List;
+
+/// A list that may have been cut short.
+///
+/// @param omitted how many items were left out
+public record Bounded<T>(List<T> items, long omitted) {
+  public Bounded {
+    items = List.copyOf(items);
+  }
+
+  /// Keeps the first items of a collection.
+  public static <T> Bounded<T> of(Collection<T> all, int limit) {
+    return new Bounded<>(all.stream().limit(limit).toList(), Math.max(0, all.size() - limit));
+  }
+
+  public boolean isEmpty() {
+    return items.isEmpty() && omitted == 0;
+  }
+}
