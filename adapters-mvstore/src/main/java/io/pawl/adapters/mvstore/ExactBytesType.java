@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.mvstore;
 
+import org.h2.mvstore.DataUtils;
 import java.nio.ByteBuffer;
 import org.h2.mvstore.WriteBuffer;
 import org.h2.mvstore.type.BasicDataType;
@@ -10,6 +11,9 @@ import org.h2.mvstore.type.ByteArrayDataType;
 /// row is about as large as the earlier ones, and so buffer many large rows as if they were small.
 final class ExactBytesType extends BasicDataType<byte[]> {
   static final ExactBytesType INSTANCE = new ExactBytesType();
+
+  /// Far more than a page ever has.
+  private static final int MAX_KEYS_PER_PAGE = 1 << 16;
 
   private ExactBytesType() {}
 
@@ -35,11 +39,23 @@ final class ExactBytesType extends BasicDataType<byte[]> {
 
   @Override
   public byte[] read(ByteBuffer in) {
-    return ByteArrayDataType.INSTANCE.read(in);
+    int length = DataUtils.readVarInt(in);
+    requirePlausible(length, in.remaining());
+    byte[] bytes = new byte[length];
+    in.get(bytes);
+    return bytes;
   }
 
   @Override
   public byte[][] createStorage(int size) {
+    requirePlausible(size, MAX_KEYS_PER_PAGE);
     return ByteArrayDataType.INSTANCE.createStorage(size);
+  }
+
+  /// Keeps a corrupt length from allocating gigabytes.
+  private static void requirePlausible(int length, int limit) {
+    if (length < 0 || length > limit) {
+      throw DataUtils.newMVStoreException(DataUtils.ERROR_FILE_CORRUPT, "A length is corrupt");
+    }
   }
 }

@@ -55,7 +55,17 @@ public final class MvEngine implements WriterRegistryStore.Engine {
     }
   }
 
-  private static void requireCleanShutdown(ShutdownMarker marker, Path file) throws IOException {
+  @Override
+  public WriterRegistryStore.ReadOnly openReadOnly(Path directory) {
+    try {
+      H2Release.check();
+    } catch (IOException e) {
+      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
+    }
+    return new ReadOnlyMvStore(directory.resolve(FILE), new ShutdownMarker(directory, FILE));
+  }
+
+  static void requireCleanShutdown(ShutdownMarker marker, Path file) throws IOException {
     ShutdownMarker.Verdict verdict = marker.verify();
     boolean isNew = verdict == ShutdownMarker.Verdict.NOT_CLOSED && Files.notExists(file);
     if (verdict != ShutdownMarker.Verdict.UNCHANGED && !isNew) {

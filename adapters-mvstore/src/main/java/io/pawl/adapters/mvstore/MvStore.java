@@ -74,13 +74,16 @@ final class MvStore implements WriterRegistryStore {
     this.lock = lock;
     this.marker = marker;
     this.resources = resources;
-    this.rows =
-        store.openMap(
-            "rows",
-            new MVMap.Builder<byte[], byte[]>()
-                .keyType(ExactBytesType.INSTANCE)
-                .valueType(ExactBytesType.INSTANCE));
+    this.rows = openRows(store);
     this.committed = new Snapshot(store, rows);
+  }
+
+  static MVMap<byte[], byte[]> openRows(MVStore store) {
+    return store.openMap(
+        "rows",
+        new MVMap.Builder<byte[], byte[]>()
+            .keyType(ExactBytesType.INSTANCE)
+            .valueType(ExactBytesType.INSTANCE));
   }
 
   /// The map as of one commit. MVStore does not reuse its pages until every user has released it.

@@ -47,10 +47,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
     try {
       DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, LOCK));
       ShutdownMarker marker = new ShutdownMarker(directory, MANIFEST);
-      if (marker.verify() == ShutdownMarker.Verdict.CHANGED) {
-        throw StoreError.STORE_CORRUPTED.fault(
-            "The store in " + directory + " failed its integrity check.");
-      }
+      requireUnchanged(marker);
       RocksOptions options = resources.add(new RocksOptions());
       marker.markOpen();
       RocksDB db = resources.add(openDatabase(options, directory));
@@ -62,6 +59,31 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
       resources.closeAfter(e);
       throw e;
     }
+  }
+
+  @Override
+  public WriterRegistryStore.ReadOnly openReadOnly(Path directory) {
+    check();
+    try {
+      if (Manifest.isDamaged(directory)) {
+        throw damagedManifest(directory);
+      }
+    } catch (IOException e) {
+      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
+    }
+    return ReadOnlyRocksStore.open(new ShutdownMarker(directory, MANIFEST));
+  }
+
+  static void requireUnchanged(ShutdownMarker marker) throws IOException {
+    if (marker.verify() == ShutdownMarker.Verdict.CHANGED) {
+      throw StoreError.STORE_CORRUPTED.fault(
+          "The store in " + marker.directory() + " failed its integrity check.");
+    }
+  }
+
+  private static Fault damagedManifest(Path directory) {
+    return StoreError.STORE_CORRUPTED.fault(
+        "The manifest in " + directory + " is missing or corrupted.");
   }
 
   /// Loads the native library, which RocksDB first has to extract to the temporary directory.
@@ -84,9 +106,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
   private static RocksDB openDatabase(RocksOptions options, Path directory) throws IOException {
     Fault failure;
     if (Manifest.isDamaged(directory)) {
-      failure =
-          StoreError.STORE_CORRUPTED.fault(
-              "The manifest in " + directory + " is missing or corrupted.");
+      failure = damagedManifest(directory);
     } else {
       try {
         return RocksDB.open(options.database(), directory.toString());

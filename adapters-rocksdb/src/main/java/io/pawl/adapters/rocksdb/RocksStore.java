@@ -65,6 +65,15 @@ final class RocksStore implements WriterRegistryStore {
 
   @Override
   public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+    try {
+      scan(db, options, from, visitor);
+    } catch (RocksDBException e) {
+      throw failure("scan", e);
+    }
+  }
+
+  static void scan(RocksDB db, RocksOptions options, Bytes from, BiPredicate<Bytes, Bytes> visitor)
+      throws RocksDBException {
     try (RocksIterator iterator = db.newIterator(options.scanOptions())) {
       iterator.seek(from.toArray());
       // Advance only if the visitor continues, because any number of tombstones may follow a row.
@@ -73,8 +82,6 @@ final class RocksStore implements WriterRegistryStore {
         iterator.next();
       }
       iterator.status();
-    } catch (RocksDBException e) {
-      throw failure("scan", e);
     }
   }
 

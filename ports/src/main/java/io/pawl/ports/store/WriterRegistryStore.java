@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.store;
 
+import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
 import java.nio.file.Path;
@@ -99,6 +100,29 @@ public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
     ///   this platform.
     /// - `NATIVE_LIBRARY_UNAVAILABLE`: the engine did not load, and has not read the files.
     WriterRegistryStore open(Path directory);
+
+    /// Opens a closed store for `pawl inspect`, as far as its files allow. Neither this method nor
+    /// its result may create, change or lock a file, because the directory may be evidence. An
+    /// engine need not support this.
+    ///
+    /// @throws io.pawl.domain.fault.Fault as [#open] does
+    default ReadOnly openReadOnly(Path directory) {
+      throw StoreError.STORE_UNSUPPORTED.fault(
+          "The engine %s cannot open %s without changing it.", name(), directory);
+    }
+  }
+
+  /// A store that can only be read, by one thread. Its files may be damaged. A read that meets the
+  /// damage throws a [io.pawl.domain.fault.Fault] or returns wrong rows, and others still succeed.
+  interface ReadOnly extends OrderedBytes, AutoCloseable {
+
+    /// Checks the files against the engine's own checksums.
+    ///
+    /// @throws io.pawl.domain.fault.Fault `STORE_CORRUPTED` if a member would discard them
+    void verify();
+
+    @Override
+    void close();
   }
 
   /// Applies a set of changes atomically. They are visible to readers when this method returns, but
