@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.disk;
 
+import java.util.stream.Stream;
+import java.util.List;
 import io.pawl.adapters.ratis.authentication.EntryMac;
 import io.pawl.adapters.ratis.authentication.Link;
 import io.pawl.domain.fault.Fault;
@@ -53,6 +55,15 @@ public final class StoredEntry {
     return entry.hasConfigurationEntry()
         ? Optional.of(entry.getConfigurationEntry())
         : Optional.empty();
+  }
+
+  /// The IDs of the voters and the learners in the [#configuration].
+  public Optional<List<String>> memberIds() {
+    return configuration()
+        .map(group ->
+            Stream.concat(group.getPeersList().stream(), group.getListenersList().stream())
+                .map(peer -> peer.getId().toStringUtf8())
+                .toList());
   }
 
   /// The entry's data as it is stored: its proposals, behind their MAC.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.disk;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.pawl.adapters.ratis.disk.SegmentReader.End;
@@ -35,6 +36,9 @@ public record StoredLog(Path directory) {
   /// The magic number at the start of every segment.
   public static final Bytes SEGMENT_HEADER = Bytes.copyOf(SegmentReader.HEADER.getBytes(US_ASCII));
 
+  /// Each search for the next intact entry reads the rest of the segment.
+  private static final int MAX_SALVAGED_FLAWS = 16;
+
   /// Locates a member's log. The id of the Raft group is that of the cluster.
   public static StoredLog of(LogFiles files) {
     UUID group = new UUID(files.cluster().high(), files.cluster().low());
@@ -56,6 +60,30 @@ public record StoredLog(Path directory) {
       read(segment.get(), 0, visitor);
     }
     return segment.isPresent();
+  }
+
+  /// Like [#readSegment], for a log that nobody writes to. After damage, it continues with the next
+  /// intact entry.
+  public static boolean salvageSegment(Path file, LogVisitor visitor) throws IOException {
+    Optional<Segment> segment = Segment.of(file);
+    if (segment.isEmpty()) {
+      return false;
+    }
+    try (SegmentReader reader = new SegmentReader(file, segment.get().first())) {
+      for (int flaws = 0; flaws < MAX_SALVAGED_FLAWS; flaws++) {
+        End end = reader.read(entry -> visitor.entry(new StoredEntry(entry)));
+        if (!reportFlaw(segment.get(), reader, end, visitor) || !reader.skipToIntactEntry()) {
+          return true;
+        }
+      }
+      visitor.damaged(reader.offset(), "The rest is skipped, because there is too much damage.");
+      return true;
+    }
+  }
+
+  /// Returns the files of the segments, in the order of their entries.
+  public List<Path> segmentFiles() throws IOException {
+    return segments().stream().map(Segment::file).toList();
   }
 
   /// Streams the whole log, visiting each entry once.
@@ -211,15 +239,26 @@ public record StoredLog(Path directory) {
         previous = end.offset();
         end = reader.read(entries);
       }
-      if (end.finding() == Finding.DAMAGED || end.finding().isUnreadable()) {
-        visitor.damaged(end.offset(), end.reason());
-      } else if (!segment.isOpen() && reader.nextIndex() <= segment.last()) {
-        visitor.damaged(
-            end.offset(),
-            "Segment is truncated: entries %s to %s are missing."
-                .formatted(reader.nextIndex(), segment.last()));
-      }
+      reportFlaw(segment, reader, end, visitor);
       return segment.isOpen() ? reader.nextIndex() : segment.last() + 1;
     }
+  }
+
+  /// Tells the visitor if a read has ended too early, and returns whether it has.
+  @CanIgnoreReturnValue
+  private static boolean reportFlaw(
+      Segment segment, SegmentReader reader, End end, LogVisitor visitor) {
+    if (end.finding() == Finding.DAMAGED || end.finding().isUnreadable()) {
+      visitor.damaged(end.offset(), end.reason());
+      return true;
+    }
+    if (!segment.isOpen() && reader.nextIndex() <= segment.last()) {
+      visitor.damaged(
+          end.offset(),
+          "Segment is truncated: entries %s to %s are missing."
+              .formatted(reader.nextIndex(), segment.last()));
+      return true;
+    }
+    return false;
   }
 }

@@ -262,7 +262,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     return newestFirst().stream().findFirst();
   }
 
-  private List<Path> newestFirst() throws IOException {
+  List<Path> newestFirst() throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }
@@ -313,7 +313,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     }
   }
 
-  private static boolean hasChanged(Path file) {
+  static boolean hasChanged(Path file) {
     try {
       ByteSource recorded = MoreFiles.asByteSource(digestFileOf(file));
       return !recorded.contentEquals(ByteSource.wrap(digestOf(file).toString().getBytes(UTF_8)));

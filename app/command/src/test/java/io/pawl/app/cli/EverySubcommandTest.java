@@ -143,12 +143,7 @@ final class EverySubcommandTest {
   }
 
   private void examineFiles(Path data) throws IOException {
-    Path snapshot =
-        TestDirectories.listRecursively(data).stream()
-            .filter(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+"))
-            .findFirst()
-            .orElseThrow();
-    assertThat(run("inspect", snapshot, "--kek", newKek).out()).contains("!table");
+    assertThat(run("inspect", data, "--kek", newKek).out()).contains("No damage found");
     assertThat(run("check-nonces", data, "--kek", newKek).out()).contains("CIPHERTEXTS");
 
     assertThat(run("backup", "check", backup, "--kek", newKek).out()).contains("is authentic");

@@ -115,9 +115,6 @@ final class GoldenBackupsTest {
     assertThat(succeed("backup export", backup).lines()).isEqualTo(rows);
     assertThat(succeed("backup check", backup))
         .contains(" %s rows.".formatted(rows.size()), "needs KEK " + KekSource.file(kek).id());
-    assertThat(succeed("inspect", backup).lines())
-        .filteredOn(line -> line.startsWith("!table:"))
-        .hasSameSizeAs(rows);
     String listing = succeed("backup list", backup);
     rows.stream()
         .collect(groupingBy(GoldenBackupsTest::tableOf, counting()))

@@ -60,7 +60,7 @@ final class KeyServicesTest {
       for (String command :
           List.of(
               "backup check " + backup,
-              "inspect " + backup,
+              "inspect " + home.resolve("data"),
               "check-nonces " + home.resolve("data"))) {
         Output output = Output.of("%s --kek %s".formatted(command, locator).split(" "));
         assertThat(output.err()).as(command).contains("KEK_UNAVAILABLE", "is unreachable");

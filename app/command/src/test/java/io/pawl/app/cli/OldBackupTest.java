@@ -30,7 +30,7 @@ final class OldBackupTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"backup check", "backup list", "inspect"})
+  @ValueSource(strings = {"backup check", "backup list"})
   void a_command_that_reads_it_says_how_to_convert_it(String command) {
     assertRefused(run(command, GOLDEN.resolve("backup")));
   }

@@ -58,7 +58,7 @@ final class SecretStoreFilesTest {
         "backup list STORE/backup",
         "backup export STORE/backup",
         "backup export STORE/backup notes",
-        "inspect STORE/backup",
+        "inspect STORE/data",
         "check-nonces STORE/data",
         "database restore STORE/backup --node=n1 --store=mvstore --data=HOME/new",
         "database create --node=n1 --store=mvstore --data=STORE/data"

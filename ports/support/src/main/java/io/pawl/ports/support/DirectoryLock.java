@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.support;
 
+import java.nio.file.NoSuchFileException;
 import com.google.common.collect.Sets;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
@@ -50,6 +51,25 @@ public final class DirectoryLock implements AutoCloseable {
     } catch (IOException | RuntimeException | Error e) {
       LOCKED_BY_THIS_PROCESS.remove(realPath);
       throw e;
+    }
+  }
+
+  /// Returns whether any process has locked a directory. This creates no file, and needs no
+  /// permission to write. It holds a shared lock for a moment, which can make [#acquire] fail.
+  public static synchronized boolean isHeld(Path directory, String fileName) throws IOException {
+    Path realPath = directory.toRealPath();
+    if (!LOCKED_BY_THIS_PROCESS.add(realPath)) {
+      return true;
+    }
+    try (FileChannel channel =
+        FileChannel.open(realPath.resolve(fileName), LinkOption.NOFOLLOW_LINKS)) {
+      return channel.tryLock(0, Long.MAX_VALUE, /* shared= */ true) == null;
+    } catch (NoSuchFileException _) {
+      return false;
+    } catch (OverlappingFileLockException _) {
+      return true;
+    } finally {
+      LOCKED_BY_THIS_PROCESS.remove(realPath);
     }
   }
 

@@ -45,6 +45,9 @@ public final class SectorReader extends InputStream {
   private static final Duration RETRY_DELAY = Duration.ofMillis(250);
   private static final System.Logger LOG = System.getLogger(SectorReader.class.getName());
 
+  /// Bound while the directories that are read must not change.
+  private static final ScopedValue<Boolean> READ_ONLY = ScopedValue.newInstance();
+
   private final Path path;
   private final RandomAccessFile file; // Unlike a channel, this is not closed by an interrupt.
   private final Duration retryDelay;
@@ -70,6 +73,13 @@ public final class SectorReader extends InputStream {
       requireAccess(path);
       throw unspecific;
     }
+  }
+
+  /// Runs a task whose readers write nothing. Otherwise, a reader tests the disk with a temporary
+  /// file when a read fails. In the task, every sector that keeps failing counts as bad.
+  public static <T, X extends Throwable> T withoutWriting(ScopedValue.CallableOp<T, X> task)
+      throws X {
+    return ScopedValue.where(READ_ONLY, true).call(task);
   }
 
   public static byte[] readAll(Path path) throws IOException {
@@ -161,7 +171,9 @@ public final class SectorReader extends InputStream {
   /// one is not retried.
   private void onFailure(long sector, int retries, IOException failure) throws IOException {
     requireAccess(path);
-    requireWorkingDisk(failure);
+    if (!READ_ONLY.isBound()) {
+      requireWorkingDisk(failure);
+    }
     if (badSectors.contains(sector - SECTOR_BYTES)) {
       badSectors.add(sector);
     } else if (retries < RETRIES) {

@@ -82,7 +82,12 @@ final class EnvelopeSearch {
 
   private boolean read(Path file) throws IOException {
     return Files.isRegularFile(file)
-        && StoredFile.readSegment(file, keys, part -> search(part, file));
+        && SegmentFile.read(
+            file,
+            this::search,
+            damage -> {
+              throw damage;
+            });
   }
 
   /// Rejects the log of a running server, which could purge entries before they are scanned.
@@ -99,9 +104,11 @@ final class EnvelopeSearch {
     }
   }
 
-  private void search(StoredFile.Part part, Path file) {
-    if (part.content() instanceof Envelope envelope) {
-      onEnvelope.accept(envelope, "%s in %s".formatted(part.location(), file));
+  private void search(DecodedEntry entry) {
+    if (entry.stored().memberIds().isEmpty()) {
+      entry.decrypt(keys.logOf(entry.file()));
+      String location = "entry %s in %s".formatted(entry.stored().index(), entry.file());
+      entry.envelopes().forEach(envelope -> onEnvelope.accept(envelope, location));
     }
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline.report;
 
+import java.util.function.Function;
 import java.util.Collection;
 import java.util.List;
 
@@ -15,6 +16,10 @@ public record Bounded<T>(List<T> items, long omitted) {
   /// Keeps the first items of a collection.
   public static <T> Bounded<T> of(Collection<T> all, int limit) {
     return new Bounded<>(all.stream().limit(limit).toList(), Math.max(0, all.size() - limit));
+  }
+
+  public <R> Bounded<R> map(Function<T, R> function) {
+    return new Bounded<>(items.stream().map(function).toList(), omitted);
   }
 
   public boolean isEmpty() {

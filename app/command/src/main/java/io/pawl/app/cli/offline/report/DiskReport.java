@@ -3,6 +3,7 @@ package io.pawl.app.cli.offline.report;
 
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.IExitCodeGenerator;
 
 /// A description of one member's data directory. It is also the JSON that `pawl inspect` prints.
 ///
@@ -21,7 +22,18 @@ public record DiskReport(
     String directory,
     Exposed exposed,
     Optional<Decrypted> decrypted,
-    Bounded<ScanProblem> problems) {
+    Bounded<ScanProblem> problems)
+    implements IExitCodeGenerator {
+
+  @Override
+  public int getExitCode() {
+    return ScanProblem.exitCode(problems.items());
+  }
+
+  @Override
+  public String toString() {
+    return ReportText.of(this);
+  }
 
   /// What a thief learns from the disk alone. None of it is authenticated.
   ///

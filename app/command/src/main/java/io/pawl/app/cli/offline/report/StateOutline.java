@@ -14,7 +14,7 @@ import java.util.Optional;
 /// @param formerKeks the IDs of the KEKs that wrapped it before, newest first
 /// @param keys the key ring, newest first
 /// @param retiredKeys the keys that have left the ring, newest first
-/// @param registry the rows of the newest keys, by key and then by slot. A row outlives its key
+/// @param registry by key, newest first, and then by slot. The rows of retired keys come last
 /// @param tables in the order of the tree's leaves
 public record StateOutline(
     String source,

@@ -90,7 +90,7 @@ public final class NodeManifest {
   /// Decodes a manifest.
   ///
   /// @throws Fault if it is damaged
-  static MemberIdentity decode(Bytes content) {
+  public static MemberIdentity decode(Bytes content) {
     String text = new String(content.toArray(), ISO_8859_1); // One character for each byte.
     String json = text.lines().findFirst().orElse("");
     byte[] utf8 = json.getBytes(ISO_8859_1);

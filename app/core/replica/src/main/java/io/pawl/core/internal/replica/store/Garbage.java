@@ -38,8 +38,8 @@ import java.util.stream.LongStream;
 ///
 /// Any thread may pin and unpin. Only the thread that flushes may call the other methods.
 final class Garbage {
-  private static final Bytes LISTS = Bytes.utf8("replaced:");
-  private static final Bytes END_OF_LISTS = Bytes.utf8("replaced;");
+  static final Bytes LISTS = Bytes.utf8("replaced:");
+  static final Bytes END_OF_LISTS = Bytes.utf8("replaced;");
 
   private final WriterRegistryStore engine;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.store;
 
+import io.pawl.domain.machine.OrderedBytes;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.collect.Iterators;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -459,7 +460,7 @@ final class PageStore {
     return Bytes.wrap(cipher.encrypt(CHECKPOINT, out.array()));
   }
 
-  private static PageTree readCheckpoint(WriterRegistryStore engine, PageCipher cipher) {
+  static PageTree readCheckpoint(OrderedBytes engine, PageCipher cipher) {
     ByteBuffer in =
         engine
             .get(CHECKPOINT)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.store;
 
+import io.pawl.domain.machine.OrderedBytes;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.pawl.domain.fault.Fault;
@@ -72,6 +73,11 @@ final class Pager {
   ///
   /// @throws Fault `STORE_CORRUPTED` unless the engine has exactly the page that was written
   byte[] readFromEngine(PageRef ref) {
+    return read(engine, cipher, ref);
+  }
+
+  /// Like [#readFromEngine], for a store that has no cache.
+  static byte[] read(OrderedBytes engine, PageCipher cipher, PageRef ref) {
     Bytes name = nameOf(ref.id());
     byte[] ciphertext = engine.get(name).orElseThrow(() -> corrupt(ref, "is missing")).toArray();
     if (ciphertext.length < PageCipher.TAG_BYTES || !PageRef.to(ref.id(), ciphertext).equals(ref)) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.store;
 
+import io.pawl.domain.machine.OrderedBytes;
 import com.google.common.hash.Hashing;
 import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
 import io.pawl.domain.fault.KekError;
@@ -58,7 +59,7 @@ record StoreHeader(DekId key, WrappedDek wrapped, Bytes ringHash, Bytes id) {
   }
 
   /// Throws `STORE_CORRUPTED` if the header is missing or malformed.
-  static StoreHeader readFrom(WriterRegistryStore engine) {
+  static StoreHeader readFrom(OrderedBytes engine) {
     Bytes row =
         engine
             .get(NAME)

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.offline;
+
+import com.google.common.collect.EvictingQueue;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.adapters.ratis.disk.LogInspection;
+import io.pawl.adapters.ratis.disk.StoredLog;
+import io.pawl.app.cli.offline.report.Bounded;
+import io.pawl.app.cli.offline.report.LogOutline;
+import io.pawl.app.cli.offline.report.LogOutline.Event;
+import io.pawl.app.cli.offline.report.NonceLane;
+import io.pawl.app.cli.offline.report.SpanContent;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
+import io.pawl.domain.fault.LogError;
+import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.Command;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// Reads a member's log in one pass. It outlines every entry, and with a KEK, decrypts it too.
+final class LogScan {
+  private static final int MAX_EVENTS = 100;
+  private static final int MAX_MEMBERS = 64;
+
+  private final Inspection inspection;
+  private final Problems problems;
+  private final StoredLog log;
+  private final Optional<OfflineKeys.Log> keys;
+  private final WriterNames names;
+
+  private final LogStrip strip = new LogStrip();
+  private final NonceTally nonces = new NonceTally();
+  private final Queue<Event> latestEvents = EvictingQueue.create(MAX_EVENTS);
+  private long eventCount;
+  private List<String> members = List.of();
+  private long membersIndex = -1;
+  private long lastIndex = -1;
+  private long bytesRead;
+
+  /// The keys that the KEK could not unwrap. Asking it again for each entry could take hours.
+  private final Set<DekId> foreignKeys = new HashSet<>();
+
+  /// @param names receives the members that the log mentions
+  LogScan(Inspection inspection, StoredLog log, Optional<OfflineKeys.Log> keys, WriterNames names) {
+    this.inspection = inspection;
+    this.problems = inspection.problems();
+    this.log = log;
+    this.keys = keys;
+    this.names = names;
+  }
+
+  /// Reads the log.
+  ///
+  /// @param snapshotIndex the last index in the latest snapshot, or -1
+  /// @param appliedIndex the last index that the member is known to have applied, or -1
+  LogOutline read(long snapshotIndex, long appliedIndex) throws IOException {
+    List<Path> segments = log.segmentFiles();
+    long totalBytes = segments.stream().mapToLong(file -> file.toFile().length()).sum();
+    for (Path segment : segments) {
+      Consumer<DecodedEntry> visitor =
+          entry -> {
+            add(entry);
+            inspection.progress().show("Reading the log", bytesRead, totalBytes);
+          };
+      problems.check(segment, () -> SegmentFile.read(segment, visitor, problems::add));
+    }
+    problems.check(log.configurationFile(), this::readConfiguration);
+    problems.check(log.directory(), () -> requireComplete(snapshotIndex, appliedIndex));
+    problems.check(log.directory(), this::requireVoteAndSyncMark);
+    return new LogOutline(
+        strip.entryCount(),
+        Bounded.of(members, MAX_MEMBERS),
+        strip.spans(names),
+        new Bounded<>(List.copyOf(latestEvents), eventCount - latestEvents.size()));
+  }
+
+  List<NonceLane> lanes() {
+    return nonces.lanes(names);
+  }
+
+  List<SpanContent> contents() {
+    return strip.contents();
+  }
+
+  private void add(DecodedEntry entry) {
+    long index = entry.stored().index();
+    List<VisibleCommand> commands = commandsOf(entry);
+    for (VisibleCommand command : commands) {
+      command.writers().forEach(writer -> nonces.add(index, writer));
+      command.description().ifPresent(text -> addEvent(new Event(index, command.kind(), text)));
+    }
+    entry.envelopes().forEach(envelope -> nonces.add(index, envelope));
+    strip.add(entry, commands, examine(entry, commands));
+    lastIndex = Math.max(lastIndex, index);
+    bytesRead += entry.stored().size();
+  }
+
+  private void addEvent(Event event) {
+    latestEvents.add(event);
+    eventCount++;
+  }
+
+  private static List<VisibleCommand> commandsOf(DecodedEntry entry) {
+    Optional<List<String>> ids = membersIn(entry);
+    if (ids.isPresent()) {
+      return List.of(VisibleCommand.ofConfiguration(ids.get()));
+    }
+    return entry
+        .proposals()
+        .map(all -> all.stream().map(it -> VisibleCommand.of(it.command())).toList())
+        .orElse(List.of(VisibleCommand.MALFORMED));
+  }
+
+  private static Optional<List<String>> membersIn(DecodedEntry entry) {
+    return entry.stored().memberIds().map(ids -> ids.stream().map(Printable::of).toList());
+  }
+
+  /// Notes an entry's key and members, and reports what is wrong with it. Returns its commands if
+  /// it could be decrypted.
+  @CanIgnoreReturnValue
+  private Optional<List<Command>> examine(DecodedEntry entry, List<VisibleCommand> commands) {
+    long index = entry.stored().index();
+    inspection.addKeys(entry.file(), LogStrip.keysOf(entry));
+    membersIn(entry).ifPresent(ids -> addMembers(index, ids));
+    Optional<DekId> key = entry.stored().requiredKey();
+    if (key.isEmpty() || commands.contains(VisibleCommand.MALFORMED)) {
+      problems.add(
+          LogError.LOG_ENTRY_ALTERED.fault("%s: Entry %s is malformed.", entry.file(), index));
+      return Optional.empty();
+    }
+    return keys.filter(_ -> !foreignKeys.contains(key.get()))
+        .flatMap(known -> decrypt(entry, key.get(), known));
+  }
+
+  private void addMembers(long index, List<String> ids) {
+    ids.forEach(names::addMember);
+    if (index >= membersIndex) {
+      members = ids;
+      membersIndex = index;
+    }
+  }
+
+  private Optional<List<Command>> decrypt(DecodedEntry entry, DekId key, OfflineKeys.Log known) {
+    try {
+      return Optional.of(entry.decrypt(known));
+    } catch (Fault fault) {
+      if (fault.sentinel() == KekError.KEK_MISMATCH && known.has(key)) {
+        foreignKeys.add(key);
+      }
+      // After a wrong KEK or a damaged file, an unknown key is no evidence of a forgery.
+      boolean isExplained =
+          fault.sentinel() == LogError.LOG_ENTRY_ALTERED && !known.has(key) && !problems.isEmpty();
+      if (!isExplained) {
+        problems.add(fault);
+      }
+      return Optional.empty();
+    }
+  }
+
+  private void readConfiguration() throws IOException {
+    Path file = log.configurationFile();
+    Optional<DecodedEntry> entry = log.readConfiguration().map(it -> DecodedEntry.of(file, it));
+    entry.ifPresent(it -> examine(it, commandsOf(it)));
+    if (members.isEmpty() && lastIndex >= 0) {
+      throw LogError.LOG_DAMAGED.fault("Neither %s nor the log names any member.", file);
+    }
+  }
+
+  /// Applies the member's own rule for a log from which it could rebuild its store.
+  private void requireComplete(long snapshotIndex, long appliedIndex) throws IOException {
+    LogInspection.of(log, snapshotIndex, _ -> {}).requireComplete(snapshotIndex);
+    if (appliedIndex > Math.max(snapshotIndex, lastIndex)) {
+      throw LogError.LOG_DAMAGED.fault(
+          "The log ends before entry %s, which was already applied.", appliedIndex);
+    }
+  }
+
+  private void requireVoteAndSyncMark() throws IOException {
+    if (!log.voteFile().isIntact()) {
+      problems.add(LogError.LOG_DAMAGED.fault("%s is missing or corrupt.", log.voteFile().file()));
+    }
+    if (lastIndex >= 0 && log.syncMark().read().isEmpty()) {
+      problems.add(LogError.LOG_DAMAGED.fault("%s is missing or corrupt.", log.syncMark().file()));
+    }
+  }
+}

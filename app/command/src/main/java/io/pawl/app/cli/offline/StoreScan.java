@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli.offline;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.math.IntMath;
+import io.pawl.app.cli.offline.report.StoreOutline;
+import io.pawl.app.cli.offline.report.StoreOutline.Page;
+import io.pawl.app.cli.offline.report.StoreOutline.SizeClass;
+import io.pawl.app.cli.offline.report.TreeShape;
+import io.pawl.core.internal.node.directory.Engines;
+import io.pawl.core.internal.replica.store.DiskLocation;
+import io.pawl.core.internal.replica.store.OfflineStore;
+import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.StoreError;
+import io.pawl.ports.kek.Kek;
+import io.pawl.ports.store.WriterRegistryStore.Engine;
+import io.pawl.ports.store.WriterRegistryStore.ReadOnly;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Reads a member's store. It lists the pages as a thief would, and with a KEK, walks their tree.
+final class StoreScan {
+  private static final String DIRECTORY_PREFIX = "store-";
+  private static final int MAX_LISTED_PAGES = 64;
+
+  /// A ciphertext is a tag of 16 bytes, and a multiple of this.
+  private static final int PADDING_UNIT = 512;
+
+  /// The size of a full page of the tree, in units of padding.
+  private static final int UNITS_PER_PAGE = 8;
+
+  private final Inspection inspection;
+  private final Problems problems;
+  private final Engine engine;
+  private final Path directory;
+
+  private final Top<Page> firstPages =
+      new Top<>(MAX_LISTED_PAGES, Comparator.comparingLong(Page::id));
+  private final SortedMap<Integer, SizeClass> sizes = new TreeMap<>();
+  private long pages;
+  private long bytes;
+
+  /// What was found in a store. The tree and the state are present if it could be decrypted.
+  record Findings(StoreOutline outline, Optional<TreeShape> tree, Optional<StateTally> state) {}
+
+  private StoreScan(Inspection inspection, Engine engine, Path directory) {
+    this.inspection = inspection;
+    this.problems = inspection.problems();
+    this.engine = engine;
+    this.directory = directory;
+  }
+
+  /// Finds the current generation of a member's store. While the member switches engines, that is
+  /// the first one which is complete.
+  ///
+  /// @throws Fault `STORE_CORRUPTED` if there is none
+  static StoreScan locate(Inspection inspection, Path home) throws IOException {
+    for (Path store : MoreFiles.listFiles(home).stream().sorted().toList()) {
+      String name = String.valueOf(store.getFileName());
+      if (name.startsWith(DIRECTORY_PREFIX)) {
+        FileListing.requireOrdinary(home, store);
+        Engine engine = Engines.named(name.substring(DIRECTORY_PREFIX.length()));
+        Optional<Path> current = new DiskLocation(engine, () -> store).currentDirectory();
+        if (current.isPresent()) {
+          return new StoreScan(inspection, engine, current.get());
+        }
+      }
+    }
+    throw StoreError.STORE_CORRUPTED.fault("%s has no complete store.", home);
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  Findings read() {
+    inspection.progress().show("Verifying the store's files");
+    try (ReadOnly rows = engine.openReadOnly(directory)) {
+      problems.check(directory, rows::verify);
+      OfflineStore store = new OfflineStore(rows);
+      StoreOutline outline = outline(store);
+      StateTally state = new StateTally(outline.path());
+      Optional<TreeShape> tree = inspection.kek().flatMap(kek -> walk(store, kek, state));
+      return new Findings(outline, tree, tree.map(_ -> state));
+    }
+  }
+
+  private StoreOutline outline(OfflineStore store) {
+    Optional<Long> key = problems.attempt(directory, () -> store.claimedKey().value());
+    inspection.addKeys(directory, key.stream().toList());
+    store.listPages(this::addPage, this::addProblem);
+    return new StoreOutline(
+        engine.name(),
+        inspection.files().nameOf(directory),
+        key,
+        pages,
+        bytes,
+        List.copyOf(sizes.values()),
+        firstPages.toBounded(),
+        problems.attempt(directory, store::countReplacedPages).orElse(0L));
+  }
+
+  private void addPage(long id, int size) {
+    pages++;
+    bytes += size;
+    firstPages.add(new Page(id, size));
+    sizes.merge(classOf(size), new SizeClass(size, size, 1), StoreScan::merge);
+    inspection.progress().show("Listing the store's pages", bytes, /* totalBytes= */ 0);
+  }
+
+  private static int classOf(int size) {
+    int units = size / PADDING_UNIT;
+    return units <= UNITS_PER_PAGE ? units : IntMath.ceilingPowerOfTwo(units);
+  }
+
+  private static SizeClass merge(SizeClass one, SizeClass other) {
+    return new SizeClass(
+        Math.min(one.minBytes(), other.minBytes()),
+        Math.max(one.maxBytes(), other.maxBytes()),
+        one.pages() + other.pages());
+  }
+
+  private Optional<TreeShape> walk(OfflineStore store, Kek kek, StateTally state) {
+    TreeTally tree =
+        new TreeTally(
+            state,
+            this::addProblem,
+            done -> inspection.progress().show("Decrypting the store", done, bytes));
+    return problems.attempt(
+        directory,
+        () -> {
+          store.walkTree(inspection.cluster(), kek::unwrap, tree);
+          return tree.shape();
+        });
+  }
+
+  private void addProblem(Fault fault) {
+    problems.add(Problems.naming(directory, fault));
+  }
+}
