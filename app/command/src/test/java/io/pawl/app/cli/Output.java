@@ -13,9 +13,18 @@ public record Output(int code, String out, String err) {
   public static final String UNTIL_DEADLINE = "--timeout=" + Deadline.TIMEOUT.toSeconds();
 
   public static Output of(String... command) {
+    return run(/* isErrTerminal= */ false, command);
+  }
+
+  /// Runs a command whose standard error is a terminal.
+  public static Output onTerminal(String... command) {
+    return run(/* isErrTerminal= */ true, command);
+  }
+
+  private static Output run(boolean isErrTerminal, String... command) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
-    int code = Pawl.run(new Console(out, err), command);
+    int code = Pawl.run(new Console(out, err, isErrTerminal), command);
     return new Output(
         code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }

@@ -153,6 +153,17 @@ final class SectorReaderProperties {
   }
 
   @Example
+  void a_reader_of_evidence_does_not_test_the_disk() throws IOException {
+    RecordingFileSystem disk = new RecordingFileSystem(directory);
+
+    try (SectorReader in = open(disk.getPath("file"), Duration.ZERO, sector -> sector == 1)) {
+      assertThat(SectorReader.withoutWriting(in::readAllBytes)).hasSameSizeAs(content);
+      assertThat(in.hasBadSectorSince(0)).isTrue();
+    }
+    assertThat(disk.operations).isEmpty();
+  }
+
+  @Example
   void a_closed_reader_fails_instead_of_returning_filler() throws IOException {
     SectorReader in = SectorReader.open(file);
 

@@ -189,7 +189,7 @@ public final class DiskReader {
     Optional<KeyRing> ring = state.flatMap(StateTally::ring);
     LogScan entries =
         new LogScan(inspection, log, kek.map(it -> keys.logOf(home.cluster(), ring, it)), names);
-    long applied = state.map(StateTally::appliedIndex).orElse(-1L);
+    long applied = state.map(StateTally::appliedIndex).orElse(0L);
     Optional<LogOutline> outline =
         hasLog
             ? problems.attempt(log.directory(), () -> entries.read(snapshots.latestIndex(), applied))

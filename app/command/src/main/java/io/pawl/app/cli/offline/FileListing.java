@@ -31,10 +31,8 @@ final class FileListing {
   /// Twice the depth of Pawl's own files.
   private static final int MAX_DEPTH = 10;
 
-  /// Limits for the files that their readers may load at once. Pawl writes much smaller ones.
-  private static final ImmutableMap<Kind, Long> MAX_BYTES =
-      ImmutableMap.of(
-          Kind.METADATA, 1L << 20, Kind.CONFIGURATION, 1L << 20, Kind.LOG_SEGMENT, 128L << 20);
+  /// Limits the files that a reader may load at once. Pawl writes much smaller ones.
+  private static final long MAX_BYTES = 128 << 20;
 
   /// Patterns for a path in the data directory, or else in the member's. The first match counts.
   private static final ImmutableMap<String, Kind> KINDS =
@@ -44,7 +42,8 @@ final class FileListing {
           "log/[^/]+/current/raft-meta\\.conf", Kind.CONFIGURATION,
           "log/[^/]+/sm/snapshot\\.\\d+_\\d+", Kind.SNAPSHOT,
           "log/[^/]+/(in_use\\.lock|current/(raft-meta|sync-mark)|sm/[^/]+\\.md5)", Kind.METADATA,
-          "store-[^/]+/(current|\\d+/(pawl\\.lock|pawl\\.closed|CURRENT|LOCK))", Kind.METADATA,
+          "store-[^/]+/(current|\\d+/pawl\\.(lock|closed))", Kind.METADATA,
+          "store-rocksdb/\\d+/[A-Z][^/]*", Kind.METADATA,
           "store-[^/]+/\\d+/.+", Kind.STORE);
 
   private final Path root;
@@ -66,7 +65,7 @@ final class FileListing {
     if (Files.notExists(tree, NOFOLLOW_LINKS)) {
       return;
     }
-    try (Stream<Path> paths = Files.walk(tree, MAX_DEPTH)) {
+    try (Stream<Path> paths = Files.walk(tree)) {
       for (Iterator<Path> rest = paths.iterator(); rest.hasNext(); ) {
         Path path = rest.next();
         requireOrdinary(path, kindOf(base.relativize(path)));
@@ -80,10 +79,19 @@ final class FileListing {
     if (file.isSymbolicLink()) {
       throw ClusterError.SYMLINK_FOUND.fault("%s is a symbolic link.", path);
     }
-    if (file.isOther() || file.size() > MAX_BYTES.getOrDefault(kind, Long.MAX_VALUE)) {
+    if (file.isOther() || (file.size() > MAX_BYTES && !mayBeLarge(path, kind))) {
       throw RequestError.FILE_UNREADABLE.fault(
           "%s is too large, or is not an ordinary file. Pawl did not write it.", path);
     }
+  }
+
+  /// These files are streamed, or not read at all.
+  private static boolean mayBeLarge(Path path, Kind kind) {
+    return switch (kind) {
+      case SNAPSHOT, STORE, OTHER -> true;
+      case METADATA -> String.valueOf(path.getFileName()).startsWith("MANIFEST-");
+      case LOG_SEGMENT, CONFIGURATION -> false;
+    };
   }
 
   private static Kind kindOf(Path relative) {

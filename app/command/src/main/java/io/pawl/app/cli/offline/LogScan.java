@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
+import com.google.common.primitives.Longs;
 import com.google.common.collect.EvictingQueue;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.adapters.ratis.disk.LogInspection;
@@ -59,7 +60,7 @@ final class LogScan {
   /// Reads the log.
   ///
   /// @param snapshotIndex the last index in the latest snapshot, or -1
-  /// @param appliedIndex the last index that the member is known to have applied, or -1
+  /// @param appliedIndex the last index that the member is known to have applied, or 0
   LogOutline read(long snapshotIndex, long appliedIndex) throws IOException {
     List<Path> segments = log.segmentFiles();
     long totalBytes = segments.stream().mapToLong(file -> file.toFile().length()).sum();
@@ -176,7 +177,7 @@ final class LogScan {
   /// Applies the member's own rule for a log from which it could rebuild its store.
   private void requireComplete(long snapshotIndex, long appliedIndex) throws IOException {
     LogInspection.of(log, snapshotIndex, _ -> {}).requireComplete(snapshotIndex);
-    if (appliedIndex > Math.max(snapshotIndex, lastIndex)) {
+    if (appliedIndex > Longs.max(0, snapshotIndex, lastIndex)) {
       throw LogError.LOG_DAMAGED.fault(
           "The log ends before entry %s, which was already applied.", appliedIndex);
     }

@@ -55,20 +55,28 @@ final class StoreScan {
     this.directory = directory;
   }
 
-  /// Finds the current generation of a member's store. While the member switches engines, that is
-  /// the first one which is complete.
+  /// Finds the current generation of a member's store. A member that is switching engines has two
+  /// stores, and then this takes the first one that is complete.
   ///
-  /// @throws Fault `STORE_CORRUPTED` if there is none
+  /// @throws Fault `STORE_CORRUPTED` if there is none, or `STORE_UNSUPPORTED` if there may be one of
+  ///   an engine that is not installed
   static StoreScan locate(Inspection inspection, Path home) throws IOException {
-    for (Path store : MoreFiles.listFiles(home).stream().sorted().toList()) {
-      String name = String.valueOf(store.getFileName());
-      if (name.startsWith(DIRECTORY_PREFIX)) {
-        FileListing.requireOrdinary(home, store);
-        Engine engine = Engines.named(name.substring(DIRECTORY_PREFIX.length()));
-        Optional<Path> current = new DiskLocation(engine, () -> store).currentDirectory();
-        if (current.isPresent()) {
-          return new StoreScan(inspection, engine, current.get());
-        }
+    List<String> installed = Engines.names();
+    List<String> engines =
+        MoreFiles.listFiles(home).stream()
+            .map(path -> String.valueOf(path.getFileName()))
+            .filter(name -> name.startsWith(DIRECTORY_PREFIX))
+            .map(name -> name.substring(DIRECTORY_PREFIX.length()))
+            .sorted()
+            .sorted(Comparator.comparing(name -> !installed.contains(name)))
+            .toList();
+    for (String name : engines) {
+      Path store = home.resolve(DIRECTORY_PREFIX + name);
+      FileListing.requireOrdinary(home, store);
+      Engine engine = Engines.named(name);
+      Optional<Path> current = new DiskLocation(engine, () -> store).currentDirectory();
+      if (current.isPresent()) {
+        return new StoreScan(inspection, engine, current.get());
       }
     }
     throw StoreError.STORE_CORRUPTED.fault("%s has no complete store.", home);

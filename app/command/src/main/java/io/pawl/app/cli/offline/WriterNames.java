@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /// Finds the names behind slots and node IDs, by hashing the names of the members. A thief can do
 /// the same, because the membership is not encrypted.
 final class WriterNames {
-  private static final int MAX_NODES = 256;
+  private static final int MAX_NODES = 64;
 
   private final Set<NodeName> nodes = new LinkedHashSet<>();
 

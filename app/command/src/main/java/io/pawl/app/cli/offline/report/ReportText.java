@@ -132,9 +132,14 @@ final class ReportText {
   }
 
   private void addStore(StoreOutline store) {
-    addTable(
+    String caption =
         "Store. The engine %s holds numbered pages, encrypted and padded. Pages: %s. Bytes: %s. Listed as replaced: %s."
-            .formatted(store.engine(), store.pages(), store.bytes(), store.replacedPages()),
+            .formatted(store.engine(), store.pages(), store.bytes(), store.replacedPages());
+    if (store.sizes().isEmpty()) {
+      add(caption);
+    }
+    addTable(
+        caption,
         "BYTES, PAGES",
         store.sizes(),
         size -> List.of(range(size.minBytes(), size.maxBytes()), size.pages()));
