@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.mvstore;
 
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.common.primitives.Longs;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,8 @@ final class ReadOnlyMvStoreTest {
 
   @Test
   void a_cycle_of_pages_is_corruption() throws IOException {
-    // The pointers are followed by a count of rows for each child, of one byte here. MVStore asserts
+    // The pointers are followed by a count of rows for each child, of one byte here. MVStore
+    // asserts
     // that those add up, so the other children must seem empty.
     byte[] content = Files.readAllBytes(file());
     int counts = offsetOf(firstChild, content) + children * Long.BYTES;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.disk;
 
-import java.util.stream.Stream;
-import java.util.List;
 import io.pawl.adapters.ratis.authentication.EntryMac;
 import io.pawl.adapters.ratis.authentication.Link;
 import io.pawl.domain.fault.Fault;
@@ -12,8 +10,10 @@ import io.pawl.domain.seal.MacEnvelope;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import io.pawl.ports.log.LogCipher;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;

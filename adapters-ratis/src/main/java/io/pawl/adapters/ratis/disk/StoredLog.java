@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.disk;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.adapters.ratis.disk.SegmentReader.End;
 import io.pawl.adapters.ratis.disk.SegmentReader.Finding;
 import io.pawl.domain.wire.Bytes;

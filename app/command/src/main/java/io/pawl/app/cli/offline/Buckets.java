@@ -2,6 +2,7 @@
 package io.pawl.app.cli.offline;
 
 import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BinaryOperator;

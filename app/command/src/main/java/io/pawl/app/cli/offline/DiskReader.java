@@ -2,6 +2,7 @@
 package io.pawl.app.cli.offline;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import com.google.common.io.MoreFiles;
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.adapters.ratis.RatisEngine;
@@ -185,14 +186,16 @@ public final class DiskReader {
       problems.check(log.directory(), () -> snapshots.read(log));
     }
 
-    Optional<StateTally> state = bestOf(store.flatMap(StoreScan.Findings::state), snapshots.state());
+    Optional<StateTally> state =
+        bestOf(store.flatMap(StoreScan.Findings::state), snapshots.state());
     Optional<KeyRing> ring = state.flatMap(StateTally::ring);
     LogScan entries =
         new LogScan(inspection, log, kek.map(it -> keys.logOf(home.cluster(), ring, it)), names);
     long applied = state.map(StateTally::appliedIndex).orElse(0L);
     Optional<LogOutline> outline =
         hasLog
-            ? problems.attempt(log.directory(), () -> entries.read(snapshots.latestIndex(), applied))
+            ? problems.attempt(
+                log.directory(), () -> entries.read(snapshots.latestIndex(), applied))
             : Optional.empty();
 
     Exposed exposed =

@@ -2,6 +2,7 @@
 package io.pawl.app.cli.offline;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import com.google.common.collect.ImmutableMap;
 import io.pawl.app.cli.offline.report.Bounded;
 import io.pawl.app.cli.offline.report.DiskFile;

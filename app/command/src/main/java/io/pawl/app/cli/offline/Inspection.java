@@ -23,7 +23,8 @@ record Inspection(
 
   /// Records that a file, or the directory of a store, names some keys as its protection.
   void addKeys(Path path, List<Long> keys) {
-    keysByPath.put(path, Buckets.union(keysByPath.getOrDefault(path, List.of()), keys, LogStrip.MAX_KEYS));
+    keysByPath.put(
+        path, Buckets.union(keysByPath.getOrDefault(path, List.of()), keys, LogStrip.MAX_KEYS));
   }
 
   List<Long> keysOf(Path path) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import com.google.common.primitives.Longs;
 import com.google.common.collect.EvictingQueue;
+import com.google.common.primitives.Longs;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.adapters.ratis.disk.LogInspection;
 import io.pawl.adapters.ratis.disk.StoredLog;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import io.pawl.app.cli.offline.report.ScanProblem;
 import com.google.common.base.Joiner;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
@@ -13,6 +12,7 @@ import com.google.common.hash.Hashing;
 import io.pawl.app.cli.command.CliError;
 import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.TextTable;
+import io.pawl.app.cli.offline.report.ScanProblem;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.key.DekId;

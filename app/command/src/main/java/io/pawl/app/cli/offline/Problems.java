@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import java.nio.file.InvalidPathException;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.app.cli.offline.report.Bounded;
 import io.pawl.app.cli.offline.report.ScanProblem;
@@ -11,6 +10,7 @@ import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.RequestError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -139,7 +139,8 @@ final class StateTally {
 
   private static List<Key> keysOf(KeyRing ring, List<DiskFile> files) {
     return ring.keys().stream()
-        .sorted(Comparator.comparingLong(RingKey::revision).reversed().thenComparing(RingKey::purpose))
+        .sorted(
+            Comparator.comparingLong(RingKey::revision).reversed().thenComparing(RingKey::purpose))
         .map(key ->
             new Key(
                 key.id().value(),

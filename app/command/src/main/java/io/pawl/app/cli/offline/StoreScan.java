@@ -58,8 +58,8 @@ final class StoreScan {
   /// Finds the current generation of a member's store. A member that is switching engines has two
   /// stores, and then this takes the first one that is complete.
   ///
-  /// @throws Fault `STORE_CORRUPTED` if there is none, or `STORE_UNSUPPORTED` if there may be one of
-  ///   an engine that is not installed
+  /// @throws Fault `STORE_CORRUPTED` if there is none, or `STORE_UNSUPPORTED` if there may be one
+  ///   of an engine that is not installed
   static StoreScan locate(Inspection inspection, Path home) throws IOException {
     List<String> installed = Engines.names();
     List<String> engines =

@@ -25,7 +25,8 @@ record VisibleCommand(Kind kind, Optional<String> description, List<Registration
 
   /// The switch is on the opcode, so that a new command does not compile until it is described.
   static VisibleCommand of(Command command) {
-    return switch (Decoded.parse(command.encode().prefix(1), CoreError.ENTRY_MALFORMED, Opcode::read)
+    return switch (Decoded.parse(
+            command.encode().prefix(1), CoreError.ENTRY_MALFORMED, Opcode::read)
         .orElseThrow()) {
       case SEALED -> routine(Kind.ENCRYPTED);
       case COMMIT, CLAIM -> MALFORMED; // No leader appends these without their envelope.

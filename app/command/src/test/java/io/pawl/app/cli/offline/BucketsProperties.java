@@ -2,6 +2,7 @@
 package io.pawl.app.cli.offline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.common.collect.Lists;
 import java.util.List;
 import java.util.stream.IntStream;

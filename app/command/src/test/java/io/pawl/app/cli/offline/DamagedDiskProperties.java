@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import io.pawl.app.cli.Output;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.common.primitives.Bytes;
+import io.pawl.app.cli.Output;
 import io.pawl.app.cli.offline.report.DiskReport;
 import io.pawl.app.cli.offline.report.DiskReport.Exposed;
 import io.pawl.app.cli.offline.report.StateOutline;
@@ -138,7 +139,8 @@ final class DamagedDiskProperties {
       case OVERWRITE_WITH_ZEROS -> Arrays.fill(content, from, to, (byte) 0);
       case TRUNCATE -> content = Arrays.copyOf(content, from);
       case APPEND_NOISE -> content = Bytes.concat(content, noise);
-      case REPLACE_WITH_OTHER_FILE -> content = Files.readAllBytes(pickFile(directory, ".*", random));
+      case REPLACE_WITH_OTHER_FILE ->
+          content = Files.readAllBytes(pickFile(directory, ".*", random));
       case FORGE_ENTRY -> Segments.forge(content, random);
       case DELETE, REPLACE_WITH_DIRECTORY, REPLACE_WITH_LINK -> {
         replace(file, damage);
@@ -157,8 +159,8 @@ final class DamagedDiskProperties {
     }
   }
 
-  /// Picks a file that is not empty, and prefers those whose names match. Half of the time, it picks
-  /// among the files with data, which are few, but have the most intricate formats.
+  /// Picks a file that is not empty, and prefers those whose names match. Half of the time, it
+  /// picks among the files with data, which are few, but have the most intricate formats.
   private static Path pickFile(Path directory, String name, Random random) throws IOException {
     String wanted =
         name.equals(".*") && random.nextBoolean() ? "log_.*|snapshot[^m]*|rows.mv|.*sst" : name;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import net.jqwik.api.Tag;
-import io.pawl.app.cli.Output;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.common.collect.Iterables;
+import io.pawl.app.cli.Output;
 import io.pawl.app.cli.offline.report.DiskReport;
 import io.pawl.app.cli.offline.report.NonceLane;
 import io.pawl.app.cli.offline.report.StateOutline;
@@ -32,6 +32,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 
 /// Inspects the disk that an arbitrary history has left. [PlantedDisk#inspect] checks that no row

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import io.pawl.app.cli.Output;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+
+import io.pawl.app.cli.Output;
 import io.pawl.app.cli.Pawl;
-import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.offline.report.DiskReport;
 import io.pawl.app.cli.offline.report.LogOutline;
 import io.pawl.app.cli.offline.report.LogOutline.Span;
@@ -21,9 +21,7 @@ import io.pawl.core.internal.replica.TestDirectories;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.Write;
 import io.pawl.domain.wire.Bytes;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -208,7 +206,8 @@ final class InspectTest {
   void a_damaged_entry_hides_no_other() throws IOException {
     Path copy = copyOf(mvstore);
     Path segment = TestDirectories.largestFile(copy, "log_0-.*");
-    TestDirectories.corrupt(segment, Segments.entriesOf(Files.readAllBytes(segment)).get(2).checksum());
+    TestDirectories.corrupt(
+        segment, Segments.entriesOf(Files.readAllBytes(segment)).get(2).checksum());
 
     DiskReport report = PlantedDisk.report(copy, new KekLocation.InFile(mvstore.kek));
 

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
-import io.pawl.app.cli.Output;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
 import com.google.common.collect.ObjectArrays;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
+import io.pawl.app.cli.Output;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.Progress;
 import io.pawl.app.cli.offline.report.DiskReport;

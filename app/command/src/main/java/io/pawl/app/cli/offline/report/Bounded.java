@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline.report;
 
-import java.util.function.Function;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 
 /// A list that may have been cut short.
 ///

@@ -19,10 +19,7 @@ import picocli.CommandLine.IExitCodeGenerator;
 /// @param decrypted empty without a KEK, or if the KEK decrypted nothing
 /// @param problems what is damaged or could not be read. The other components describe the rest
 public record DiskReport(
-    String directory,
-    Exposed exposed,
-    Optional<Decrypted> decrypted,
-    Bounded<ScanProblem> problems)
+    String directory, Exposed exposed, Optional<Decrypted> decrypted, Bounded<ScanProblem> problems)
     implements IExitCodeGenerator {
 
   @Override

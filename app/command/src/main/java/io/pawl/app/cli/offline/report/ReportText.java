@@ -2,6 +2,7 @@
 package io.pawl.app.cli.offline.report;
 
 import static java.util.stream.Collectors.joining;
+
 import com.google.common.base.Joiner;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.Streams;
@@ -116,7 +117,9 @@ final class ReportText {
     addTable(
         "Nonces in the log. A nonce is slot | epoch | counter, and each process registers an epoch of its own.",
         "KEY, SLOT, NAME, EPOCH, REGISTERED IN, CIPHERTEXTS, COUNTERS, ENTRIES",
-        lanes.stream().flatMap(lane -> lane.epochs().stream().map(it -> new Row(lane, it))).toList(),
+        lanes.stream()
+            .flatMap(lane -> lane.epochs().stream().map(it -> new Row(lane, it)))
+            .toList(),
         row -> {
           Optional<Use> used = row.epoch().used();
           return List.of(

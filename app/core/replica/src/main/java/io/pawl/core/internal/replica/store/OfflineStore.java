@@ -134,8 +134,8 @@ public final class OfflineStore {
         .ifPresent(root -> walk.visit(root, new Position(root.id(), Optional.empty(), 0)));
   }
 
-  /// One pass over a tree. Only a holder of the key can forge a page. Even so, a walk visits no page
-  /// twice, because it requires the keys to ascend.
+  /// One pass over a tree. Only a holder of the key can forge a page. Even so, a walk visits no
+  /// page twice, because it requires the keys to ascend.
   private final class Walk {
     private final PageCipher cipher;
     private final TreeVisitor visitor;

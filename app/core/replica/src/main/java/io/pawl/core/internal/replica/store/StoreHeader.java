@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.store;
 
-import io.pawl.domain.machine.OrderedBytes;
 import com.google.common.hash.Hashing;
 import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
 import io.pawl.domain.fault.KekError;
@@ -13,6 +12,7 @@ import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.key.RingKey;
 import io.pawl.domain.key.WrappedDek;
+import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.seal.KeyBinding;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.ByteReader;
