@@ -71,7 +71,7 @@ public final class ReadOnlyFilePath extends FilePathWrapper {
     }
 
     @Override
-    public int write(ByteBuffer source, long position) {
+    public synchronized int write(ByteBuffer source, long position) {
       throw new NonWritableChannelException();
     }
 

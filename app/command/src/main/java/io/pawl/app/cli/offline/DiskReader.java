@@ -20,6 +20,7 @@ import io.pawl.core.internal.node.directory.NodeManifest;
 import io.pawl.core.internal.node.directory.VersionMarker;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.domain.fault.ClusterError;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.StoreError;

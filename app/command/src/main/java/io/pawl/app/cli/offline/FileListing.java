@@ -135,7 +135,7 @@ final class FileListing {
             return FileVisitResult.CONTINUE;
           }
 
-          /// A volume's `lost+found` is closed to most users. The readers report Pawl's own files.
+          // A volume's `lost+found` is closed to most users. The readers report Pawl's own files.
           @Override
           public FileVisitResult visitFileFailed(Path file, IOException failure) {
             files.add(new DiskFile(nameOf(file), Kind.OTHER, 0, List.of()));

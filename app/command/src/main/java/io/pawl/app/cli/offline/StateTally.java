@@ -4,7 +4,6 @@ package io.pawl.app.cli.offline;
 import io.pawl.app.cli.offline.report.Bounded;
 import io.pawl.app.cli.offline.report.DiskFile;
 import io.pawl.app.cli.offline.report.StateOutline;
-import io.pawl.app.cli.offline.report.StateOutline.Key;
 import io.pawl.app.cli.offline.report.StateOutline.Table;
 import io.pawl.app.cli.offline.report.StateOutline.Writer;
 import io.pawl.core.internal.protocol.json.Json;
@@ -123,7 +122,7 @@ final class StateTally {
   }
 
   StateOutline outline(List<DiskFile> files, WriterNames names) {
-    List<Key> keys = ring.map(it -> keysOf(it, files)).orElse(List.of());
+    List<StateOutline.Key> keys = ring.map(it -> keysOf(it, files)).orElse(List.of());
     return new StateOutline(
         source,
         isComplete,
@@ -137,12 +136,12 @@ final class StateTally {
         new Bounded<>(tables, tableCount - tables.size()));
   }
 
-  private static List<Key> keysOf(KeyRing ring, List<DiskFile> files) {
+  private static List<StateOutline.Key> keysOf(KeyRing ring, List<DiskFile> files) {
     return ring.keys().stream()
         .sorted(
             Comparator.comparingLong(RingKey::revision).reversed().thenComparing(RingKey::purpose))
         .map(key ->
-            new Key(
+            new StateOutline.Key(
                 key.id().value(),
                 Json.name(key.purpose()),
                 ring.stateOf(key) == KeyState.ACTIVE,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.primitives.Bytes;
@@ -78,7 +79,7 @@ final class DamagedDiskProperties {
       @ForAll @Size(min = 1, max = 3) List<Damage> damages,
       @ForAll long seed)
       throws IOException {
-    PlantedDisk disk = DISKS.get(isRocksDb ? "rocksdb" : "mvstore");
+    PlantedDisk disk = requireNonNull(DISKS.get(isRocksDb ? "rocksdb" : "mvstore"));
     Path copy = disk.home.resolve("damaged");
     TestDirectories.copy(disk.data, copy);
     Random random = new Random(seed);

@@ -8,7 +8,6 @@ import io.pawl.app.cli.Output;
 import io.pawl.app.cli.offline.report.DiskReport;
 import io.pawl.app.cli.offline.report.NonceLane;
 import io.pawl.app.cli.offline.report.StateOutline;
-import io.pawl.app.cli.offline.report.StateOutline.Key;
 import io.pawl.app.cli.offline.report.StoreOutline;
 import io.pawl.app.cli.offline.report.TreeShape;
 import io.pawl.app.cli.offline.report.TreeShape.Group;
@@ -156,7 +155,7 @@ final class InspectProperties {
     DiskReport.Decrypted decrypted = report.decrypted().orElseThrow();
     StateOutline state = decrypted.state().orElseThrow();
     assertThat(state.keys().items())
-        .extracting(Key::id)
+        .extracting(StateOutline.Key::id)
         .containsExactlyInAnyOrderElementsOf(expected.keys());
     assertThat(state.tables().items())
         .filteredOn(table -> table.name().equals(PlantedDisk.CARDS.name()))

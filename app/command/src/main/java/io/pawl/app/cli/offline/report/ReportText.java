@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Writes a [DiskReport] as plain text: a series of short explanations, each with a table.
 final class ReportText {
@@ -48,15 +49,21 @@ final class ReportText {
 
   /// Adds a table below its caption, unless it has no rows.
   private <T> void addTable(
-      String caption, String header, Bounded<T> rows, Function<T, List<?>> cells) {
+      String caption,
+      String header,
+      Bounded<T> rows,
+      Function<T, List<? extends @Nullable Object>> cells) {
     if (!rows.isEmpty()) {
       String omitted = rows.omitted() == 0 ? "" : "\n(%s not shown)".formatted(rows.omitted());
-      add(caption + "\n" + TextTable.format(header, rows.items(), cells::apply) + omitted);
+      add(caption + "\n" + TextTable.format(header, rows.items(), cells) + omitted);
     }
   }
 
   private <T> void addTable(
-      String caption, String header, List<T> rows, Function<T, List<?>> cells) {
+      String caption,
+      String header,
+      List<T> rows,
+      Function<T, List<? extends @Nullable Object>> cells) {
     addTable(caption, header, new Bounded<>(rows, 0), cells);
   }
 
