@@ -42,17 +42,17 @@ final class ReadOnlyRocksStore implements WriterRegistryStore.ReadOnly {
       return new ReadOnlyRocksStore(db, options, marker);
     } catch (RocksDBException e) {
       options.close();
-      throw RocksEngine.fault("open " + directory, e);
+      throw RocksFaults.fault("open " + directory, e);
     }
   }
 
   @Override
   public void verify() {
     try {
-      RocksEngine.requireUnchanged(marker);
+      RocksFaults.requireUnchanged(marker);
       db.verifyChecksum();
     } catch (RocksDBException e) {
-      throw RocksEngine.fault("verify " + marker.directory(), e);
+      throw RocksFaults.fault("verify " + marker.directory(), e);
     } catch (IOException e) {
       throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot read %s: %s.", marker.directory(), e);
     }
@@ -63,7 +63,7 @@ final class ReadOnlyRocksStore implements WriterRegistryStore.ReadOnly {
     try {
       return Optional.ofNullable(db.get(key.toArray())).map(Bytes::wrap);
     } catch (RocksDBException e) {
-      throw RocksEngine.fault("read", e);
+      throw RocksFaults.fault("read", e);
     }
   }
 
@@ -72,7 +72,7 @@ final class ReadOnlyRocksStore implements WriterRegistryStore.ReadOnly {
     try {
       RocksStore.scan(db, options, from, visitor);
     } catch (RocksDBException e) {
-      throw RocksEngine.fault("scan", e);
+      throw RocksFaults.fault("scan", e);
     }
   }
 

@@ -19,10 +19,8 @@ import java.nio.file.Path;
 import java.util.SortedSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 
 /// The `rocksdb` storage engine.
 public final class RocksEngine implements WriterRegistryStore.Engine {
@@ -47,7 +45,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
     try {
       DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, LOCK));
       ShutdownMarker marker = new ShutdownMarker(directory, MANIFEST);
-      requireUnchanged(marker);
+      RocksFaults.requireUnchanged(marker);
       RocksOptions options = resources.add(new RocksOptions());
       marker.markOpen();
       RocksDB db = resources.add(openDatabase(options, directory));
@@ -72,13 +70,6 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
       throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
     }
     return ReadOnlyRocksStore.open(new ShutdownMarker(directory, MANIFEST));
-  }
-
-  static void requireUnchanged(ShutdownMarker marker) throws IOException {
-    if (marker.verify() == ShutdownMarker.Verdict.CHANGED) {
-      throw StoreError.STORE_CORRUPTED.fault(
-          "The store in " + marker.directory() + " failed its integrity check.");
-    }
   }
 
   private static Fault damagedManifest(Path directory) {
@@ -111,7 +102,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
       try {
         return RocksDB.open(options.database(), directory.toString());
       } catch (RocksDBException e) {
-        failure = fault("open " + directory, e);
+        failure = RocksFaults.fault("open " + directory, e);
       }
     }
     if (failure.sentinel() == StoreError.STORE_CORRUPTED && wasWrittenByAnotherVersion(directory)) {
@@ -136,16 +127,5 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
           VERSION.matcher(Files.readString(files.getLast(), StandardCharsets.ISO_8859_1));
       return version.find() && !version.group(1).equals(RocksDB.rocksdbVersion().toString());
     }
-  }
-
-  /// Translates an exception. Only the status `Corruption` proves that the files are corrupted;
-  /// after any other, they may be intact. `action` completes the sentence "RocksDB could not ...".
-  static Fault fault(String action, RocksDBException e) {
-    @Nullable Status status = e.getStatus();
-    boolean corrupted = status != null && status.getCode() == Status.Code.Corruption;
-    return new Fault(
-        corrupted ? StoreError.STORE_CORRUPTED : StoreError.STORE_UNAVAILABLE,
-        "RocksDB could not %s: %s.".formatted(action, e.getMessage()),
-        e);
   }
 }

@@ -188,7 +188,7 @@ final class RocksStore implements WriterRegistryStore {
   }
 
   private Fault failure(String action, RocksDBException e) {
-    return record(RocksEngine.fault(action, e));
+    return record(RocksFaults.fault(action, e));
   }
 
   /// Records corruption on disk, so that the next open reports it and the store is rebuilt.

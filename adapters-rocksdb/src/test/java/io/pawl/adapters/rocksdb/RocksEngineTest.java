@@ -85,7 +85,7 @@ final class RocksEngineTest extends StoreContract {
   void other_status_codes_are_not_reported_as_corruption(Status.Code code) {
     Status status = new Status(code, Status.SubCode.NoSpace, "full");
 
-    assertThat(RocksEngine.fault("write", new RocksDBException(status)).sentinel())
+    assertThat(RocksFaults.fault("write", new RocksDBException(status)).sentinel())
         .isEqualTo(StoreError.STORE_UNAVAILABLE);
   }
 }
