@@ -467,8 +467,7 @@ final class PageStore {
             .flatMap(stored -> cipher.decrypt(CHECKPOINT, stored.toArray()))
             .map(ByteBuffer::wrap)
             .orElseThrow(() ->
-                StoreError.STORE_CORRUPTED.fault(
-                    "The store's checkpoint is missing, or failed authentication."));
+                Pager.notAuthentic("The store's checkpoint is missing, or failed authentication."));
     long nextId = in.getLong();
     long pageCount = in.getLong();
     Optional<PageRef> root = pageCount == 0 ? Optional.empty() : Optional.of(PageRef.read(in));
@@ -483,7 +482,7 @@ final class PageStore {
   /// @param pace receives the number of bytes of each page. It may block, or throw to end the scrub
   void scrub(IntConsumer pace) {
     if (!withFlushLock(() -> readCheckpoint(engine, cipher).equals(checkpoint))) {
-      throw StoreError.STORE_CORRUPTED.fault("The store's checkpoint is stale.");
+      throw Pager.notAuthentic("The store's checkpoint is stale.");
     }
     PageSource pages =
         ref -> {

@@ -3,6 +3,7 @@ package io.pawl.core.internal.replica.store;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.OrderedBytes;
@@ -89,7 +90,13 @@ final class Pager {
   }
 
   private static Fault corrupt(PageRef ref, String finding) {
-    return StoreError.STORE_CORRUPTED.fault("Page %s of the store %s.", ref.id(), finding);
+    return notAuthentic("Page %s of the store %s.".formatted(ref.id(), finding));
+  }
+
+  /// Returns the fault for a store that differs from what was written, although its engine has
+  /// noticed nothing. Its cause tells it from the corruption that an engine reports.
+  static Fault notAuthentic(String detail) {
+    return new Fault(StoreError.STORE_CORRUPTED, detail, CoreError.INTEGRITY.fault(detail));
   }
 
   /// Starts a batch whose pages get consecutive IDs.
