@@ -5,12 +5,14 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -26,7 +28,8 @@ public record LogSettings(
     long snapshotEvery,
     Supplier<Optional<String>> notReadyReason,
     Function<Proposal, Optional<Result>> admission,
-    Supplier<ClusterVersion> clusterVersion) {
+    Supplier<ClusterVersion> clusterVersion,
+    Consumer<Fault> onUnusableSnapshot) {
 
   /// Lets the number of entries between snapshots grow with the size of the state.
   public static final long AUTOMATIC_SNAPSHOTS = 0;
@@ -57,6 +60,7 @@ public record LogSettings(
     private Supplier<Optional<String>> notReadyReason = Optional::empty;
     private Function<Proposal, Optional<Result>> admission = _ -> Optional.empty();
     private Supplier<ClusterVersion> clusterVersion = () -> ClusterVersion.INITIAL;
+    private Consumer<Fault> onUnusableSnapshot = _ -> {};
 
     private Builder(RaftMember self, LogFiles files) {
       this.self = self;
@@ -120,6 +124,14 @@ public record LogSettings(
       return this;
     }
 
+    /// Sets a listener that learns why a start has replaced the member's snapshot with a new one
+    /// from its store. The start then succeeds, so no exception reports that damage.
+    @CanIgnoreReturnValue
+    public Builder onUnusableSnapshot(Consumer<Fault> listener) {
+      onUnusableSnapshot = listener;
+      return this;
+    }
+
     public LogSettings build() {
       return new LogSettings(
           self,
@@ -130,7 +142,8 @@ public record LogSettings(
           snapshotEvery,
           notReadyReason,
           admission,
-          clusterVersion);
+          clusterVersion,
+          onUnusableSnapshot);
     }
   }
 }
