@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.member;
 
+import io.pawl.core.internal.replica.keys.KeyCounts;
 import io.pawl.core.internal.node.backup.ScheduledBackups;
 import io.pawl.core.internal.node.capacity.MemberDisk;
 import io.pawl.core.internal.node.directory.DataDirectory;
@@ -75,6 +76,19 @@ public final class RunningMember implements AutoCloseable {
   ///   confirmed the member
   /// @throws Fault if the member cannot start. Everything that was opened is closed
   public static RunningMember start(
+      NodeResources node, MemberIdentity identity, Supplier<Lifecycle> lifecycle) {
+    KeyCounts counts = node.status().keyCounts();
+    try {
+      RunningMember member = startParts(node, identity, lifecycle);
+      member.failure().thenAccept(counts::countIfNotAuthentic);
+      return member;
+    } catch (Fault fault) {
+      counts.countIfNotAuthentic(fault);
+      throw fault;
+    }
+  }
+
+  private static RunningMember startParts(
       NodeResources node, MemberIdentity identity, Supplier<Lifecycle> lifecycle) {
     CompletableFuture<Fault> failure = new CompletableFuture<>();
     return ResourceStack.ownedBy(parts -> {
@@ -189,7 +203,8 @@ public final class RunningMember implements AutoCloseable {
           reporter::status,
           eraser,
           disk::compactStore,
-          /* onJobFailure= */ _ -> {});
+          /* onJobFailure= */ _ -> {},
+          node.status().keyCounts());
     }
 
     /// Starts Raft. The replica calls this once it has unwrapped its keys.
@@ -202,6 +217,7 @@ public final class RunningMember implements AutoCloseable {
               .clusterVersion(applier::clusterVersion)
               .notReadyReason(
                   () -> node.status().shutdown().map(ReadinessProblem::message).or(notReadyReason))
+              .onUnusableSnapshot(node.status().keyCounts()::countIfNotAuthentic)
               .admission(proposal -> admission.admit(proposal, stored));
       settings.raftBind().ifPresent(log::bind);
       node.credentials().ifPresent(it -> log.tls(it.members().context(), settings.wallClock()));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.resources;
 
+import io.pawl.core.internal.node.keys.KekMeter;
 import io.pawl.core.internal.node.backup.BackupSchedule;
 import io.pawl.core.internal.node.backup.ScheduledBackups;
 import io.pawl.core.internal.node.directory.DataDirectory;
@@ -61,10 +62,11 @@ public final class NodeResources implements AutoCloseable {
       Optional<MemberCredentials> credentials = loadCredentials(settings);
       parts.add(Timers.retain());
       Entropy entropy = new SystemEntropy();
-      CachingKek kek = parts.add(new CachingKek(settings.kek().get()));
+      KekMeter kekMeter = new KekMeter();
+      CachingKek kek = parts.add(new CachingKek(kekMeter.measure(settings.kek().get())));
       DataDirectory directory = parts.add(lockDirectory(settings, mayJoin));
 
-      NodeResources node = new NodeResources(settings, credentials, entropy, kek, directory, parts);
+      NodeResources node = new NodeResources(settings, credentials, entropy, kek, kekMeter, directory, parts);
       credentials.ifPresent(
           it -> parts.add(node.scheduler.repeat(it::refresh, TLS_CHECK_INTERVAL)));
       node.status.updateWarnings(
@@ -80,6 +82,7 @@ public final class NodeResources implements AutoCloseable {
       Optional<MemberCredentials> credentials,
       Entropy entropy,
       CachingKek kek,
+      KekMeter kekMeter,
       DataDirectory directory,
       ResourceStack parts) {
     this.settings = settings;
@@ -99,7 +102,7 @@ public final class NodeResources implements AutoCloseable {
                 new HttpPeerTransport(credentials.map(it -> it.members().context()).orElse(null)));
     this.peers = new PeerClient(transport);
     this.backups = Optional.ofNullable(settings.backups()).map(this::scheduledBackups);
-    this.status = new NodeStatus(settings, directory, kek, credentials, peers, backups);
+    this.status = new NodeStatus(settings, directory, kek, kekMeter, credentials, peers, backups);
   }
 
   private static Optional<MemberCredentials> loadCredentials(NodeSettings settings) {

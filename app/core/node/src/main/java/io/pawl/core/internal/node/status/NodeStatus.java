@@ -4,6 +4,7 @@ package io.pawl.core.internal.node.status;
 import io.pawl.core.internal.node.backup.ScheduledBackups;
 import io.pawl.core.internal.node.capacity.Headroom;
 import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.keys.KekMeter;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.core.internal.node.monitor.ClusterObservation;
@@ -15,12 +16,14 @@ import io.pawl.core.internal.node.monitor.WarningReport;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.protocol.tls.MemberCredentials;
+import io.pawl.core.internal.replica.keys.KeyCounts;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.log.ReplicatedLog;
 import io.pawl.ports.peers.MemberStatus;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,22 +34,26 @@ public final class NodeStatus {
   private final NodeSettings settings;
   private final DataDirectory directory;
   private final Kek kek;
+  private final KekMeter kekMeter;
   private final Optional<MemberCredentials> credentials;
   private final PeerClient peers;
   private final Optional<ScheduledBackups> backups;
   private final NodeWarnings warnings;
+  private final KeyCounts keyCounts = new KeyCounts();
   private volatile boolean isShuttingDown;
 
   public NodeStatus(
       NodeSettings settings,
       DataDirectory directory,
       Kek kek,
+      KekMeter kekMeter,
       Optional<MemberCredentials> credentials,
       PeerClient peers,
       Optional<ScheduledBackups> backups) {
     this.settings = settings;
     this.directory = directory;
     this.kek = kek;
+    this.kekMeter = kekMeter;
     this.credentials = credentials;
     this.peers = peers;
     this.backups = backups;
@@ -66,9 +73,7 @@ public final class NodeStatus {
 
   /// Why this node's certificate cannot be used at the moment. Always empty without TLS.
   public Optional<ReadinessProblem> certificateProblem() {
-    return credentials
-        .flatMap(it -> it.members().problemAt(settings.wallClock().instant()))
-        .map(Kind.CERTIFICATE::because);
+    return credentials.flatMap(it -> it.members().problemAt(now())).map(Kind.CERTIFICATE::because);
   }
 
   public MemberStatus ofSuspended(Suspension member) {
@@ -119,6 +124,20 @@ public final class NodeStatus {
     return warnings.latest();
   }
 
+  /// The counts that all of this node's members add to.
+  public KeyCounts keyCounts() {
+    return keyCounts;
+  }
+
+  /// Never blocks.
+  public KekMeter.Usage kekUsage() {
+    return kekMeter.usage();
+  }
+
+  public Instant now() {
+    return settings.wallClock().instant();
+  }
+
   /// Measures the disk, and may read the TLS files.
   ///
   /// @param cluster empty while no member is serving
@@ -128,7 +147,7 @@ public final class NodeStatus {
       List<String> watchFailures) {
     warnings.update(
         new NodeCondition(
-            settings.wallClock().instant(),
+            now(),
             certificate(),
             backups.map(ScheduledBackups::status),
             settings.diskSpace(),
