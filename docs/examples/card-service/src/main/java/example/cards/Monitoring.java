@@ -2,15 +2,19 @@
 package example.cards;
 
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.pawl.core.DataKey;
 import io.pawl.core.Node;
 import io.pawl.core.Warning;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
@@ -68,6 +72,42 @@ class Monitoring {
             .register(registry);
       }
     };
+  }
+
+  /// No label names a key or the KEK, so a rotation starts no new series.
+  @Bean
+  MeterBinder pawlKeyMetrics(Node node) {
+    return registry -> {
+      for (DataKey.Purpose purpose : DataKey.Purpose.values()) {
+        Gauge.builder("pawl.key.age", () -> secondsOrNaN(node.metrics().activeKeyAge(purpose)))
+            .baseUnit("seconds")
+            .tag("purpose", purpose.name().toLowerCase(Locale.ROOT))
+            .register(registry);
+      }
+      Gauge.builder("pawl.key.ring.size", () -> orNaN(node.metrics().keyRingSize()))
+          .register(registry);
+      Gauge.builder("pawl.epochs.left", () -> orNaN(node.metrics().epochsLeft()))
+          .register(registry);
+      FunctionCounter.builder(
+              "pawl.refused.registrations", node, n -> n.metrics().refusedRegistrations())
+          .register(registry);
+      FunctionCounter.builder(
+              "pawl.failed.authentications", node, n -> n.metrics().failedAuthentications())
+          .register(registry);
+      FunctionCounter.builder("pawl.kek.failures", node, n -> n.metrics().kekFailures())
+          .register(registry);
+      FunctionTimer.builder(
+              "pawl.kek.calls",
+              node,
+              n -> n.metrics().kekCalls(),
+              n -> n.metrics().kekTime().toNanos(),
+              TimeUnit.NANOSECONDS)
+          .register(registry);
+    };
+  }
+
+  private static double secondsOrNaN(Optional<Duration> age) {
+    return age.isPresent() ? age.get().toSeconds() : Double.NaN;
   }
 
   private static double orNaN(OptionalLong figure) {

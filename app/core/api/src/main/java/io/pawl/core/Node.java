@@ -6,7 +6,6 @@ import io.pawl.core.internal.node.monitor.ReadinessProblem;
 import io.pawl.core.internal.node.monitor.Vitals;
 import io.pawl.core.internal.node.monitor.WarningReport;
 import io.pawl.core.internal.replica.call.ClusterCalls;
-import io.pawl.core.internal.replica.transaction.TransactionCounts;
 import io.pawl.domain.fault.Fault;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,7 +89,8 @@ public final class Node implements AutoCloseable {
     // Read the cause first, so that a node that has halted is never reported as ready.
     Optional<Fault> haltCause = node.haltCause();
     Vitals vitals = node.vitals();
-    List<Warning> warnings = node.warningReport().warnings().stream().map(Warning::of).toList();
+    WarningReport report = node.status().warnings();
+    List<Warning> warnings = report.warnings().stream().map(Warning::of).toList();
     return new Health(
         ReadinessProblem.messagesOf(vitals.problems()),
         warnings,
@@ -100,16 +100,7 @@ public final class Node implements AutoCloseable {
 
   /// This node's metrics. It never blocks or throws, and is cheap enough to call for each gauge.
   public Metrics metrics() {
-    TransactionCounts counts = node.calls().counts();
-    Vitals vitals = node.vitals();
-    WarningReport report = node.warningReport();
-    return new Metrics(
-        counts.commits(),
-        counts.conflicts(),
-        vitals.rows(),
-        vitals.isLeader(),
-        report.lastBackup(),
-        report.certificateExpiry());
+    return new Metrics(node);
   }
 
   /// Writes an encrypted backup with every acknowledged write to a new file, which appears once it

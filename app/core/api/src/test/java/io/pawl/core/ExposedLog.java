@@ -19,11 +19,22 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// Runs one node on Ratis as usual, and lets a test propose commands that the API has no call for.
 public final class ExposedLog implements LogEngine {
   private final LogEngine ratis = new RatisEngine();
   private final CompletableFuture<RunningLog> running = new CompletableFuture<>();
+  private final UnaryOperator<RunningLog> decorator;
+
+  public ExposedLog() {
+    this(UnaryOperator.identity());
+  }
+
+  /// @param decorator returns the log that the node uses, so that a test can act between its calls
+  ExposedLog(UnaryOperator<RunningLog> decorator) {
+    this.decorator = decorator;
+  }
 
   public NodeBuilder installIn(NodeBuilder builder) {
     return builder.log(this);
@@ -57,6 +68,6 @@ public final class ExposedLog implements LogEngine {
       Consumer<Fault> halt) {
     RunningLog log = ratis.start(settings, applier, snapshots, cipher, halt);
     running.complete(log);
-    return log;
+    return decorator.apply(log);
   }
 }

@@ -20,7 +20,7 @@ final class MetricsTest {
   @Test
   void rows_are_known_while_the_node_has_them_and_the_counters_outlast_it() {
     try (Nodes nodes = new Nodes(home, 2)) {
-      assertThat(nodes.start(1).metrics()).isEqualTo(withoutRows(0, 0));
+      assertHasOnlyCounters(nodes.start(1).metrics(), /* commits= */ 0, /* conflicts= */ 0);
       nodes.stop(1);
 
       Node node = nodes.start(0);
@@ -33,7 +33,7 @@ final class MetricsTest {
       Deadline.await(() -> node.metrics().rows().equals(OptionalLong.of(2)));
 
       node.close();
-      assertThat(node.metrics()).isEqualTo(withoutRows(2, 1));
+      assertHasOnlyCounters(node.metrics(), /* commits= */ 2, /* conflicts= */ 1);
     }
   }
 
@@ -55,13 +55,16 @@ final class MetricsTest {
     join(copy);
   }
 
-  private static Metrics withoutRows(long commits, long conflicts) {
-    return new Metrics(
-        commits,
-        conflicts,
-        /* rows= */ OptionalLong.empty(),
-        /* isLeader= */ false,
-        Optional.empty(),
-        Optional.empty());
+  private static void assertHasOnlyCounters(Metrics metrics, long commits, long conflicts) {
+    assertThat(metrics)
+        .returns(commits, Metrics::commits)
+        .returns(conflicts, Metrics::conflicts)
+        .returns(OptionalLong.empty(), Metrics::rows)
+        .returns(false, Metrics::isLeader)
+        .returns(Optional.empty(), Metrics::lastBackup)
+        .returns(Optional.empty(), Metrics::certificateExpiry)
+        .returns(Optional.empty(), it -> it.activeKeyAge(DataKey.Purpose.RAFT))
+        .returns(OptionalLong.empty(), Metrics::keyRingSize)
+        .returns(OptionalLong.empty(), Metrics::epochsLeft);
   }
 }

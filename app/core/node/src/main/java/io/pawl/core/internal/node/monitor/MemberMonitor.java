@@ -76,14 +76,15 @@ public final class MemberMonitor {
             survey.get(),
             KeyRing.storedIn(replica.state()),
             pausedWork.get());
-    // Until a member has first caught up, it may have only a fraction of the rows.
-    boolean hasRows = problems.isEmpty() || latest().rows().isPresent();
+    // Until a member has first caught up, it may have only a fraction of the rows, and old keys.
+    boolean hasCaughtUp = problems.isEmpty() || latest().rows().isPresent();
     Vitals vitals =
         new Vitals(
             problems.isEmpty() ? problems : withAbsentMembers(problems, cluster),
             status.writesRefused(),
             status.log().role() == MemberRole.LEADER,
-            hasRows ? countRows() : OptionalLong.empty());
+            hasCaughtUp ? countRows() : OptionalLong.empty(),
+            hasCaughtUp ? cluster.ring().flatMap(this::summarize) : Optional.empty());
     latest.accumulateAndGet(new Sample(start, vitals), Sample::orLater);
     return new NodeObserver.Observation(problems, Optional.of(cluster));
   }
@@ -113,6 +114,15 @@ public final class MemberMonitor {
       return OptionalLong.of(ApplicationRows.count(replica.state()));
     } catch (Fault _) {
       return OptionalLong.empty();
+    }
+  }
+
+  /// Like [#countRows], returns empty if the store cannot be read.
+  private Optional<RingSummary> summarize(KeyRing ring) {
+    try {
+      return Optional.of(RingSummary.of(ring, replica.state()));
+    } catch (Fault _) {
+      return Optional.empty();
     }
   }
 
