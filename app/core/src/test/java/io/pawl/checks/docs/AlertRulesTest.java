@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// A new kind of warning needs an alerting rule in the card service. The deployment test checks
-/// that the rules fire.
+/// A new kind of warning needs an alerting rule in the card service. `.ci/alerts` checks that the
+/// rules fire.
 final class AlertRulesTest {
   private static final String RULES = "docs/examples/card-service/deploy/alerts.yml";
   private static final Pattern KINDS =
