@@ -12,6 +12,7 @@ import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.client.OperatorClient;
 import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
 import java.time.Duration;
@@ -42,6 +43,7 @@ final class KeyCommands {
       footer = "pawl keys list")
   static final class ListKeys extends ClusterCommand {
 
+    /// @param epochsLeft null for a storage key, whose nonces have no epochs
     private record ListedKey(
         long id,
         String purpose,
@@ -49,7 +51,7 @@ final class KeyCommands {
         @Nullable Long createdAtMs,
         long revision,
         int writers,
-        int epochsLeft) {
+        @Nullable Integer epochsLeft) {
 
       static ListedKey of(KeyApi.Key key) {
         return new ListedKey(
@@ -59,7 +61,7 @@ final class KeyCommands {
             key.created().map(Instant::toEpochMilli).orElse(null),
             key.revision(),
             key.writers(),
-            key.epochsLeft());
+            key.purpose().equals(Json.name(Purpose.RAFT)) ? key.epochsLeft() : null);
       }
     }
 

@@ -95,6 +95,13 @@ final class EverySubcommandTest {
     String registration = "%s +%s +%s +\\d+ +\\d+ ".formatted(first, writer.slot(), writer);
     assertThat(operate("writers", "list")).containsPattern(registration);
 
+    assertThat(operate("keys", "list"))
+        .containsPattern("(?m) raft +active +\\S+ +1 +655\\d\\d$")
+        .containsPattern("(?m) storage +active +\\S+ +0 +-$");
+    assertThat(operate("keys", "list", "--json"))
+        .contains("\"writers\":0,\"epochs_left\":null")
+        .contains("\"writers\":1,\"epochs_left\":655");
+
     operate("rotate", "--purpose=raft");
     long second = activeRaftKey(node);
     assertThat(second).isNotEqualTo(first);
