@@ -38,6 +38,8 @@ final class HealthMonitor implements AutoCloseable {
   private final ThreadOwner threads = new ThreadOwner();
   private final Executor thread = threads.pool(ThreadRole.LOG_HEALTH, 1);
   private volatile Verdict verdict = Verdict.ON_TIME;
+
+  /// Why this member gave up the leadership, for as long as it counts as stalled.
   private volatile Optional<String> stall = Optional.empty();
 
   // Only the checks use these, and they never overlap.
@@ -142,7 +144,7 @@ final class HealthMonitor implements AutoCloseable {
         info.isLeader(),
         activity(stateMachine.isApplying(committed)),
         stateMachine.lastPosition(patches.lastEntry()).index(),
-        local.replicatedWithoutLeader(),
+        local.followerHealth().replicatedWithoutLeader(),
         committed,
         RatisPatches.deliveredIndex(division));
   }
@@ -160,11 +162,11 @@ final class HealthMonitor implements AutoCloseable {
   /// Followers send the leader regular requests, so it can detect those that cannot connect.
   private void checkRelays() {
     if (!local.isReady()) {
-      local.resetRelayTimeouts();
+      local.followerHealth().resetRelayTimeouts();
       relay.run();
       return;
     }
-    Set<String> partitioned = local.followersUnableToRelay(Timeouts.TOLERANCE);
+    Set<String> partitioned = local.followerHealth().followersUnableToRelay(Timeouts.TOLERANCE);
     if (2 * partitioned.size() > division.getRaftConf().getCurrentPeers().size()) {
       LOG.warn(
           "Transferring leadership, because these members cannot connect to this one: {}. Check the firewall and the advertised address.",

@@ -22,7 +22,10 @@ import org.apache.ratis.server.ServerFactory;
 
 /// The RPCs of a member without a network. It opens no port, and every request that it sends fails.
 /// The only member of a cluster sends none.
-public final class StandaloneRpc implements RpcType, ServerFactory {
+///
+/// Ratis asks an RPC type for a factory, and the factory for the RPCs. This class has no state, so
+/// it is all three.
+public final class StandaloneRpc implements RpcType, ServerFactory, RaftServerRpc {
   /// Ratis calls this constructor reflectively.
   public StandaloneRpc() {}
 
@@ -43,57 +46,50 @@ public final class StandaloneRpc implements RpcType, ServerFactory {
 
   @Override
   public RaftServerRpc newRaftServerRpc(RaftServer server) {
-    return new Unconnected();
+    return this;
   }
 
-  private static final class Unconnected implements RaftServerRpc {
-    @Override
-    public RpcType getRpcType() {
-      return new StandaloneRpc();
-    }
-
-    @Override
-    public InetSocketAddress getInetSocketAddress() {
-      return new InetSocketAddress(0);
-    }
-
-    @Override
-    public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-      throw unreachable();
-    }
-
-    @Override
-    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request)
-        throws IOException {
-      throw unreachable();
-    }
-
-    @Override
-    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request)
-        throws IOException {
-      throw unreachable();
-    }
-
-    @Override
-    public StartLeaderElectionReplyProto startLeaderElection(
-        StartLeaderElectionRequestProto request) throws IOException {
-      throw unreachable();
-    }
-
-    private static IOException unreachable() {
-      return new IOException("A standalone node cannot reach other members.");
-    }
-
-    @Override
-    public void start() {}
-
-    @Override
-    public void addRaftPeers(Collection<RaftPeer> peers) {}
-
-    @Override
-    public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {}
-
-    @Override
-    public void close() {}
+  @Override
+  public InetSocketAddress getInetSocketAddress() {
+    return new InetSocketAddress(0);
   }
+
+  @Override
+  public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+    throw unreachable();
+  }
+
+  @Override
+  public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request)
+      throws IOException {
+    throw unreachable();
+  }
+
+  @Override
+  public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request)
+      throws IOException {
+    throw unreachable();
+  }
+
+  @Override
+  public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+      throws IOException {
+    throw unreachable();
+  }
+
+  private static IOException unreachable() {
+    return new IOException("A standalone node cannot reach other members.");
+  }
+
+  @Override
+  public void start() {}
+
+  @Override
+  public void addRaftPeers(Collection<RaftPeer> peers) {}
+
+  @Override
+  public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {}
+
+  @Override
+  public void close() {}
 }

@@ -10,12 +10,17 @@ import java.util.function.LongSupplier;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
-/// Rereads the entries, the configuration and the vote of a running member.
-public final class LogScrub {
+/// Rereads the entries, the configuration and the vote of a running member. Ratis seldom reads
+/// these files again, so damage would otherwise stay hidden until a restart needs them.
+public final class LogScrub implements LogVisitor {
   private final StoredLog log;
   private final LongSupplier snapshotIndex;
   private final LogCipher cipher;
   private final IntConsumer pace;
+
+  // How far the current pass has read.
+  private String segment = "";
+  private long lastIndex;
 
   /// @param snapshotIndex supplies the last index that the latest snapshot covers, or -1
   /// @param pace receives the size of each entry
@@ -45,11 +50,12 @@ public final class LogScrub {
 
   private void verifyEntries() throws IOException {
     long synced = readMark();
-    Entries entries = new Entries(pace);
-    log.read(entries);
+    lastIndex = RaftLog.INVALID_LOG_INDEX;
+    log.read(this);
     long covered = snapshotIndex.getAsLong();
+    // A truncation during the pass lowers the mark.
     long needed = Math.min(synced, readMark());
-    if (needed > covered && (entries.last < needed || log.firstIndex().orElse(0) > covered + 1)) {
+    if (needed > covered && (lastIndex < needed || log.firstIndex().orElse(0) > covered + 1)) {
       throw LogError.LOG_DAMAGED.fault(
           "Entries up to %s are missing from %s.", needed, log.directory());
     }
@@ -74,29 +80,19 @@ public final class LogScrub {
     }
   }
 
-  private static final class Entries implements LogVisitor {
-    private final IntConsumer pace;
-    private String segment = "";
-    private long last = RaftLog.INVALID_LOG_INDEX;
+  @Override
+  public void segment(String file) {
+    segment = file;
+  }
 
-    Entries(IntConsumer pace) {
-      this.pace = pace;
-    }
+  @Override
+  public void entry(StoredEntry entry) {
+    lastIndex = entry.index();
+    pace.accept(entry.size());
+  }
 
-    @Override
-    public void segment(String file) {
-      segment = file;
-    }
-
-    @Override
-    public void entry(StoredEntry entry) {
-      last = entry.index();
-      pace.accept(entry.size());
-    }
-
-    @Override
-    public void damaged(long offset, String reason) {
-      throw LogError.LOG_DAMAGED.fault("%s, at offset %s: %s", segment, offset, reason);
-    }
+  @Override
+  public void damaged(long offset, String reason) {
+    throw LogError.LOG_DAMAGED.fault("%s, at offset %s: %s", segment, offset, reason);
   }
 }

@@ -14,7 +14,9 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.ProtoUtils;
 
-/// Builds the [LogSummary] of a stopped member's log.
+/// Builds the [LogSummary] of a stopped member's log: where it ends, who its latest members are,
+/// and whether it is complete. It needs no key, so it authenticates nothing. Damage makes the
+/// summary incomplete instead of failing it, because a recovery compares damaged members too.
 public final class LogSummarizer {
   private LogPosition last = new LogPosition(0, 0);
   private List<RaftMember> members = List.of();
@@ -40,24 +42,21 @@ public final class LogSummarizer {
 
   private void readAppliedConfiguration(StoredLog log) throws IOException {
     try {
-      log.readConfiguration().ifPresent(this::configureFrom);
+      log.readConfiguration().ifPresent(this::adoptIfConfiguration);
     } catch (InvalidProtocolBufferException _) {
       isIntact = false;
     }
   }
 
-  private void configureFrom(StoredEntry entry) {
-    entry.configuration().ifPresent(configuration -> configure(entry.index(), configuration));
-  }
-
-  private void configure(long index, RaftConfigurationProto configuration) {
-    if (index < configurationIndex) {
+  private void adoptIfConfiguration(StoredEntry entry) {
+    if (entry.configuration().isEmpty() || entry.index() < configurationIndex) {
       return;
     }
+    RaftConfigurationProto configuration = entry.configuration().get();
     try {
       members = membersOf(configuration.getPeersList());
       oldMembers = membersOf(configuration.getOldPeersList());
-      configurationIndex = index;
+      configurationIndex = entry.index();
     } catch (IllegalArgumentException _) {
       isIntact = false;
     }
@@ -80,6 +79,6 @@ public final class LogSummarizer {
 
   private void add(StoredEntry entry) {
     advance(entry.term(), entry.index());
-    configureFrom(entry);
+    adoptIfConfiguration(entry);
   }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
@@ -216,10 +217,8 @@ final class SegmentReader implements Closeable {
   private static boolean isAllZeros(InputStream rest) throws IOException {
     byte[] bytes = rest.readNBytes(BUFFER_LENGTH);
     while (bytes.length > 0) {
-      for (byte b : bytes) {
-        if (b != 0) {
-          return false;
-        }
+      if (!Arrays.equals(bytes, new byte[bytes.length])) {
+        return false;
       }
       bytes = rest.readNBytes(BUFFER_LENGTH);
     }

@@ -34,7 +34,7 @@ public record StoredLog(Path directory) {
   public static final String SEGMENT_DIRECTORY = "current";
 
   /// The magic number at the start of every segment.
-  public static final Bytes SEGMENT_HEADER = Bytes.copyOf(SegmentReader.HEADER.getBytes(US_ASCII));
+  public static final Bytes SEGMENT_HEADER = Bytes.utf8(SegmentReader.HEADER);
 
   /// Each search for the next intact entry reads the rest of the segment.
   private static final int MAX_SALVAGED_FLAWS = 16;

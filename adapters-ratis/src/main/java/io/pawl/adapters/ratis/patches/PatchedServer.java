@@ -96,7 +96,7 @@ final class PatchedServer {
             // Ratis calls these two while it creates its gRPC services.
             RatisMethod.GET_ID, Invocation::proceed,
             RatisMethod.GET_PROPERTIES, Invocation::proceed);
-    return new Interceptor<>(RaftServer.class, allowed, this::reject).wrap(server);
+    return Interceptor.wrap(RaftServer.class, server, allowed, this::reject);
   }
 
   private Handler limited(Handler handler) {
@@ -219,14 +219,15 @@ final class PatchedServer {
   }
 
   private CompletableFuture<?> reject(Invocation invocation) throws IOException {
-    if (warnings.permits(invocation.methodName())) {
+    String method = invocation.method().getName();
+    if (warnings.permits(method)) {
       LOG.warn(
           "Refused the call {} on the member port. No member sends it, so check who can connect.",
-          invocation.methodName());
+          method);
     }
     IOException rejection =
-        new IOException("%s is not allowed on the member port.".formatted(invocation.methodName()));
-    if (invocation.returnType().equals(CompletableFuture.class)) {
+        new IOException("%s is not allowed on the member port.".formatted(method));
+    if (invocation.method().getReturnType().equals(CompletableFuture.class)) {
       return CompletableFuture.failedFuture(rejection);
     }
     throw rejection;

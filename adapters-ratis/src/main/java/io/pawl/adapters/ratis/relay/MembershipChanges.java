@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
@@ -45,7 +46,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Carries out membership changes on the leader.
+/// Carries out membership changes on the leader. Thread-safe.
+///
+/// A change can take minutes, so no request waits for one. Each call of [#join] or [#remove]
+/// compares the members with the caller's goal, starts the next change that is needed, and throws
+/// `MEMBERS_CHANGING`. The caller retries until the goal is reached, even with another leader.
+/// Removing the leader itself takes a leadership transfer, which counts as such a step.
 ///
 /// Each change adds one member, removes one member, or updates one member's addresses. Ratis does
 /// not complete a joint consensus that a failed leader left unfinished: the next leader drops the
@@ -66,8 +72,8 @@ final class MembershipChanges {
 
   private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(10);
 
-  /// A node whose join has failed is not added for this long. An unreachable node asks again at
-  /// once, and would otherwise leave no time for another join, a removal or a renewal.
+  /// How long a node must wait after its join has failed. A node that the leader cannot reach asks
+  /// again at once, and would otherwise leave no time for any other change.
   private static final long JOIN_PAUSE_MILLIS = 2_000;
 
   private final RaftServer.Division division;
@@ -75,6 +81,9 @@ final class MembershipChanges {
 
   private final Supplier<ClusterVersion> appliedVersion;
   private final ClientId clientId = ClientId.randomId();
+
+  /// The change, election or transfer that this class started last. No other starts until it is
+  /// done.
   private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
 
   /// The nodes that the last submitted change adds.
@@ -91,8 +100,9 @@ final class MembershipChanges {
 
   private long upgradeTerm;
 
+  /// A change that Ratis gave up on, and the nodes that it would have added.
   private record FailedChange(List<RaftPeer> joiners, Timestamp time) {
-    boolean pauses(RaftPeer joiner) {
+    boolean postpones(RaftPeer joiner) {
       return joiners.contains(joiner) && time.elapsedTimeMs() < JOIN_PAUSE_MILLIS;
     }
   }
@@ -104,15 +114,17 @@ final class MembershipChanges {
     this.followers = followers;
   }
 
+  // Joining.
+
   /// Advances the process of adding a node by one step.
   ///
   /// @return the last committed index that the node has acknowledged, once it is a member
   /// @throws Fault if the change is still in progress or was refused
   synchronized long join(Applicant applicant) {
-    RaftMember node = applicant.member();
     List<RaftPeer> current = stableMembers();
+    // All members must have the same priority, or Ratis would prefer some of them as the leader.
     RaftPeer joining =
-        RaftPeer.newBuilder(RaftPeers.peer(node))
+        RaftPeer.newBuilder(RaftPeers.peer(applicant.member()))
             .setPriority(current.getFirst().getPriority())
             .build();
     for (RaftPeer existing : current) {
@@ -124,6 +136,20 @@ final class MembershipChanges {
         return Math.min(committed, followers.matchIndex(existing.getId()));
       }
     }
+    requireAdmissible(applicant, current);
+    FailedChange failed = lastFailed;
+    if (failed != null && failed.postpones(joining)) {
+      throw changeInProgress(current);
+    }
+    if (isCompacting) {
+      throw LogError.MEMBERS_CHANGING.fault("The leader adds no node while it compacts its log.");
+    }
+    throw startChange(
+        current, ImmutableList.<RaftPeer>builder().addAll(current).add(joining).build());
+  }
+
+  private void requireAdmissible(Applicant applicant, List<RaftPeer> current) {
+    RaftMember node = applicant.member();
     if (applicant.wasMember()) {
       throw LogError.MEMBER_REMOVED.fault(
           "Member %s has been removed from the cluster or replaced.", node.id());
@@ -134,15 +160,6 @@ final class MembershipChanges {
           requiredVersion(), node.node(), applicant.supported());
     }
     requireFreeName(applicant, current);
-    FailedChange failed = lastFailed;
-    if (failed != null && failed.pauses(joining)) {
-      throw changeInProgress(current);
-    }
-    if (isCompacting) {
-      throw LogError.MEMBERS_CHANGING.fault("The leader adds no node while it compacts its log.");
-    }
-    throw startChange(
-        current, ImmutableList.<RaftPeer>builder().addAll(current).add(joining).build());
   }
 
   /// Throws if a member has the applicant's name, or a name with the same slot. If that member is
@@ -199,6 +216,8 @@ final class MembershipChanges {
         : applied;
   }
 
+  // Removal.
+
   /// Advances the removal of a member by one step, and returns normally once it has been removed.
   ///
   /// @throws Fault if the change is still in progress or was refused
@@ -220,8 +239,10 @@ final class MembershipChanges {
     throw startChange(current, remaining);
   }
 
-  /// Runs a compaction, and starts to add no node meanwhile. Such a node would receive the old log,
-  /// and could become a member just after an erasure that it took no part in.
+  // Compaction.
+
+  /// Runs a compaction, and refuses to start a join meanwhile. The joining node would receive the
+  /// old log, and could become a member just after an erasure that it took no part in.
   void whileNoNodeJoins(Runnable compaction) {
     isCompacting = true;
     try {
@@ -255,6 +276,8 @@ final class MembershipChanges {
     Timers.completeOnTimeout(change, null, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
   }
 
+  // What all changes share.
+
   /// Returns the current members, provided that this member is the leader and no change is in
   /// progress. Adding the second member ends with an election, which this method starts.
   private List<RaftPeer> stableMembers() {
@@ -283,20 +306,23 @@ final class MembershipChanges {
                 .collect(Collectors.joining());
     return LogError.MEMBERS_CHANGING.fault(
         "A membership change is in progress.%s The current members are %s.",
-        joiners, names(current, _ -> true));
+        joiners, names(current));
   }
 
-  private static String names(Collection<RaftPeer> members, Predicate<RaftPeer> filter) {
+  private static String names(Collection<RaftPeer> members) {
     return members.stream()
-        .filter(filter)
         .map(member -> member.getId().toString())
         .sorted()
         .collect(Collectors.joining(", "));
   }
 
   private boolean isReachable(RaftPeer member) {
+    return hasRespondedWithin(member, UNREACHABLE_AFTER_MILLIS);
+  }
+
+  private boolean hasRespondedWithin(RaftPeer member, long millis) {
     return member.getId().equals(division.getId())
-        || followers.millisSinceLastReply(member.getId()) < UNREACHABLE_AFTER_MILLIS;
+        || followers.millisSinceLastReply(member.getId()) < millis;
   }
 
   private static boolean hasSameAddresses(RaftPeer one, RaftPeer other) {
@@ -325,17 +351,8 @@ final class MembershipChanges {
   /// Only responses received after the change was requested count. A member that has just crashed
   /// would otherwise still appear reachable.
   private void requireQuorum(List<RaftPeer> current, List<RaftPeer> next) {
-    long nanos = System.nanoTime();
-    long waited = TimeUnit.NANOSECONDS.toMillis(nanos - requestedAtNanos.getOrDefault(next, nanos));
-    if (waited == 0 || waited > UNREACHABLE_AFTER_MILLIS) {
-      requestedAtNanos.put(next, nanos);
-      waited = 0;
-    }
-    long sinceRequest = waited;
-    Predicate<RaftPeer> hasResponded =
-        member ->
-            member.getId().equals(division.getId())
-                || followers.millisSinceLastReply(member.getId()) < sinceRequest;
+    long waited = millisSinceFirstRequest(next);
+    Predicate<RaftPeer> hasResponded = member -> hasRespondedWithin(member, waited);
     if (current.size() == 1
         || 2 * next.stream().filter(current::contains).filter(hasResponded).count() > next.size()) {
       return;
@@ -345,17 +362,26 @@ final class MembershipChanges {
     }
     throw LogError.MEMBERS_MISSING.fault(
         "A membership change could lose the quorum while these members are unreachable: %s.",
-        names(current, hasResponded.negate()));
+        names(current.stream().filter(hasResponded.negate()).toList()));
+  }
+
+  /// Returns how long ago a change was first requested, and records the request if it is the first.
+  /// An old request is forgotten, because a response that followed it may be outdated by now.
+  private long millisSinceFirstRequest(List<RaftPeer> next) {
+    long now = System.nanoTime();
+    long waited = TimeUnit.NANOSECONDS.toMillis(now - requestedAtNanos.getOrDefault(next, now));
+    if (waited == 0 || waited > UNREACHABLE_AFTER_MILLIS) {
+      requestedAtNanos.put(next, now);
+      return 0;
+    }
+    return waited;
   }
 
   /// Starts a change, and returns the fault that tells the caller it is in progress.
   private Fault startChange(List<RaftPeer> current, List<RaftPeer> next) {
     requireQuorum(current, next);
     requestedAtNanos.clear();
-    LOG.info(
-        "Changing the membership from [{}] to [{}].",
-        names(current, _ -> true),
-        names(next, _ -> true));
+    LOG.info("Changing the membership from [{}] to [{}].", names(current), names(next));
     submit(current, next);
     return changeInProgress(current);
   }
@@ -363,25 +389,28 @@ final class MembershipChanges {
   private void submit(List<RaftPeer> current, List<RaftPeer> next) {
     List<RaftPeer> joiners = next.stream().filter(member -> !current.contains(member)).toList();
     pendingJoiners = joiners;
+    var change =
+        SetConfigurationRequest.Arguments.newBuilder()
+            .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+            .setServersInCurrentConf(current)
+            .setServersInNewConf(next)
+            .build();
+    var request =
+        new SetConfigurationRequest(
+            clientId, division.getId(), groupId(), CallId.getAndIncrement(), change);
     try {
       pending =
           division
               .getRaftServer()
-              .setConfigurationAsync(
-                  new SetConfigurationRequest(
-                      clientId,
-                      division.getId(),
-                      division.getMemberId().getGroupId(),
-                      CallId.getAndIncrement(),
-                      SetConfigurationRequest.Arguments.newBuilder()
-                          .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                          .setServersInCurrentConf(current)
-                          .setServersInNewConf(next)
-                          .build()))
+              .setConfigurationAsync(request)
               .whenComplete((reply, thrown) -> recordFailure(joiners, reply, thrown));
     } catch (IOException e) {
       LOG.info("Could not start the membership change.", e);
     }
+  }
+
+  private RaftGroupId groupId() {
+    return division.getMemberId().getGroupId();
   }
 
   private void recordFailure(
@@ -394,6 +423,8 @@ final class MembershipChanges {
           failure.getMessage());
     }
   }
+
+  // Leadership transfers.
 
   /// Transfers leadership to the most up-to-date reachable member, which removes this one when the
   /// caller retries.
@@ -421,20 +452,20 @@ final class MembershipChanges {
 
   /// Gives up the leadership without choosing a successor.
   void stepDown() {
-    startTransfer(null);
+    startTransfer(/* next= */ null);
   }
 
   private CompletableFuture<?> startTransfer(@Nullable RaftPeerId next) {
+    var request =
+        new TransferLeadershipRequest(
+            clientId,
+            division.getId(),
+            groupId(),
+            CallId.getAndIncrement(),
+            next,
+            TRANSFER_TIMEOUT_MILLIS);
     try {
-      return RatisPatches.transferLeadership(
-          division,
-          new TransferLeadershipRequest(
-              clientId,
-              division.getId(),
-              division.getMemberId().getGroupId(),
-              CallId.getAndIncrement(),
-              next,
-              TRANSFER_TIMEOUT_MILLIS));
+      return RatisPatches.transferLeadership(division, request);
     } catch (IOException e) {
       LOG.info("Could not start the leadership transfer.", e);
       return CompletableFuture.completedFuture(null);

@@ -8,7 +8,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Starts requests for the classes that keep one in flight, and must learn when it has ended.
+/// Starts a request so that every failure is reported through its future. A class that keeps one
+/// request in flight would otherwise wait forever for a request that threw instead of starting.
 public final class Requests {
   private static final Logger LOG = LoggerFactory.getLogger(Requests.class);
   private static final WarningLimit WARNINGS = new WarningLimit();

@@ -17,12 +17,19 @@ import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.function.CheckedSupplier;
 
-/// Implements [RunningLog#takeSnapshot] and [RunningLog#compact].
+/// Shrinks the log on request, instead of waiting until a snapshot is due.
+///
+/// - [#takeSnapshot] writes a snapshot, and waits until Ratis has purged the closed segments before
+///   it.
+/// - [#compact] also closes the open segment first, so that no earlier entry remains on disk.
+///   Erasing a key or a row depends on that.
 public final class LogCompactor {
   /// Appended only to advance the log. Its result is ignored, so the request ID can be constant.
   private static final Proposal NOOP = new Proposal(new RequestId(0, 0, 0), new Noop());
 
   private static final ClientId CLIENT_ID = ClientId.randomId();
+
+  /// How many entries must follow the last snapshot before Ratis honors a request for another.
   private static final long PURGE_AFTER_ENTRIES = 1;
 
   private final RunningLog log;
@@ -45,6 +52,7 @@ public final class LogCompactor {
     this.closeSegment = closeSegment;
   }
 
+  /// Implements [RunningLog#takeSnapshot].
   public CompletableFuture<LogPosition> takeSnapshot() {
     return snapshotter
         .needsEntryToPurge()
@@ -52,6 +60,7 @@ public final class LogCompactor {
         .thenCompose(written -> snapshotter.purge(written, this::requestPurge));
   }
 
+  /// Implements [RunningLog#compact].
   public void compact() {
     try {
       long last = closeSegment.get();

@@ -64,8 +64,11 @@ public final class SnapshotDirectory implements StateMachineStorage {
       Pattern.compile("snapshot\\.(0|[1-9]\\d{0,17})_([1-9]\\d{0,17})");
 
   private final Path directory;
-  private volatile Optional<FileIdentity> opened = Optional.empty();
   private final SnapshotInbox inbox;
+
+  /// Identifies the directory that [#open] found.
+  private volatile Optional<FileIdentity> opened = Optional.empty();
+
   private volatile @Nullable SingleFileSnapshotInfo latest;
 
   /// @param groupDirectory the Raft group's storage directory
@@ -90,7 +93,8 @@ public final class SnapshotDirectory implements StateMachineStorage {
     return inbox.scratchDirectory().toFile();
   }
 
-  /// Throws if the path has led elsewhere since [#open], as after a mount.
+  /// Throws if another directory has taken the place of the one that was [opened][#open], for
+  /// example because a volume was mounted over it.
   void requireInPlace() throws IOException {
     if (opened.isPresent()) {
       opened.get().requireInPlace();
@@ -151,7 +155,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
   }
 
   private static MD5Hash digestOf(Path file) throws IOException {
-    return digestOf(file, _ -> {});
+    return digestOf(file, /* pace= */ _ -> {});
   }
 
   /// Ratis' own [MD5FileUtil#computeMd5ForFile] fails on a file of more than 2 GiB.
@@ -280,23 +284,18 @@ public final class SnapshotDirectory implements StateMachineStorage {
   /// @param installation reads the snapshot into the applier's state
   public static void install(Path file, Applier applier, Consumer<Path> installation) {
     long index = positionOf(file).getIndex();
-    long size = file.toFile().length();
+    String subject = "the snapshot at index %s (%s bytes)".formatted(index, file.toFile().length());
     Timestamp start = Timestamp.currentTime();
-    LOG.info("Loading the snapshot at index {} ({} bytes).", index, size);
+    LOG.info("Loading {}.", subject);
     try {
       read(file, installation);
       requireNamedAfter(file, applier.lastApplied().position());
     } catch (RuntimeException e) {
-      LOG.info(
-          "Loading the snapshot at index {} ({} bytes) failed after {} ms. {}",
-          index,
-          size,
-          start.elapsedTimeMs(),
-          e instanceof Fault fault ? fault.sentinel() : e.getClass().getName());
+      Object cause = e instanceof Fault fault ? fault.sentinel() : e.getClass().getName();
+      LOG.info("Loading {} failed after {} ms. {}", subject, start.elapsedTimeMs(), cause);
       throw e;
     }
-    LOG.info(
-        "Loaded the snapshot at index {} ({} bytes) in {} ms.", index, size, start.elapsedTimeMs());
+    LOG.info("Loaded {} in {} ms.", subject, start.elapsedTimeMs());
   }
 
   /// Passes a snapshot to a reader. A damaged header can make a snapshot appear to need another KEK

@@ -97,7 +97,8 @@ public final class SnapshotVerifier {
     }
   }
 
-  /// The recorded digest proves nothing, because whoever forges a snapshot can forge it too.
+  /// The recorded digest proves nothing, because an attacker who forges a snapshot can forge its
+  /// digest too.
   private void authenticateIfAccepted(Path file, IntConsumer pace) {
     Accepted pending = accepted;
     if (pending != null && pending.file().equals(file)) {

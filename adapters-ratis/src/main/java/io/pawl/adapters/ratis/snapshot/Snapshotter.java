@@ -26,10 +26,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes snapshots in the background, one at a time, while entries continue to be applied. A
-/// snapshot is due once the log has reached its [LogLimit].
+/// Writes snapshots in the background, one at a time, while entries continue to be applied.
+/// Thread-safe. A snapshot goes through three stages:
 ///
-/// It also decides when to report a snapshot to Ratis, which then purges the log up to it.
+/// 1. It is *due* once the log has reached its [LogLimit], or when [#take] requests one.
+/// 2. It is *written* to a temporary file, and then moved into the [SnapshotDirectory].
+/// 3. It is *reported* to Ratis, which then purges the log up to it. A leader delays this while a
+///    follower still needs those entries.
+///
+/// Ratis drives these stages, by calling [#poll] as it applies entries.
 public final class Snapshotter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Snapshotter.class);
   private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
@@ -47,7 +52,10 @@ public final class Snapshotter implements AutoCloseable {
 
   private final Applier applier;
   private final Snapshots snapshots;
+
+  /// Returns the lowest match index among the followers that have responded within the given time.
   private final ToLongFunction<Duration> lowestMatchIndex;
+
   private final SnapshotDirectory directory;
   private final StoredLog storedLog;
   private final Path tempFile;
@@ -65,13 +73,18 @@ public final class Snapshotter implements AutoCloseable {
   /// The index up to which explicit requests for a snapshot purge the log.
   private final AtomicLong requestedIndex = new AtomicLong();
 
-  /// An estimate of the log's size since a snapshot was last reported.
-  private final AtomicLong logBytes = new AtomicLong();
+  /// An estimate of the log's size since a snapshot was last reported. It decides when the next is
+  /// due.
+  private final AtomicLong bytesSinceReport = new AtomicLong();
 
-  /// Unlike [#logBytes], this includes what was applied while that snapshot was written.
+  /// An estimate of the size of the entries that this member's last snapshot lacks, including those
+  /// that were applied while it was written. It predicts the size of the next one.
   private final AtomicLong bytesAfterSnapshot = new AtomicLong();
 
-  private long notBefore = System.nanoTime();
+  /// After a failure, the time until which only a request starts a snapshot. Guarded by `this`.
+  private long retryAtNanos = System.nanoTime();
+
+  /// The snapshot that was started last. Guarded by `this`.
   private CompletableFuture<LogPosition> running =
       CompletableFuture.failedFuture(new IllegalStateException("No snapshot has been started."));
 
@@ -102,15 +115,17 @@ public final class Snapshotter implements AutoCloseable {
     }
   }
 
+  // Deciding when to write a snapshot, and when to report it.
+
   /// Counts the log from before a restart toward the next snapshot, in whole segments.
   public void countStoredLog() throws IOException {
-    logBytes.set(storedLog.sizeAfter(reportedIndex()));
-    bytesAfterSnapshot.set(logBytes.get());
+    bytesSinceReport.set(storedLog.sizeAfter(reportedIndex()));
+    bytesAfterSnapshot.set(bytesSinceReport.get());
   }
 
   /// Records that an entry of the given size was applied.
   public void onEntryApplied(int length) {
-    logBytes.addAndGet(length);
+    bytesSinceReport.addAndGet(length);
     bytesAfterSnapshot.addAndGet(length);
   }
 
@@ -128,7 +143,7 @@ public final class Snapshotter implements AutoCloseable {
   public synchronized void report(SingleFileSnapshotInfo snapshot) {
     if (reported == null || snapshot.getIndex() > reportedIndex()) {
       reported = snapshot;
-      logBytes.set(0);
+      bytesSinceReport.set(0);
     }
   }
 
@@ -163,26 +178,7 @@ public final class Snapshotter implements AutoCloseable {
   /// Returns whether the log since the last snapshot has too many entries or bytes.
   public boolean isDueAt(long index) {
     LogLimit limit = LogLimit.after(sizeOf(reported), snapshotEvery, HEAP_BYTES);
-    return index - reportedIndex() >= limit.entries() || logBytes.get() >= limit.bytes();
-  }
-
-  /// Counts the entries since the latest snapshot twice. Their rows may add to the next snapshot,
-  /// and may still be in the store's memtables, which a snapshot flushes.
-  public long nextSnapshotBytes() {
-    return sizeOf(directory.getLatestSnapshot()) + 2 * bytesAfterSnapshot.get();
-  }
-
-  public long bytesAfterSnapshot() {
-    return bytesAfterSnapshot.get();
-  }
-
-  /// The size of the snapshot that is being written, and of those that have been replaced.
-  public long extraSnapshotBytes() {
-    return tempFile.toFile().length() + directory.oldSnapshotBytes();
-  }
-
-  private static long sizeOf(@Nullable SingleFileSnapshotInfo snapshot) {
-    return snapshot == null ? 0 : snapshot.getFile().getFileSize();
+    return index - reportedIndex() >= limit.entries() || bytesSinceReport.get() >= limit.bytes();
   }
 
   /// Returns whether the log may be purged up to a snapshot. A leader keeps the entries that a
@@ -192,13 +188,15 @@ public final class Snapshotter implements AutoCloseable {
   private boolean mayPurge(SingleFileSnapshotInfo snapshot, long appliedIndex) {
     return lowestMatchIndex.applyAsLong(FOLLOWER_TIMEOUT) >= snapshot.getIndex()
         || requestedIndex.get() > reportedIndex()
-        || logBytes.get() >= CATCH_UP_BYTES + snapshot.getFile().getFileSize()
+        || bytesSinceReport.get() >= CATCH_UP_BYTES + snapshot.getFile().getFileSize()
         || appliedIndex - reportedIndex() >= LogLimit.maxRetainedEntries(HEAP_BYTES);
   }
 
+  // Snapshots on request, for the LogCompactor.
+
   /// Returns a snapshot of every entry that has been applied so far. If an older one is in
-  /// progress, another follows it. A recent failure does not delay it, because the operator may
-  /// just have freed space.
+  /// progress, this starts another after it. It does not wait out the delay after a failure,
+  /// because the operator may just have freed space.
   public synchronized CompletableFuture<LogPosition> take() {
     long index = applier.lastApplied().position().index();
     if (index == 0) {
@@ -275,8 +273,10 @@ public final class Snapshotter implements AutoCloseable {
     }
   }
 
+  // Writing and reading.
+
   private synchronized void startUnlessRecentlyFailed() {
-    if (System.nanoTime() - notBefore >= 0) {
+    if (System.nanoTime() - retryAtNanos >= 0) {
       startIfIdle();
     }
   }
@@ -293,7 +293,7 @@ public final class Snapshotter implements AutoCloseable {
   }
 
   private synchronized CompletableFuture<LogPosition> onFailure(Throwable cause) {
-    notBefore = System.nanoTime() + RETRY_DELAY.toNanos();
+    retryAtNanos = System.nanoTime() + RETRY_DELAY.toNanos();
     LOG.error(
         "Snapshot failed. No data was lost, but the log will keep growing until one succeeds.",
         cause);
@@ -324,6 +324,28 @@ public final class Snapshotter implements AutoCloseable {
     synchronized (snapshotLock) {
       SnapshotDirectory.install(snapshot, applier, snapshots::readSnapshot);
     }
+  }
+
+  // Disk space.
+
+  /// Estimates the disk space that the next snapshot needs. The entries since the latest one count
+  /// twice: their rows may add to the snapshot, and may still be in the store's memtables, which a
+  /// snapshot flushes.
+  public long nextSnapshotBytes() {
+    return sizeOf(directory.getLatestSnapshot()) + 2 * bytesAfterSnapshot.get();
+  }
+
+  public long bytesAfterSnapshot() {
+    return bytesAfterSnapshot.get();
+  }
+
+  /// The size of the snapshot that is being written, and of those that have been replaced.
+  public long extraSnapshotBytes() {
+    return tempFile.toFile().length() + directory.oldSnapshotBytes();
+  }
+
+  private static long sizeOf(@Nullable SingleFileSnapshotInfo snapshot) {
+    return snapshot == null ? 0 : snapshot.getFile().getFileSize();
   }
 
   /// Waits a limited time for a snapshot in progress to finish.

@@ -11,6 +11,7 @@ import java.time.Duration;
 public final class SlownessDetector {
   public static final Duration SAMPLE_INTERVAL = Timeouts.ENTRY.dividedBy(10);
 
+  // The two timeouts, as numbers of samples.
   private static final long ENTRY = Timeouts.ENTRY.dividedBy(SAMPLE_INTERVAL);
   private static final long TOLERANCE = Timeouts.TOLERANCE.dividedBy(SAMPLE_INTERVAL);
 
@@ -112,8 +113,12 @@ public final class SlownessDetector {
   /// the lateness, and idle time or timely entries reduce it. The stage becomes slow when its
   /// lateness reaches the tolerance, and stays slow until the lateness is back at zero.
   private static final class Stage {
+    /// The last index that has passed this stage.
     private long position;
+
+    /// For how many samples the next entry has been waiting.
     private long waited;
+
     private long lateness;
     private boolean isSlow;
 

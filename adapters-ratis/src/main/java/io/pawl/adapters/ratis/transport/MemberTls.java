@@ -32,6 +32,6 @@ public final class MemberTls {
         GrpcUtil.ALPN,
         ClientAuth.REQUIRE,
         defaults.getProtocols(),
-        false);
+        /* startTls= */ false);
   }
 }

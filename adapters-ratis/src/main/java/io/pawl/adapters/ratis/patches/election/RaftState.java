@@ -86,12 +86,8 @@ public final class RaftState {
     }
   }
 
-  /// Makes an entry the latest configuration, in memory.
-  public void configure(LogEntryProto configuration) throws IOException {
-    configure(List.of(configuration));
-  }
-
-  /// Replaces the configurations from the first entry's index on with those among the entries.
+  /// Adopts the configurations among these entries, in memory. They replace any that this member
+  /// has at the first entry's index or later.
   public void configure(List<LogEntryProto> entries) throws IOException {
     RatisMethod.UPDATE_CONFIGURATION.call(state, entries);
   }

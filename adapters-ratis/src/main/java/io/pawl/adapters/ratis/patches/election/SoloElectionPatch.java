@@ -2,6 +2,7 @@
 package io.pawl.adapters.ratis.patches.election;
 
 import java.io.IOException;
+import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
@@ -45,7 +46,7 @@ public final class SoloElectionPatch {
       LogEntryProto.Builder entry =
           LogProtoUtils.toLogEntryProto(members, null, members.getLogEntryIndex()).toBuilder();
       entry.getConfigurationEntryBuilder().clearOldPeers();
-      state.configure(entry.build());
+      state.configure(List.of(entry.build()));
     }
   }
 

@@ -57,10 +57,8 @@ public final class UnfitCandidatePatch {
   private final Set<RaftPeerId> supporters = ConcurrentHashMap.newKeySet();
 
   private UnfitCandidatePatch(
-      DeadConnectionPatch reconnector,
-      RaftServer server,
-      Supplier<Optional<String>> notReadyReason) {
-    this.reconnector = reconnector;
+      GrpcServicesImpl services, RaftServer server, Supplier<Optional<String>> notReadyReason) {
+    this.reconnector = new DeadConnectionPatch(services);
     this.server = server;
     this.notReadyReason = notReadyReason;
   }
@@ -74,9 +72,7 @@ public final class UnfitCandidatePatch {
       RaftServer server,
       CheckedRunnable<IOException> beforeStart,
       Supplier<Optional<String>> notReadyReason) {
-    Handler requestVote =
-        new UnfitCandidatePatch(new DeadConnectionPatch(services), server, notReadyReason)
-            ::requestVote;
+    Handler requestVote = new UnfitCandidatePatch(services, server, notReadyReason)::requestVote;
     Handler start =
         invocation -> {
           beforeStart.run();
@@ -89,17 +85,12 @@ public final class UnfitCandidatePatch {
           addresses.update(peers.stream().map(RaftPeer.class::cast).toList());
           return null;
         };
-    return new Interceptor<>(
-            GrpcServices.class,
-            Map.of(
-                RatisMethod.SEND_VOTE_REQUEST,
-                requestVote,
-                RatisMethod.START_RPC,
-                start,
-                RatisMethod.ADD_PEERS,
-                addPeers),
-            Invocation::proceed)
-        .wrap(services);
+    Map<RatisMethod, Handler> handlers =
+        Map.of(
+            RatisMethod.SEND_VOTE_REQUEST, requestVote,
+            RatisMethod.START_RPC, start,
+            RatisMethod.ADD_PEERS, addPeers);
+    return Interceptor.wrap(GrpcServices.class, services, handlers, Invocation::proceed);
   }
 
   private RequestVoteReplyProto requestVote(Invocation invocation) throws Throwable {

@@ -22,16 +22,14 @@ public final class MissingAppendHookPatch {
   public static TransactionContext wrap(
       TransactionContext transaction, UnaryOperator<LogEntryProto> replace) {
     Handler initLogEntry = call -> replace.apply((LogEntryProto) requireNonNull(call.proceed()));
-    return new Interceptor<>(
-            TransactionContext.class,
-            Map.of(RatisMethod.INIT_LOG_ENTRY, initLogEntry),
-            MissingAppendHookPatch::reject)
-        .wrap(transaction);
+    Map<RatisMethod, Handler> allowed = Map.of(RatisMethod.INIT_LOG_ENTRY, initLogEntry);
+    return Interceptor.wrap(
+        TransactionContext.class, transaction, allowed, MissingAppendHookPatch::reject);
   }
 
   private static Object reject(Invocation call) {
     throw new IllegalStateException(
         "Ratis called %s during an append, which could store an entry without its MAC."
-            .formatted(call.methodName()));
+            .formatted(call.method().getName()));
   }
 }

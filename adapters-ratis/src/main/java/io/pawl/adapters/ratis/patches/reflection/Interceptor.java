@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Intercepts the methods of a Ratis interface.
-public final class Interceptor<T> {
-  private final Class<T> type;
+/// Stands in for an object behind one of Ratis' interfaces, and passes each call to a handler.
+public final class Interceptor extends AbstractInvocationHandler {
+  private final Object target;
   private final Map<Executable, Handler> handlers;
   private final Handler fallback;
 
@@ -25,46 +25,9 @@ public final class Interceptor<T> {
     @Nullable Object handle(Invocation invocation) throws Throwable;
   }
 
-  /// Creates an interceptor.
-  ///
-  /// @param fallback handles the methods that have no handler
-  public Interceptor(Class<T> type, Map<RatisMethod, Handler> handlers, Handler fallback) {
-    this.type = type;
-    this.handlers =
-        handlers.keySet().stream().collect(Collectors.toMap(RatisMethod::resolve, handlers::get));
-    this.fallback = fallback;
-  }
-
-  /// Returns a proxy that passes calls for `target` to the handlers.
-  public T wrap(T target) {
-    return Reflection.newProxy(type, new Dispatcher(target));
-  }
-
-  /// Returns the target of a proxy that [#wrap] created.
-  public static Object unwrap(Object proxy) {
-    return ((Interceptor<?>.Dispatcher) Proxy.getInvocationHandler(proxy)).target;
-  }
-
   /// An intercepted call.
-  public static final class Invocation {
-    private final Object target;
-    private final Method method;
-    private final @Nullable Object[] arguments;
-
-    private Invocation(Object target, Method method, @Nullable Object[] arguments) {
-      this.target = target;
-      this.method = method;
-      this.arguments = arguments;
-    }
-
-    public String methodName() {
-      return method.getName();
-    }
-
-    public Class<?> returnType() {
-      return method.getReturnType();
-    }
-
+  @SuppressWarnings("ArrayRecordComponent") // Calls are never compared for equality.
+  public record Invocation(Object target, Method method, @Nullable Object[] arguments) {
     public <A> A firstArgument(Class<A> argumentType) {
       return argumentType.cast(requireNonNull(arguments[0]));
     }
@@ -79,18 +42,30 @@ public final class Interceptor<T> {
     }
   }
 
-  private final class Dispatcher extends AbstractInvocationHandler {
-    private final Object target;
+  private Interceptor(Object target, Map<RatisMethod, Handler> handlers, Handler fallback) {
+    this.target = target;
+    this.handlers =
+        handlers.keySet().stream().collect(Collectors.toMap(RatisMethod::resolve, handlers::get));
+    this.fallback = fallback;
+  }
 
-    Dispatcher(Object target) {
-      this.target = target;
-    }
+  /// Returns a proxy that passes calls for `target` to the handlers.
+  ///
+  /// @param fallback handles the methods that have no handler
+  public static <T> T wrap(
+      Class<T> type, T target, Map<RatisMethod, Handler> handlers, Handler fallback) {
+    return Reflection.newProxy(type, new Interceptor(target, handlers, fallback));
+  }
 
-    @Override
-    protected @Nullable Object handleInvocation(
-        Object proxy, Method method, @Nullable Object[] arguments) throws Throwable {
-      Handler handler = handlers.getOrDefault(method, fallback);
-      return handler.handle(new Invocation(target, method, arguments));
-    }
+  /// Returns the target of a proxy that [#wrap] created.
+  public static Object unwrap(Object proxy) {
+    return ((Interceptor) Proxy.getInvocationHandler(proxy)).target;
+  }
+
+  @Override
+  protected @Nullable Object handleInvocation(
+      Object proxy, Method method, @Nullable Object[] arguments) throws Throwable {
+    Handler handler = handlers.getOrDefault(method, fallback);
+    return handler.handle(new Invocation(target, method, arguments));
   }
 }

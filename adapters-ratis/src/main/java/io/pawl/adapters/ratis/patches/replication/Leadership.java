@@ -251,6 +251,18 @@ final class Leadership {
     }
   }
 
+  /// Returns whether some members are a quorum. During joint consensus, that takes a majority of
+  /// both the old and the new configuration.
+  static boolean isQuorum(Set<RaftPeerId> ids, RaftConfiguration members) {
+    Collection<RaftPeer> previous = members.getPreviousPeers();
+    return isMajority(ids, members.getCurrentPeers())
+        && (previous.isEmpty() || isMajority(ids, previous));
+  }
+
+  private static boolean isMajority(Set<RaftPeerId> ids, Collection<RaftPeer> voters) {
+    return 2 * voters.stream().map(RaftPeer::getId).filter(ids::contains).count() > voters.size();
+  }
+
   /// One round of heartbeats. All but `result` is guarded by the [Leadership] lock.
   private static final class Round {
     private final CompletableFuture<Boolean> result = new CompletableFuture<>();
@@ -261,9 +273,7 @@ final class Leadership {
     private final Map<PatchedAppender, Long> firstCallIds = new HashMap<>();
 
     private final Set<RaftPeerId> confirmedBy = new HashSet<>();
-
-    /// During joint consensus, both the old and the new configuration need a majority.
-    private final List<Collection<RaftPeer>> configurations;
+    private final RaftConfiguration members;
 
     Round(
         List<CompletableFuture<Boolean>> reads,
@@ -271,7 +281,7 @@ final class Leadership {
         RaftConfiguration members,
         RaftPeerId leader) {
       this.reads = reads;
-      this.configurations = List.of(members.getCurrentPeers(), members.getPreviousPeers());
+      this.members = members;
       appenders.forEach(appender -> firstCallIds.put(appender, appender.getCallId()));
       confirmedBy.add(leader);
     }
@@ -279,13 +289,7 @@ final class Leadership {
     boolean recordAck(PatchedAppender appender, long callId) {
       return callId >= firstCallId(appender)
           && confirmedBy.add(appender.getFollowerId())
-          && configurations.stream().allMatch(this::hasMajority);
-    }
-
-    private boolean hasMajority(Collection<RaftPeer> configuration) {
-      long confirmed =
-          configuration.stream().map(RaftPeer::getId).filter(confirmedBy::contains).count();
-      return configuration.isEmpty() || 2 * confirmed > configuration.size();
+          && isQuorum(confirmedBy, members);
     }
 
     /// Whether this follower has yet to be sent a heartbeat in this round. Ratis can drop a

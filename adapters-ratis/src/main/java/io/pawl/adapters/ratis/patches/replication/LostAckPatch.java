@@ -30,9 +30,9 @@ final class LostAckPatch {
     resendFrom = Math.min(resendFrom, nextIndex);
   }
 
-  /// Rewinds to the first unacknowledged entry. Call this only while no reply can arrive any more.
-  /// It never rewinds past what this appender has sent: a new leader assumes that the follower has
-  /// the earlier entries.
+  /// Rewinds to the first unacknowledged entry. Call this only when no more replies can arrive. It
+  /// never rewinds past what this appender has sent: a new leader assumes that the follower has the
+  /// earlier entries.
   void rewindIfOverdue() {
     long next = Math.max(follower.getMatchIndex() + 1, resendFrom);
     if (next < follower.getNextIndex() && waitingSince.elapsedTimeMs() > timeoutMillis) {

@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis.patches.replication;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.adapters.ratis.patches.log.CorruptSourcePatch;
 import io.pawl.adapters.ratis.patches.reflection.Interceptor;
+import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import io.pawl.adapters.ratis.patches.snapshot.BlockingTransferPatch;
 import io.pawl.adapters.ratis.patches.transport.DeadConnectionPatch;
 import io.pawl.adapters.ratis.patches.updater.LostWakeupPatch;
@@ -251,7 +252,9 @@ final class PatchedAppender extends GrpcLogAppender {
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
-    if (!AppendStream.isOpen(this)) {
+    if (RatisField.APPEND_STREAM.get(this) == null) {
+      // Ratis has dropped a failed stream without reporting it. The next request opens a new one,
+      // and earlier requests may have been lost.
       window.clear();
     }
     if (!hasPendingDataRequests()) {

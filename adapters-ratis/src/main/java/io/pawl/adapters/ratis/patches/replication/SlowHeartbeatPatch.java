@@ -16,7 +16,8 @@ import org.apache.ratis.server.RaftServer;
 /// Replies to entries still need the handoff. They become ready on the thread that writes the log,
 /// which must not wait for the log's lock.
 public final class SlowHeartbeatPatch extends ForwardingExecutorService {
-  private static final ThreadLocal<Boolean> IS_DIRECT = ThreadLocal.withInitial(() -> false);
+  /// Whether the request that this thread is handling is a heartbeat.
+  private static final ScopedValue<Boolean> IS_HEARTBEAT = ScopedValue.newInstance();
 
   private final ExecutorService pool;
 
@@ -33,12 +34,8 @@ public final class SlowHeartbeatPatch extends ForwardingExecutorService {
   /// Passes a request to the server. The calling thread must be allowed to block.
   public static CompletableFuture<AppendEntriesReplyProto> append(
       RaftServer server, AppendEntriesRequestProto request) throws IOException {
-    IS_DIRECT.set(request.getEntriesCount() == 0);
-    try {
-      return server.appendEntriesAsync(request);
-    } finally {
-      IS_DIRECT.set(false);
-    }
+    return ScopedValue.where(IS_HEARTBEAT, request.getEntriesCount() == 0)
+        .call(() -> server.appendEntriesAsync(request));
   }
 
   @Override
@@ -48,7 +45,7 @@ public final class SlowHeartbeatPatch extends ForwardingExecutorService {
 
   @Override
   public void execute(Runnable task) {
-    if (IS_DIRECT.get()) {
+    if (IS_HEARTBEAT.orElse(false)) {
       task.run();
     } else {
       pool.execute(task);

@@ -4,14 +4,10 @@ package io.pawl.adapters.ratis.patches.replication;
 import com.google.common.collect.ImmutableSet;
 import io.pawl.adapters.ratis.replication.Followers;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -85,20 +81,13 @@ public final class StaleReadPatch implements Followers {
 
   @Override
   public CompletableFuture<Boolean> confirm(RaftServer.Division division, RaftPeerId reader) {
-    RaftConfiguration members = division.getRaftConf();
-    Set<RaftPeerId> confirmed = ImmutableSet.of(reader, division.getId());
-    Collection<RaftPeer> previous = members.getPreviousPeers();
-    // Check both halves of a joint configuration, rather than fall back on heartbeats. A sole
-    // member that is renewing its configuration has no follower to send them to.
-    if (isMajority(confirmed, members.getCurrentPeers())
-        && (previous.isEmpty() || isMajority(confirmed, previous))) {
+    // This must hold for a joint configuration too. A sole member that is renewing its
+    // configuration
+    // has no follower to send heartbeats to.
+    if (Leadership.isQuorum(ImmutableSet.of(reader, division.getId()), division.getRaftConf())) {
       return CompletableFuture.completedFuture(true);
     }
     Leadership leadership = latest;
     return leadership == null ? CompletableFuture.completedFuture(false) : leadership.confirm();
-  }
-
-  private static boolean isMajority(Set<RaftPeerId> ids, Collection<RaftPeer> voters) {
-    return 2 * voters.stream().map(RaftPeer::getId).filter(ids::contains).count() > voters.size();
   }
 }

@@ -147,28 +147,21 @@ public final class BlockingTransferPatch implements AutoCloseable {
 
     @Override
     public void run() {
-      long index = snapshot.getIndex();
       long size = snapshot.getFiles().getFirst().getFileSize();
+      String subject =
+          "the snapshot at index %s (%s bytes) to %s"
+              .formatted(snapshot.getIndex(), size, follower.getId());
       Timestamp start = Timestamp.currentTime();
-      LOG.info("Sending the snapshot at index {} ({} bytes) to {}.", index, size, follower.getId());
+      LOG.info("Sending {}.", subject);
       try {
         authenticate();
         send();
         isInstalled = true;
-        LOG.info(
-            "Sent the snapshot at index {} ({} bytes) to {} in {} ms.",
-            index,
-            size,
-            follower.getId(),
-            start.elapsedTimeMs());
+        LOG.info("Sent {} in {} ms.", subject, start.elapsedTimeMs());
       } catch (IOException | InterruptedException | TimeoutException | RuntimeException e) {
-        LOG.warn(
-            "Sending the snapshot at index {} ({} bytes) to {} failed after {} ms. {}",
-            index,
-            size,
-            follower.getId(),
-            start.elapsedTimeMs(),
-            appender.isRunning() ? e.getMessage() : "Replication to that node has stopped.");
+        String reason =
+            appender.isRunning() ? e.getMessage() : "Replication to that node has stopped.";
+        LOG.warn("Sending {} failed after {} ms. {}", subject, start.elapsedTimeMs(), reason);
       } finally {
         hasEnded = true;
         appender.notifyLogAppender();

@@ -8,6 +8,7 @@ import io.pawl.adapters.ratis.patches.election.RaftState;
 import io.pawl.adapters.ratis.patches.log.DiscardedWritesPatch;
 import io.pawl.adapters.ratis.timing.Timeouts;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +56,7 @@ public final class EarlyConfigurationPatch {
       // must never be older.
       StoredLog.of(division).writeConfiguration(configuration);
       synchronized (division) {
-        new RaftState(division).configure(configuration);
+        new RaftState(division).configure(List.of(configuration));
       }
     }
     return division

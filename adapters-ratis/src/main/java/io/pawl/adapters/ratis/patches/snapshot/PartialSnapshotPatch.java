@@ -35,8 +35,8 @@ public final class PartialSnapshotPatch {
   private final SnapshotInbox inbox;
   private @Nullable Transfer current;
 
-  private record Transfer(
-      String id, String leader, long term, long index, long size, Timestamp start) {}
+  /// @param subject describes the snapshot and its sender in log messages
+  private record Transfer(String id, long term, String subject, Timestamp start) {}
 
   public PartialSnapshotPatch(RaftServer.Division division) {
     this.division = division;
@@ -51,8 +51,9 @@ public final class PartialSnapshotPatch {
       CheckedSupplier<InstallSnapshotReplyProto, IOException> install)
       throws IOException {
     SnapshotChunkProto chunk = request.getSnapshotChunk();
+    long index = chunk.getTermIndex().getIndex();
     if (request.getLeaderTerm() < division.getInfo().getCurrentTerm()
-        || chunk.getTermIndex().getIndex() <= division.getRaftLog().getLastCommittedIndex()) {
+        || index <= division.getRaftLog().getLastCommittedIndex()) {
       // Ratis declines the chunk without writing it.
       return install.get();
     }
@@ -63,7 +64,7 @@ public final class PartialSnapshotPatch {
     try {
       InstallSnapshotReplyProto reply = install.get();
       if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
-        LOG.info("Declined the snapshot at index {}, which the log covers.", transfer.index());
+        LOG.info("Declined the snapshot at index {}, which the log covers.", index);
         end();
       } else if (reply.getResult() != InstallSnapshotResult.SUCCESS) {
         abandon(transfer, "This member replied %s.".formatted(reply.getResult()));
@@ -86,19 +87,14 @@ public final class PartialSnapshotPatch {
     }
     inbox.clear();
     SnapshotChunkProto chunk = request.getSnapshotChunk();
+    String leader = request.getServerRequest().getRequestorId().toStringUtf8();
+    String subject =
+        "the snapshot at index %s (%s bytes) from %s"
+            .formatted(chunk.getTermIndex().getIndex(), chunk.getTotalSize(), leader);
     Transfer transfer =
         new Transfer(
-            chunk.getRequestId(),
-            request.getServerRequest().getRequestorId().toStringUtf8(),
-            request.getLeaderTerm(),
-            chunk.getTermIndex().getIndex(),
-            chunk.getTotalSize(),
-            Timestamp.currentTime());
-    LOG.info(
-        "Receiving the snapshot at index {} ({} bytes) from {}.",
-        transfer.index(),
-        transfer.size(),
-        transfer.leader());
+            chunk.getRequestId(), request.getLeaderTerm(), subject, Timestamp.currentTime());
+    LOG.info("Receiving {}.", subject);
     current = transfer;
     AFTER_A_SECOND.execute(() -> watch(transfer));
     return transfer;
@@ -118,23 +114,13 @@ public final class PartialSnapshotPatch {
   }
 
   private void finish(Transfer transfer) {
-    LOG.info(
-        "Received the snapshot at index {} ({} bytes) from {} in {} ms.",
-        transfer.index(),
-        transfer.size(),
-        transfer.leader(),
-        transfer.start().elapsedTimeMs());
+    LOG.info("Received {} in {} ms.", transfer.subject(), transfer.start().elapsedTimeMs());
     end();
   }
 
   private void abandon(Transfer transfer, String reason) {
-    LOG.warn(
-        "Receiving the snapshot at index {} ({} bytes) from {} failed after {} ms. {}",
-        transfer.index(),
-        transfer.size(),
-        transfer.leader(),
-        transfer.start().elapsedTimeMs(),
-        reason);
+    long millis = transfer.start().elapsedTimeMs();
+    LOG.warn("Receiving {} failed after {} ms. {}", transfer.subject(), millis, reason);
     end();
   }
 

@@ -31,7 +31,7 @@ public final class HangingShutdownPatch {
               };
           RaftLog log = (RaftLog) RatisField.UPDATER_LOG.get(updater);
           RatisField.UPDATER_LOG.set(
-              updater, new Interceptor<>(RaftLog.class, Map.of(), exitIfFailed).wrap(log));
+              updater, Interceptor.wrap(RaftLog.class, log, Map.of(), exitIfFailed));
         });
   }
 

@@ -28,14 +28,12 @@ final class InterceptorTest {
         }
       };
   private final TransactionContext proxy =
-      new Interceptor<>(
-              TransactionContext.class,
-              Map.of(
-                  RatisMethod.INIT_LOG_ENTRY,
-                  call -> LogEntryProto.newBuilder().setTerm(42).build()),
-              Invocation::proceed)
-          .wrap(
-              TransactionContext.newBuilder().setStateMachine(failing).setLogEntry(entry).build());
+      Interceptor.wrap(
+          TransactionContext.class,
+          TransactionContext.newBuilder().setStateMachine(failing).setLogEntry(entry).build(),
+          Map.of(
+              RatisMethod.INIT_LOG_ENTRY, call -> LogEntryProto.newBuilder().setTerm(42).build()),
+          Invocation::proceed);
 
   @Test
   void a_method_goes_to_its_handler_or_else_to_the_fallback() {
