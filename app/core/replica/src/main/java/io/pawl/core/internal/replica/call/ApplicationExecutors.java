@@ -5,10 +5,24 @@ import java.util.concurrent.Executor;
 
 /// The threads on which an application's code runs. The pools are separate, so that code which
 /// blocks in one delays nothing in the others.
-///
-/// @param functions runs the functions of transactions and reads
-/// @param callbacks completes the application's futures, even after its node has stopped
-/// @param watches runs the functions and the listeners of watches, even after its node has stopped
-/// @param caller runs a blocking call's function on its caller's thread
-public record ApplicationExecutors(
-    Executor functions, Executor callbacks, Executor watches, EventLoop caller) {}
+public final class ApplicationExecutors {
+  /// Runs the functions of transactions and reads.
+  final Executor functions;
+
+  /// Completes the application's futures, even after its node has stopped.
+  final Executor callbacks;
+
+  /// Runs the functions and the listeners of watches, even after their node has stopped.
+  final Executor watches;
+
+  /// Runs a blocking call's function on its caller's thread.
+  final EventLoop caller;
+
+  public ApplicationExecutors(
+      Executor functions, Executor callbacks, Executor watches, EventLoop caller) {
+    this.functions = functions;
+    this.callbacks = callbacks;
+    this.watches = watches;
+    this.caller = caller;
+  }
+}

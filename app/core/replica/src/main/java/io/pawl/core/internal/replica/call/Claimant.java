@@ -15,7 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// One transaction's part in taking turns. Thread-safe.
+/// Gets one transaction a turn on contended rows. Thread-safe.
+///
+/// A transaction that keeps conflicting waits in its node's [WaitingLine], which proposes a claim
+/// for it. Once the claim is first in the cluster's [ClaimQueue], other transactions on those rows
+/// hold back until this one has committed or given up.
 final class Claimant {
   private final WaitingLine line;
 
@@ -30,6 +34,7 @@ final class Claimant {
     this.line = line;
   }
 
+  /// Records how long the function took, which determines the length of the next turn.
   void recordRun(Duration duration) {
     lastRun = duration;
   }
@@ -39,13 +44,14 @@ final class Claimant {
     return claimId;
   }
 
+  /// Records that the commit has ended the turn, so that [#release] need not.
   void recordCommit() {
     place.set(null);
   }
 
-  /// Returns the keys with which to queue up, if an earlier claim holds these changes back. They
-  /// may be narrowed, but are never widened. Otherwise, large transactions on different rows could
-  /// keep each other queueing.
+  /// Returns the keys that this transaction must claim, if an earlier claim holds its changes back.
+  /// If there are too many for a claim, some are left out. Covering them with wider ranges instead
+  /// could make large transactions on different rows wait for each other again and again.
   Optional<WantedKeys> keysIfHeldBack(Changes changes, Replica replica) {
     ClaimQueue queue = replica.transactions().claims();
     if (queue.isEmpty()) {

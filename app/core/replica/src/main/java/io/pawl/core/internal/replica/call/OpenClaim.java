@@ -28,23 +28,18 @@ final class OpenClaim {
   private final CompletableFuture<Result> response;
   private final CompletableFuture<Void> turn;
 
-  private OpenClaim(
-      Replica replica,
-      Scheduler scheduler,
-      Claim claim,
-      CompletableFuture<Result> response,
-      CompletableFuture<Void> turn) {
+  private OpenClaim(Replica replica, Scheduler scheduler, Claim claim) {
     this.replica = replica;
     this.scheduler = scheduler;
     this.claim = claim;
-    this.response = response;
-    this.turn = turn;
+    this.response = proposeInBackground(claim);
+    this.turn = response.exceptionally(_ -> new Result.Unknown()).thenCompose(this::awaitTurn);
   }
 
   /// Proposes a new claim in the background.
   ///
-  /// @param scheduler that of the calls. The replica's own can be blocked by the KEK or by a
-  ///   rewrite
+  /// @param scheduler the scheduler for calls. The replica's own may be busy with the KEK, or with
+  ///   a rewrite of the store
   static OpenClaim propose(WantedKeys keys, Duration turn, Replica replica, Scheduler scheduler) {
     Claim claim =
         new Claim(
@@ -53,29 +48,18 @@ final class OpenClaim {
             turn.toMillis(),
             keys.reads(),
             keys.writes());
-    CompletableFuture<Result> response = proposeInBackground(claim, replica, scheduler);
-    return new OpenClaim(
-        replica,
-        scheduler,
-        claim,
-        response,
-        response
-            .exceptionally(_ -> new Result.Unknown())
-            .thenCompose(it -> awaitTurn(claim, it, replica)));
+    return new OpenClaim(replica, scheduler, claim);
   }
 
-  private static CompletableFuture<Result> proposeInBackground(
-      Confidential command, Replica replica, Scheduler scheduler) {
+  private CompletableFuture<Result> proposeInBackground(Confidential command) {
     try {
-      return scheduler
-          .blocking(() -> sealAndPropose(command, replica))
-          .thenCompose(response -> response);
+      return scheduler.blocking(() -> sealAndPropose(command)).thenCompose(sent -> sent);
     } catch (RejectedExecutionException stopped) {
       return failedFuture(stopped);
     }
   }
 
-  private static CompletableFuture<Result> sealAndPropose(Confidential command, Replica replica) {
+  private CompletableFuture<Result> sealAndPropose(Confidential command) {
     RequestId id = replica.consensus().newRequestId();
     return replica
         .keys()
@@ -85,8 +69,8 @@ final class OpenClaim {
             sealer -> replica.consensus().propose(SealedCommand.seal(id, command, sealer)));
   }
 
-  private static CompletableFuture<Void> awaitTurn(Claim claim, Result response, Replica replica) {
-    if (!(response instanceof Result.Done)) {
+  private CompletableFuture<Void> awaitTurn(Result result) {
+    if (!(result instanceof Result.Done)) {
       return failedFuture(notGranted());
     }
     ClaimQueue queue = replica.transactions().claims();
@@ -108,7 +92,7 @@ final class OpenClaim {
   /// Ends the claim without a write, so that others need not wait until its turn runs out. The
   /// release waits for the claim's response, because it could otherwise overtake the claim.
   void release() {
-    response.handle((_, _) -> proposeInBackground(Commit.releasing(id()), replica, scheduler));
+    response.handle((_, _) -> proposeInBackground(Commit.releasing(id())));
   }
 
   /// What a transaction without a claim fails with, so that it backs off and starts over.

@@ -186,8 +186,8 @@ public final class RunningWatch<T> {
   /// Lets a task's follow-up run on the same thread, straight after the task. In the pool's queue,
   /// it would wait behind all other tasks, and so would the memory that it holds. Thread-safe.
   private static final class FollowUps {
-    /// Set while this thread runs a task.
-    private static final ThreadLocal<Queue<Runnable>> DEFERRED = new ThreadLocal<>();
+    /// Bound while this thread runs a task.
+    private static final ScopedValue<Queue<Runnable>> DEFERRED = ScopedValue.newInstance();
 
     private final Executor pool;
 
@@ -199,23 +199,17 @@ public final class RunningWatch<T> {
     void execute(Runnable task) {
       pool.execute(() -> {
         Queue<Runnable> followUps = new ArrayDeque<>();
-        DEFERRED.set(followUps);
-        try {
-          task.run();
-        } finally {
-          DEFERRED.remove();
-        }
+        ScopedValue.where(DEFERRED, followUps).run(task);
         followUps.forEach(Runnable::run);
       });
     }
 
     /// Runs a step after this thread's task, or in the pool if this thread has no such task.
     void follow(Runnable step) {
-      Queue<Runnable> followUps = DEFERRED.get();
-      if (followUps == null) {
-        pool.execute(step);
+      if (DEFERRED.isBound()) {
+        DEFERRED.get().add(step);
       } else {
-        followUps.add(step);
+        pool.execute(step);
       }
     }
   }

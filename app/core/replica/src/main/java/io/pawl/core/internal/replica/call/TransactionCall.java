@@ -17,6 +17,7 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
+import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -102,11 +103,16 @@ final class TransactionCall<T> {
   private final AtomicInteger conflicts = new AtomicInteger();
 
   /// What the transactions of one node share.
-  record Shared(
-      WaitingLine line,
-      PendingWrites pendingWrites,
-      TransactionMemory memory,
-      TransactionCounts counts) {}
+  static final class Shared {
+    final WaitingLine line;
+    final PendingWrites pendingWrites = new PendingWrites();
+    final TransactionMemory memory = new TransactionMemory();
+    final TransactionCounts counts = new TransactionCounts();
+
+    Shared(Scheduler clock) {
+      this.line = new WaitingLine(clock);
+    }
+  }
 
   /// Why a run cannot commit, or is too unlikely to.
   private sealed interface Conflict {
@@ -135,10 +141,10 @@ final class TransactionCall<T> {
     this.function = function;
     this.functionThreads = functionThreads;
     this.checkInterrupt = checkInterrupt;
-    this.claimant = new Claimant(shared.line());
-    this.pendingWrites = shared.pendingWrites().newShare();
-    this.memory = shared.memory().newShare();
-    this.counts = shared.counts();
+    this.claimant = new Claimant(shared.line);
+    this.pendingWrites = shared.pendingWrites.newShare();
+    this.memory = shared.memory.newShare();
+    this.counts = shared.counts;
     this.observer = observer;
   }
 

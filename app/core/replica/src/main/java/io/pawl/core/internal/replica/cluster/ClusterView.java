@@ -29,7 +29,11 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// The cluster as one member sees it, by asking the others directly.
+/// The cluster as one member sees it. The log replicates commands, but says nothing about the other
+/// members' health, keys or files, so this class asks them directly, through [Peers].
+///
+/// Operations on keys use it to get every member's agreement, as in [#requireOfAll]. It also
+/// responds to the requests that other nodes send this member about the membership.
 public final class ClusterView {
   private final LogMembership membership;
   private final LogMaintenance maintenance;

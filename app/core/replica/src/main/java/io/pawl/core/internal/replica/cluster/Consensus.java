@@ -16,7 +16,10 @@ import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.system.Entropy;
 import java.util.concurrent.CompletableFuture;
 
-/// The part of a replica that agrees with the other members on the order of commands.
+/// The part of a replica that agrees with the other members on the order of commands. Code that
+/// changes or reads the replicated state uses two of its operations: [#propose] appends a command
+/// to the log, and [#catchUp] waits until the local [#state] has every acknowledged write.
+/// Thread-safe.
 public final class Consensus {
   private final RunningLog log;
   private final State state;

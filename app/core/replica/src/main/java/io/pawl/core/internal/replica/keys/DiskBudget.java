@@ -1,19 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.keys;
 
-import com.google.common.math.LongMath;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
-import java.math.RoundingMode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The one rule for the disk space that an erasure may use. It runs only while its member has room
-/// for the application's writes, its next snapshot, and a copy of its store. An erasure makes such
-/// a copy, and an engine's own compaction may make one at any time.
+/// Decides whether a member has the disk space for an erasure. It must have room for the
+/// application's writes, its next snapshot, and a copy of its store. An erasure makes such a copy,
+/// and so may an engine's own compaction, at any time.
 public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
   static DiskBudget of(MemberStatus status) {
     return new DiskBudget(status.member().node(), status.disk(), status.nextSnapshotBytes());
@@ -24,7 +21,7 @@ public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
     return survey.stream().flatMap(report -> report.status().stream()).map(DiskBudget::of);
   }
 
-  /// The space that background work may take. It is negative if that work must pause.
+  /// The space that is left beyond those three. If it is negative, the erasure must pause.
   public long spareBytes() {
     return spareAfterSnapshot() - storeBytesFor(nextSnapshotBytes);
   }
@@ -44,22 +41,19 @@ public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
     return disk.free() - disk.margin() - nextSnapshotBytes;
   }
 
-  /// Throws `DISK_SPACE_LOW` unless background work may run.
+  /// Throws `DISK_SPACE_LOW` unless an erasure may run.
   public void require() {
     if (spareBytes() < 0) {
-      throw shortage();
+      throw StoreError.DISK_SPACE_LOW.fault(describeShortage());
     }
   }
 
-  /// Like [#require], for a compaction, and for a copy that has already begun.
+  /// Throws `DISK_SPACE_LOW` unless a snapshot fits. That is enough for a compaction, and for
+  /// continuing a copy that has already begun.
   public void requireRoomForSnapshot() {
     if (!fitsSnapshot()) {
-      throw shortage();
+      throw StoreError.DISK_SPACE_LOW.fault(describeShortage());
     }
-  }
-
-  private Fault shortage() {
-    return StoreError.DISK_SPACE_LOW.fault(describeShortage());
   }
 
   /// Says how much space lets the work resume.
@@ -70,6 +64,6 @@ public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
 
   /// Rounds up, so that a warning does not change with every write.
   private static long mebibytes(long bytes) {
-    return LongMath.divide(bytes, 1 << 20, RoundingMode.CEILING);
+    return Math.ceilDiv(bytes, 1 << 20);
   }
 }

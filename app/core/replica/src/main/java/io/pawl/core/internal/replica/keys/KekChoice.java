@@ -73,10 +73,6 @@ public final class KekChoice {
     return ring.keys().stream().anyMatch(key -> unwraps(kek, key));
   }
 
-  private boolean unwrapsAll(Kek kek, KeyRing ring) {
-    return ring.keys().stream().allMatch(key -> unwraps(kek, key));
-  }
-
   private boolean unwraps(Kek kek, RingKey key) {
     return kek.canUnwrap(KeyBinding.of(key, cluster), key.wrapped());
   }
@@ -84,7 +80,7 @@ public final class KekChoice {
   /// Refuses a new KEK that is the old key under another id, as when two URLs lead to one key
   /// service. Releasing the old KEK would invite its deletion.
   void requireDistinct(KeyRing ring) {
-    if (unwrapsAll(newKek(), ring)) {
+    if (ring.keys().stream().allMatch(key -> unwraps(newKek(), key))) {
       throw ClusterError.MEMBERS_NOT_READY.fault(
           "KEKs %s and %s are the same key. To reach a key at a new address, configure only that address.",
           newKek().id(), oldKek().id());

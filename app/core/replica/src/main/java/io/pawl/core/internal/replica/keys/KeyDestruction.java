@@ -63,9 +63,10 @@ public final class KeyDestruction {
     context.await(cluster.requireAllReachable());
 
     freeFromLogs(key, context);
-    // The members have answered one after another, so that round can miss an entry in transit: n2
-    // answers, and then receives an entry from n1, which compacts its log before it answers too. By
-    // now, however, every member appends under a newer key, so a second round finds what is left.
+    // The members respond at different times, so that round can miss an entry in transit: n2
+    // responds,
+    // and then receives an entry from n1, which compacts its log before it responds too. By now,
+    // however, every member appends under a newer key, so a second round finds what is left.
     requireUnused(key, context);
 
     return context.propose(command);

@@ -21,7 +21,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps a member's keys in step with the key ring. Thread-safe.
+/// Keeps the keys in a member's memory in step with the replicated key ring. Thread-safe.
+///
+/// Applying an entry changes only the ring, whose keys are wrapped. Unwrapping one may wait for the
+/// KEK, so this background task does that ahead of the key's first use. It also zeroes retired
+/// keys.
 public final class KeyMaintenance {
   /// How often to call [#run].
   public static final Duration INTERVAL = Duration.ofMillis(100);

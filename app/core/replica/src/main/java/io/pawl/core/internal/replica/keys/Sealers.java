@@ -10,7 +10,9 @@ import io.pawl.domain.seal.Sealer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// Provides this member's sealer for the commits and claims that it proposes. Thread-safe.
+/// Provides the [Sealer] with which this member encrypts the commits and claims that it proposes. A
+/// sealer needs both an unwrapped key and a registered epoch, and this class waits for whichever is
+/// missing. Thread-safe.
 public final class Sealers {
   private final State state;
   private final UnwrappedKeys keys;

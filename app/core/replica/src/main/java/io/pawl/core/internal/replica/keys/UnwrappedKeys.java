@@ -2,6 +2,7 @@
 package io.pawl.core.internal.replica.keys;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
@@ -17,7 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The cluster's keys on this node, unwrapped in memory.
+/// The cluster's keys on this node, unwrapped in memory. The replicated key ring holds them only in
+/// their wrapped form. This class unwraps each with the KEK, adds it to the [Keystore], and
+/// remembers why that has failed, if it has. Thread-safe.
 ///
 /// A KEK may live in a slow device, so [#refresh] must not run on a thread of the network or the
 /// log.
@@ -59,12 +62,9 @@ public final class UnwrappedKeys implements AutoCloseable {
       return;
     }
     try {
-      Set<RingKey> known = ImmutableSet.copyOf(unwrapped);
-      for (RingKey key : ring.keys()) {
-        if (!known.contains(key)) {
-          try (SecretBytes dek = unwrap(key)) {
-            keystore.add(binding(key), dek);
-          }
+      for (RingKey key : Sets.difference(ImmutableSet.copyOf(ring.keys()), Set.copyOf(unwrapped))) {
+        try (SecretBytes dek = unwrap(key)) {
+          keystore.add(binding(key), dek);
         }
       }
       unwrapped = ring.keys();

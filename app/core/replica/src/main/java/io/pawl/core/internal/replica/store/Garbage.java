@@ -49,8 +49,10 @@ final class Garbage {
 
   private final Deque<Replaced> lists = new ArrayDeque<>();
 
-  /// The pages that a tree was the last to have.
-  @SuppressWarnings("ArrayRecordComponent") // Lists are never compared for equality.
+  /// A list of replaced pages.
+  ///
+  /// @param lastTree the [PageTree#nextId] of the last tree that had them
+  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared for equality.
   record Replaced(long lastTree, long[] ids) {
     Bytes name() {
       return nameOf(lastTree);
@@ -83,13 +85,15 @@ final class Garbage {
     return pins.size();
   }
 
-  /// Returns 0 if there is no such pin.
+  /// Returns the newest pinned tree that is no newer than this one, or 0 if there is none. Trees
+  /// are identified by their [PageTree#nextId].
   private synchronized long newestPinUpTo(long tree) {
     Multiset.Entry<Long> pin = pins.headMultiset(tree, BoundType.CLOSED).lastEntry();
     return pin == null ? 0 : requireNonNull(pin.getElement());
   }
 
-  /// Adds a list whose tree no new reader can pin any more.
+  /// Queues a list for collection. Its tree must have been replaced, so that no new reader can pin
+  /// it.
   void add(Replaced list) {
     lists.add(list);
   }

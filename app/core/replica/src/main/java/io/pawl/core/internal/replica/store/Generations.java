@@ -43,7 +43,8 @@ final class Generations {
   /// The copy that is filling the next generation. Changed under both locks.
   private Optional<StoreCopy> copy = Optional.empty();
 
-  /// Kept until its readers finish. Guarded by [#generationLock].
+  /// The generation that the last switch replaced, until its readers finish. Guarded by
+  /// [#generationLock].
   private Optional<Generation> previous = Optional.empty();
 
   private final AtomicLong copiedBytes = new AtomicLong();
@@ -83,22 +84,12 @@ final class Generations {
 
   /// Leaves no files if it fails, as it does on a full disk.
   Generation createNext(StoreHeader header, PageCipher cipher) {
-    try {
-      return format(new FailStopStore(location.createNext()), header, cipher);
-    } catch (RuntimeException | Error e) {
-      ResourceStack.closeAfter(e, location::deleteOthers);
-      throw e;
-    }
-  }
-
-  private Generation format(WriterRegistryStore engine, StoreHeader header, PageCipher cipher) {
-    try {
+    return ResourceStack.ownedBy(onFailure -> {
+      onFailure.add(location::deleteOthers);
+      WriterRegistryStore engine = onFailure.add(new FailStopStore(location.createNext()));
       header.writeTo(engine);
       return new Generation(header, engine, PageStore.begin(engine, cipher, cache, settings));
-    } catch (RuntimeException | Error e) {
-      ResourceStack.closeAfter(e, engine);
-      throw e;
-    }
+    });
   }
 
   /// Creates the next generation, as the target of a copy. Commits reach the copy from now on,
@@ -114,12 +105,13 @@ final class Generations {
     return copy;
   }
 
-  /// See [LocalStore#copiedBytes]. Whoever fills the next generation adds to it.
+  /// See [LocalStore#copiedBytes]. The code that fills the next generation adds to it.
   AtomicLong copiedBytes() {
     return copiedBytes;
   }
 
-  /// Makes a complete and synced generation the current one. Commits hardly pause for that.
+  /// Makes a complete and synced generation the current one. Commits pause only for the switch in
+  /// memory.
   void switchTo(Generation next) {
     try {
       location.switchToNext();

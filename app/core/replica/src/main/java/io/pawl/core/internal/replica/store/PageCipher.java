@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.store;
 
-import com.google.common.math.IntMath;
 import com.google.crypto.tink.DeterministicAead;
 import com.google.crypto.tink.subtle.AesSiv;
 import io.pawl.domain.seal.Hkdf;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
-import java.math.RoundingMode;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -48,7 +46,7 @@ final class PageCipher {
   }
 
   byte[] encrypt(Bytes name, byte[] plaintext) {
-    int units = IntMath.divide(plaintext.length, PADDING_UNIT, RoundingMode.CEILING);
+    int units = Math.ceilDiv(plaintext.length, PADDING_UNIT);
     try {
       return aead.encryptDeterministically(
           Arrays.copyOf(plaintext, units * PADDING_UNIT), name.toArray());

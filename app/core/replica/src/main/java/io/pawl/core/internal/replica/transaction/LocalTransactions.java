@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.transaction;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.commit.ApplicationRows;
@@ -48,27 +49,19 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
             .filter(index -> results.get(index) instanceof Result.Done)
             .mapToObj(index -> entry.get(index).command())
             .toList();
-    List<Commit> commits = ofKind(Commit.class, accepted);
+
     NavigableMap<Bytes, Optional<Bytes>> rows =
         new TreeMap<>(Maps.filterKeys(writes, ApplicationRows::includes));
 
     readers.aroundCommit(entry.size(), rows, commit);
     triggers.fire(rows.navigableKeySet());
-    ofKind(Claim.class, accepted).forEach(claims::add);
-    commits.forEach(it -> it.claim().ifPresent(claims::end));
+    Iterables.filter(accepted, Claim.class).forEach(claims::add);
+    Iterables.filter(accepted, Commit.class).forEach(it -> it.claim().ifPresent(claims::end));
   }
 
-  private static <C> List<C> ofKind(Class<C> kind, List<Command> commands) {
-    return commands.stream().filter(kind::isInstance).map(kind::cast).toList();
-  }
-
+  /// Makes every transaction and watch start over. Their readers are already failing.
   @Override
   public void afterInstallation() {
-    restartAll();
-  }
-
-  /// Makes every transaction and watch start over. Their readers must already be failing.
-  private void restartAll() {
     triggers.fireAll();
     claims.endAll();
   }
@@ -102,6 +95,7 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
   @Override
   public void close() {
     readers.close();
-    restartAll();
+    triggers.fireAll();
+    claims.endAll();
   }
 }

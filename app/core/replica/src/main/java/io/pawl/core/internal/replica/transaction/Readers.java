@@ -124,7 +124,7 @@ public final class Readers {
 
   /// Returns a reader of the latest state, which the caller must close.
   ///
-  /// @param isAbandoned whether nobody waits for its result any more
+  /// @param isAbandoned whether its call has ended, so that its result is no longer needed
   synchronized Reader open(BooleanSupplier isAbandoned) {
     requireNotClosed();
     Reader reader = new Reader(store.view(), latest, isAbandoned);

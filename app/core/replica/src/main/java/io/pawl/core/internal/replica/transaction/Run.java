@@ -27,9 +27,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// One run of a function. It reads this member's rows as they were at its first read, and only
-/// records its writes. Thread-safe, because a function may hand its transaction to a parallel
-/// stream.
+/// One execution of an application's function: what its `View` or `Transaction` calls, once the
+/// keys and values are encoded. Start at [#execute]. Thread-safe, because a function may hand its
+/// transaction to a parallel stream.
+///
+/// A run reads this member's rows as they were at its first read, and sees its own writes on top of
+/// them. It changes nothing. It only records its reads and writes, and returns them as the
+/// [Changes] to commit.
+///
+/// A function may catch any exception and carry on, but two kinds still decide the run's outcome:
+///
+/// - A *failure* means that a read has failed or went unrecorded, or that memory is short. The
+///   function may have acted on an incomplete state, so [#execute] throws the failure.
+/// - A [mistake][#recordMistake] is the function's own fault. It becomes the function's result.
 public final class Run {
   private static final ThreadLocal<Run> ON_THIS_THREAD = new ThreadLocal<>();
 
@@ -47,11 +57,10 @@ public final class Run {
   private boolean hasReturned;
   private long operations;
 
-  /// Set if a read has failed or could not be recorded, or if memory is short. The run then fails
-  /// with this exception, even if the function has caught it.
+  /// Set by [#failRunIfThrows].
   private @Nullable RuntimeException failure;
 
-  /// The first mistake that the function has made. See [#recordMistake].
+  /// The first one that was recorded.
   private @Nullable RuntimeException mistake;
 
   /// The function of a transaction.
@@ -67,7 +76,8 @@ public final class Run {
 
   /// What a run needs from its member and its call.
   ///
-  /// @param trigger if the run has nothing to commit, it passes this to [#fireOnChange]
+  /// @param trigger if the run has nothing to commit, this completes once a row that it has read
+  ///   changes. See [#fireOnChange]
   public record Context(
       Access access,
       LocalTransactions transactions,
@@ -89,6 +99,8 @@ public final class Run {
     this.recorded =
         context.access() == Access.READ_ONLY ? new ReadSet() : new ReadWriteSet(this::reserve);
   }
+
+  // Starting and finishing.
 
   /// Runs a function on this thread.
   ///
@@ -166,14 +178,16 @@ public final class Run {
     }
   }
 
+  // What the function can do.
+
   /// Returns the value of a row.
   public synchronized Optional<Bytes> get(Bytes key) {
     requireActive();
     Optional<Bytes> written = recorded.writes().get(key);
-    return written == null ? lookUp(key).map(it -> valueWithinLimit(key, it)) : written;
+    return written == null ? lookUp(key).map(it -> copyValue(key, it)) : written;
   }
 
-  private Bytes valueWithinLimit(Bytes key, Bytes row) {
+  private Bytes copyValue(Bytes key, Bytes row) {
     try {
       reserveResult(ReadWriteSet.sizeOf(key, row));
       return ApplicationRows.valueOf(row);
@@ -190,25 +204,6 @@ public final class Run {
       return collect(range, direction, limit);
     } finally {
       releaseResult();
-    }
-  }
-
-  /// Reserves memory for the rows that a read-only run is about to return. Any other run has
-  /// already reserved it, in its [ReadWriteSet].
-  private void reserveResult(long bytes) {
-    if (context.access() == Access.READ_ONLY) {
-      reserve(0, (int) bytes);
-    }
-  }
-
-  private boolean isResultTooLarge(long bytes) {
-    return context.access() == Access.READ_ONLY && bytes > TransactionLimits.MAX_READ_BYTES;
-  }
-
-  /// A read-only run can last for minutes, so it must not keep memory that transactions need.
-  private void releaseResult() {
-    if (context.access() == Access.READ_ONLY) {
-      context.memory().release();
     }
   }
 
@@ -272,7 +267,7 @@ public final class Run {
     if (!changes.hasTouched(key)) {
       // Only the size of the old row matters, so a change to it is no conflict.
       read(() -> reader().find(key))
-          .ifPresent(old -> failRunOnFault(() -> changes.addLoaded(key, old.valueLength())));
+          .ifPresent(old -> failRunIfThrows(() -> changes.addLoaded(key, old.valueLength())));
     }
     changes.expect(value);
     check.run();
@@ -305,6 +300,8 @@ public final class Run {
     }
   }
 
+  // Reading and recording.
+
   private ReadWriteSet writable() {
     checkState(context.access() == Access.READ_WRITE, "This function may only read.");
     return (ReadWriteSet) recorded;
@@ -335,21 +332,17 @@ public final class Run {
           requireCallInProgress();
           return visitor.visit(key, value);
         };
-    try {
-      recorded.scan(reader(), range, direction, whileInProgress);
-    } catch (RuntimeException e) {
-      failure = e;
-      throw e;
-    }
+    failRunIfThrows(() -> recorded.scan(reader(), range, direction, whileInProgress));
   }
 
   private Optional<Bytes> lookUp(Bytes key) {
     Optional<Bytes> row = read(() -> reader().find(key).map(reader()::load));
-    failRunOnFault(() -> recorded.addLookup(key, row));
+    failRunIfThrows(() -> recorded.addLookup(key, row));
 
     return row;
   }
 
+  /// Like [#failRunIfThrows], for a read from the store.
   private <T> T read(Supplier<T> read) {
     try {
       return read.get();
@@ -359,16 +352,13 @@ public final class Run {
     }
   }
 
-  private void reserve(int commitBytes, int readBytes) {
-    failRunOnFault(() -> context.memory().growTo(commitBytes, readBytes));
-  }
-
-  private void failRunOnFault(Runnable step) {
+  /// Runs a step whose exception fails the run, even if the function catches it.
+  private void failRunIfThrows(Runnable step) {
     try {
       step.run();
-    } catch (Fault fault) {
-      failure = fault;
-      throw fault;
+    } catch (RuntimeException e) {
+      failure = e;
+      throw e;
     }
   }
 
@@ -390,5 +380,30 @@ public final class Run {
     checkState(
         !context.hasCallEnded().getAsBoolean(),
         "The transaction has timed out, or was interrupted or aborted.");
+  }
+
+  // Memory. A run that may write reserves it for all that it records. A read-only run records
+  // little, and reserves it only while it builds the result of one read.
+
+  private void reserve(int commitBytes, int readBytes) {
+    failRunIfThrows(() -> context.memory().growTo(commitBytes, readBytes));
+  }
+
+  /// Reserves memory for the rows that a read-only run is about to return.
+  private void reserveResult(long bytes) {
+    if (context.access() == Access.READ_ONLY) {
+      reserve(/* commitBytes= */ 0, (int) bytes);
+    }
+  }
+
+  private boolean isResultTooLarge(long bytes) {
+    return context.access() == Access.READ_ONLY && bytes > TransactionLimits.MAX_READ_BYTES;
+  }
+
+  /// A read-only run can last for minutes, so it must not keep memory that transactions need.
+  private void releaseResult() {
+    if (context.access() == Access.READ_ONLY) {
+      context.memory().release();
+    }
   }
 }
