@@ -43,11 +43,7 @@ record ClusterStatus(
   }
 
   private static Optional<String> problemOf(MemberApi.MemberReport member) {
-    return member
-        .detail()
-        .or(member::waiting)
-        .filter(it -> !it.isEmpty())
-        .map(it -> member.name() + ": " + it);
+    return member.problem().map(problem -> member.name() + ": " + problem);
   }
 
   @Override
@@ -69,18 +65,13 @@ record ClusterStatus(
     """
         .formatted(
             quorum
-                ? serving(writesRefused)
+                ? writesRefused.map(reason -> "serving reads. " + reason).orElse("serving")
                 : "no quorum. This is what the reachable nodes last knew, and may be out of date.",
             database,
             leader.orElse("none"),
             members,
             labeled("Problem:", problems),
             labeled("Warning:", warnings));
-  }
-
-  /// Describes a cluster that has a quorum.
-  private static String serving(Optional<String> writesRefused) {
-    return writesRefused.map(reason -> "serving reads. " + reason).orElse("serving");
   }
 
   /// Formats lines that continue a status, each under the same label.

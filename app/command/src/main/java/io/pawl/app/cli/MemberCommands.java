@@ -7,25 +7,16 @@ import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.client.ClusterSurvey;
 import io.pawl.app.client.OperatorClient;
 import io.pawl.app.client.SurveyedCluster;
-import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.machine.LogPosition;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/// Commands that manage a cluster's members.
-final class MemberCommands {
-  private MemberCommands() {}
-
-  static String databaseOf(String cluster) {
-    return ClusterId.parse(cluster).database().toString();
-  }
-
-  @Command(
-      description = "List and remove the cluster's members.",
-      footer = "pawl members list",
-      subcommands = {ListMembers.class, Remove.class})
-  static final class Members extends PawlCommand {}
+/// `pawl members`, which lists and removes the cluster's members.
+@Command(
+    description = "List and remove the cluster's members.",
+    footer = "pawl members list",
+    subcommands = {MemberCommands.ListMembers.class, MemberCommands.Remove.class})
+final class MemberCommands extends PawlCommand {
 
   @Command(
       name = "list",
@@ -72,25 +63,6 @@ final class MemberCommands {
     protected List<Removed> run(OperatorClient operator, Console console) {
       operator.removeMember(nameOrId);
       return List.of(new Removed(nameOrId));
-    }
-  }
-
-  @Command(
-      description = "Take a snapshot on the first reachable member in --addr, and compact its log.",
-      footer = "pawl snapshot --addr https://n1.example.com:7211")
-  static final class Snapshot extends ClusterCommand {
-    private record SnapshotTaken(String member, long term, long index) {
-      @Override
-      public String toString() {
-        return "%s: snapshot at term %s, index %s".formatted(member, term, index);
-      }
-    }
-
-    @Override
-    protected List<SnapshotTaken> run(OperatorClient operator, Console console) {
-      String member = operator.status().name();
-      LogPosition position = operator.takeSnapshot();
-      return List.of(new SnapshotTaken(member, position.term(), position.index()));
     }
   }
 }

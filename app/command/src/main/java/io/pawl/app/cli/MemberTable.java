@@ -6,6 +6,7 @@ import io.pawl.app.cli.command.ExitCode;
 import io.pawl.app.cli.command.MemberWarnings;
 import io.pawl.app.cli.command.TextTable;
 import io.pawl.core.internal.protocol.MemberApi;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.machine.LogPosition;
 import io.pawl.ports.peers.MemberStatus;
 import java.time.Duration;
@@ -65,9 +66,9 @@ record MemberTable(
           member.id(),
           member.address(),
           member.listen(),
-          member.state().equals("up"),
+          member.isUp(),
           member.cluster().orElse(null),
-          member.cluster().map(MemberCommands::databaseOf).orElse(null),
+          member.cluster().map(id -> ClusterId.parse(id).database().toString()).orElse(null),
           member.role().orElse(null),
           member.leader().filter(name -> !name.isEmpty()).orElse(null),
           member.term().orElse(null),
@@ -86,7 +87,7 @@ record MemberTable(
               .orElse(null),
           member.writesRefused().orElse(null),
           member.warnings().orElse(List.of()),
-          member.detail().or(member::waiting).filter(text -> !text.isEmpty()).orElse(null));
+          member.problem().orElse(null));
     }
 
     @Nullable String describeClusterVersion() {

@@ -105,6 +105,12 @@ final class HttpTransport implements AutoCloseable {
     }
   }
 
+  /// Starts work that may take long, on a member that is up to date, and waits for its response.
+  <T extends Record> T postToServingMember(Class<T> response, String target) {
+    findServingMember();
+    return sendWithoutFailover(response, Call.of("POST", target));
+  }
+
   /// Like [#sendWithoutFailover(Call)], and parses the response.
   <T extends Record> T sendWithoutFailover(Class<T> response, Call call) {
     return Responses.bodyOrThrow(response, sendWithoutFailover(call));

@@ -14,8 +14,10 @@ import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.DekId;
+import io.pawl.domain.machine.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -51,7 +53,9 @@ final class KeyChanges {
   }
 
   void retire(List<DekId> keys) {
+    requireRecentCluster();
     for (int i = 0; i < keys.size(); i++) {
+      // Only the last retirement rewrites the files, which then lack all of the keys.
       String target =
           "retire?key=" + keys.get(i) + (i < keys.size() - 1 ? "&defer_erasure=true" : "");
       // Just after a rotation, a member may not have switched to the new raft key yet.
@@ -72,6 +76,7 @@ final class KeyChanges {
 
   private void takeSteps(
       String procedure, String unfinished, Consumer<KeyApi.RekeyProgress> listener) {
+    requireRecentCluster();
     Duration timeout = Comparators.max(transport.connection().timeout(), MIN_REKEY_TIMEOUT);
     KeyApi.RekeyProgress progress =
         retry(timeout, Set.of(), () -> post(KeyApi.RekeyProgress.class, procedure));
@@ -87,10 +92,28 @@ final class KeyChanges {
     }
   }
 
-  private <T extends Record> T post(Class<T> type, String target) {
+  /// Refuses a cluster that this release could not open. Its members may accept a request without
+  /// keeping the promises that this client makes for it, such as that of an erasure.
+  ///
+  /// @throws Fault `CLUSTER_TOO_OLD`
+  private void requireRecentCluster() {
+    // Have the member catch up first, because it may not have applied a recent upgrade.
     transport.findServingMember();
 
-    return transport.sendWithoutFailover(type, Call.of("POST", "/v1/keys/" + target));
+    // The status of an old member may lack fields that this release requires.
+    record Status(Optional<Integer> clusterVersion) {}
+
+    ClusterVersion version =
+        transport
+            .send(Status.class, Call.get("/v1/status"))
+            .clusterVersion()
+            .map(ClusterVersion::new)
+            .orElse(ClusterVersion.INITIAL);
+    version.requireOpenable("The cluster");
+  }
+
+  private <T extends Record> T post(Class<T> type, String target) {
+    return transport.postToServingMember(type, "/v1/keys/" + target);
   }
 
   /// The timeout starts with the first failure, because the first attempt may take much longer.

@@ -1,24 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
-import static java.util.stream.Collectors.joining;
-
-import com.google.common.base.Stopwatch;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.pawl.core.internal.protocol.Api;
 import io.pawl.core.internal.protocol.KeyApi;
 import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.OperatorApi;
-import io.pawl.domain.fault.ClusterError;
-import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Faults;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.machine.LogPosition;
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,14 +18,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The requests with which the command manages a cluster's members, keys and backups, and recovers
-/// it. Not thread-safe.
+/// The requests with which the `pawl` command manages a cluster. Each method is one operation, and
+/// blocks until it has ended. Not thread-safe.
+///
+/// Most are a single request, which the [HttpTransport] retries and fails over. Those that take
+/// several have classes of their own: [Surveyor], [KeyChanges], [RecoveryRequests] and
+/// [BackupTransfer].
 @CheckReturnValue
 public final class OperatorClient implements AutoCloseable {
   private static final String KEYS = "/v1/keys";
-
-  /// A recovery's timeout can be hours, which is too long to hide that a peer is down.
-  private static final Duration MAX_WAIT_FOR_PEERS = Duration.ofMinutes(2);
 
   /// How long a survey waits for a node after the others have responded.
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
@@ -41,15 +34,14 @@ public final class OperatorClient implements AutoCloseable {
   /// Like [#GRACE_PERIOD], for a survey on which a recovery depends.
   private static final Duration SLOW_NODE_GRACE_PERIOD = Duration.ofSeconds(30);
 
-  /// How long the recovering node may wait for the others, including its last requests.
-  private static final Duration RECOVERY_GRACE_PERIOD = Duration.ofSeconds(45);
-
   private final HttpTransport transport;
 
   /// Creates a client. No connection is opened until the first request.
   public OperatorClient(Connection connection) {
     this.transport = new HttpTransport(connection);
   }
+
+  // Members.
 
   /// Returns the members that one node knows, each with the status that it reports.
   public List<MemberApi.MemberReport> members() {
@@ -99,9 +91,7 @@ public final class OperatorClient implements AutoCloseable {
   ///
   /// @throws Fault `COMPACTION_INCOMPLETE`, which names the members that did not
   public MemberApi.Compacted compact() {
-    transport.findServingMember();
-    return transport.sendWithoutFailover(
-        MemberApi.Compacted.class, Call.of("POST", "/v1/compaction"));
+    return transport.postToServingMember(MemberApi.Compacted.class, "/v1/compaction");
   }
 
   /// Raises the cluster version to the highest one that the members support. After that, they
@@ -110,29 +100,7 @@ public final class OperatorClient implements AutoCloseable {
   /// @throws Fault `UPGRADE_BLOCKED`, which names the members that are unreachable or run an older
   ///   release. The call is safe to repeat
   public OperatorApi.Upgraded upgrade() {
-    transport.findServingMember();
-    return transport.sendWithoutFailover(
-        OperatorApi.Upgraded.class, Call.of("POST", "/v1/cluster/upgrade"));
-  }
-
-  /// Refuses a cluster that this release could not open. Its members may accept a request without
-  /// keeping the promises that this client makes for it, such as that of an erasure.
-  ///
-  /// @throws Fault `CLUSTER_TOO_OLD`
-  private void requireRecentCluster() {
-    // Have the member catch up first, because it may not have applied a recent upgrade.
-    transport.findServingMember();
-
-    // The status of an old member may lack fields that this release requires.
-    record Status(Optional<Integer> clusterVersion) {}
-
-    ClusterVersion version =
-        transport
-            .send(Status.class, Call.get("/v1/status"))
-            .clusterVersion()
-            .map(ClusterVersion::new)
-            .orElse(ClusterVersion.INITIAL);
-    version.requireOpenable("The cluster");
+    return transport.postToServingMember(OperatorApi.Upgraded.class, "/v1/cluster/upgrade");
   }
 
   /// Removes a member, which may be down. Returns once the member has been removed.
@@ -153,6 +121,8 @@ public final class OperatorClient implements AutoCloseable {
       surveyed.send(Api.WriteResponse.class, Call.of("DELETE", "/v1/members/" + removed.id()));
     }
   }
+
+  // Keys.
 
   /// Returns the writers that are registered under a key, even a retired one, sorted by slot.
   public List<KeyApi.Writer> writers(DekId key) {
@@ -190,7 +160,7 @@ public final class OperatorClient implements AutoCloseable {
   /// @throws Fault `KEY_ACTIVE` or `KEY_IN_LOG` if one is still needed. Those before it may then
   ///   remain in the files
   public void retireKeys(List<DekId> keys) {
-    requireRecentCluster();
+
     new KeyChanges(transport).retire(keys);
   }
 
@@ -199,7 +169,7 @@ public final class OperatorClient implements AutoCloseable {
   ///
   /// @param listener receives the progress before each step of the rekey
   public void replaceKek(Consumer<KeyApi.RekeyProgress> listener) {
-    requireRecentCluster();
+
     new KeyChanges(transport).replaceKek(listener);
   }
 
@@ -207,9 +177,11 @@ public final class OperatorClient implements AutoCloseable {
   ///
   /// @param listener receives the progress before each step
   public void rekey(Consumer<KeyApi.RekeyProgress> listener) {
-    requireRecentCluster();
+
     new KeyChanges(transport).rekey(listener);
   }
+
+  // Recovery and backups.
 
   /// Starts a new cluster from the data of the node at the first address, after the old one has
   /// lost its quorum or was moved.
@@ -219,65 +191,16 @@ public final class OperatorClient implements AutoCloseable {
   /// @throws Fault `RECOVERY_UNSAFE` if an acknowledged write could be lost. With force, only if a
   ///   reachable node has a complete, newer log
   public OperatorApi.Recovered recover(boolean force, List<String> peers) {
-    String parameters =
-        (force ? "&force=true" : "")
-            + peers.stream().map(peer -> "&peer=" + Call.encodeQuery(peer)).collect(joining());
-    try (OperatorClient target = connectToRecoveryTarget()) {
-      return target.recover(Call.of("POST", "/v1/cluster?from=data" + parameters));
+    try (RecoveryRequests target = new RecoveryRequests(transport.connection())) {
+      return target.recover(force, peers);
     }
   }
 
   /// Returns the status of the member at the first address, whose data a recovery would use.
   public MemberApi.MemberReport recoveryTarget() {
-    try (OperatorClient target = connectToRecoveryTarget()) {
-      return target.transport.sendWithoutFailover(
-          MemberApi.MemberReport.class, Call.get("/v1/status?suspended=true"));
+    try (RecoveryRequests target = new RecoveryRequests(transport.connection())) {
+      return target.status();
     }
-  }
-
-  /// Connects to the first address alone, even if this client has failed over. The time that the
-  /// node waits for unreachable members does not count toward the timeout.
-  private OperatorClient connectToRecoveryTarget() {
-    Connection connection = transport.connection();
-    return new OperatorClient(
-        connection
-            .withMembers(List.of(connection.members().getFirst()))
-            .withBulkTimeout(connection.bulkTimeout().plus(RECOVERY_GRACE_PERIOD)));
-  }
-
-  /// Requests a recovery, and waits until the new cluster has its own keys.
-  private OperatorApi.Recovered recover(Call call) {
-    try {
-      OperatorApi.Recovered response =
-          Responses.bodyOrThrow(OperatorApi.Recovered.class, sendUntilPeersRespond(call));
-      if (transport.repeatWhile(() -> keys().keys(), List::isEmpty).isEmpty()) {
-        throw CoreError.OUTCOME_UNKNOWN.fault(
-            "Cluster %s was created, but its leader has not generated its keys yet.",
-            response.cluster());
-      }
-      return response;
-    } catch (Fault fault) {
-      // The usual advice relies on an idempotency key, which this request does not have.
-      throw fault.sentinel() == CoreError.OUTCOME_UNKNOWN
-          ? Faults.withRemedy(
-              fault,
-              "The node may still be working. Check its log, and `pawl members list` on the"
-                  + " same node. Never retry on another, which could start a second cluster.")
-          : fault;
-    }
-  }
-
-  /// Repeats a request that the node refuses because its peers, which may be starting, are down.
-  private HttpResponse<byte[]> sendUntilPeersRespond(Call call) {
-    Stopwatch waiting = Stopwatch.createStarted();
-    return transport.repeatWhile(
-        () -> transport.sendWithoutFailover(call),
-        response -> isNotReady(response) && waiting.elapsed().compareTo(MAX_WAIT_FOR_PEERS) < 0);
-  }
-
-  private static boolean isNotReady(HttpResponse<byte[]> response) {
-    return HttpTransport.RETRYABLE.contains(response.statusCode())
-        && Responses.faultOf(response).sentinel() == ClusterError.NODE_NOT_READY;
   }
 
   /// Writes a backup of the cluster to a new file with mode 0600. It contains all rows, the writer

@@ -35,7 +35,7 @@ public final class SurveyedCluster {
     this.responses = responses.stream().sorted(BEST_INFORMED_FIRST).toList();
     this.responses.stream()
         .flatMap(it -> it.list().members().stream())
-        .filter(member -> member.state().equals("up"))
+        .filter(MemberReport::isUp)
         .forEach(member -> reached.putIfAbsent(member.id(), member));
   }
 

@@ -41,12 +41,16 @@ record CertificateAuthority(X500Principal name, KeyPair keys, Instant expiry) {
 
   private static final int SERIAL_BITS = 128;
 
+  // Whether a verifier must reject a certificate if it does not understand an extension.
+  private static final boolean CRITICAL = true;
+  private static final boolean NOT_CRITICAL = false;
+
   /// Returns the CA's own certificate, which allows no intermediate CAs.
   X509Certificate selfSigned() throws IOException, GeneralSecurityException {
     return sign(
         builder(name, keys.getPublic(), expiry)
-            .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
-            .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)));
+            .addExtension(Extension.basicConstraints, CRITICAL, new BasicConstraints(0))
+            .addExtension(Extension.keyUsage, CRITICAL, new KeyUsage(KeyUsage.keyCertSign)));
   }
 
   /// Returns the certificate of a member or an operator.
@@ -61,13 +65,14 @@ record CertificateAuthority(X500Principal name, KeyPair keys, Instant expiry) {
             : new KeyPurposeId[] {id_kp_serverAuth, id_kp_clientAuth};
     X509v3CertificateBuilder certificate =
         builder(subject, key, Comparators.min(Instant.now().plus(validity), expiry))
-            .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
-            .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
-            .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+            .addExtension(Extension.basicConstraints, CRITICAL, new BasicConstraints(false))
+            .addExtension(Extension.keyUsage, CRITICAL, new KeyUsage(KeyUsage.digitalSignature))
+            .addExtension(Extension.extendedKeyUsage, NOT_CRITICAL, new ExtendedKeyUsage(purposes));
     if (!hosts.isEmpty()) {
       GeneralName[] names =
           hosts.stream().map(CertificateAuthority::encode).distinct().toArray(GeneralName[]::new);
-      certificate.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
+      certificate.addExtension(
+          Extension.subjectAlternativeName, NOT_CRITICAL, new GeneralNames(names));
     }
     return sign(certificate);
   }
@@ -84,10 +89,11 @@ record CertificateAuthority(X500Principal name, KeyPair keys, Instant expiry) {
     JcaX509ExtensionUtils ids = new JcaX509ExtensionUtils();
     return new JcaX509v3CertificateBuilder(
             name, serial, notBefore, Date.from(notAfter), subject, key)
-        .addExtension(Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(key))
+        .addExtension(
+            Extension.subjectKeyIdentifier, NOT_CRITICAL, ids.createSubjectKeyIdentifier(key))
         .addExtension(
             Extension.authorityKeyIdentifier,
-            false,
+            NOT_CRITICAL,
             ids.createAuthorityKeyIdentifier(keys.getPublic()));
   }
 

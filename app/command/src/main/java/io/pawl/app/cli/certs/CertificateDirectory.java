@@ -127,7 +127,7 @@ final class CertificateDirectory {
       renewed.add(write(issueCa(authority().keys())));
     }
     List<Issued> leaves = new ArrayList<>();
-    for (String leaf : Iterables.filter(names, name -> !isCa(name))) {
+    for (String leaf : Iterables.filter(names, name -> !name.equals(MEMBERS_CA))) {
       leaves.add(reissueLeaf(leaf));
     }
     for (Issued leaf : leaves) {
@@ -240,11 +240,7 @@ final class CertificateDirectory {
   }
 
   private Path keyFile(String name) {
-    return directory.resolve(name + (isCa(name) ? ".p12" : ".key"));
-  }
-
-  private static boolean isCa(String name) {
-    return name.equals(MEMBERS_CA);
+    return directory.resolve(name + (name.equals(MEMBERS_CA) ? ".p12" : ".key"));
   }
 
   private static List<String> hostsOf(X509Certificate certificate) throws GeneralSecurityException {

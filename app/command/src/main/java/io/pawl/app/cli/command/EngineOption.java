@@ -7,27 +7,20 @@ import java.util.Iterator;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Parses and lists the values of the option that selects a storage engine.
-public final class EngineOption {
-  private EngineOption() {}
-
-  /// Accepts the name of an installed storage engine.
-  public static final class InstalledEngine implements ITypeConverter<String> {
-    @Override
-    public String convert(String name) {
-      try {
-        return Engines.named(name).name();
-      } catch (Fault unknown) {
-        throw new TypeConversionException(unknown.detail());
-      }
+/// The values of the option that selects a storage engine: the names of those that are installed.
+/// picocli uses this class both to check an argument, and to list the choices in the help.
+public final class EngineOption implements ITypeConverter<String>, Iterable<String> {
+  @Override
+  public String convert(String name) {
+    try {
+      return Engines.named(name).name();
+    } catch (Fault unknown) {
+      throw new TypeConversionException(unknown.detail());
     }
   }
 
-  /// Lists the installed storage engines in the help.
-  public static final class EngineNames implements Iterable<String> {
-    @Override
-    public Iterator<String> iterator() {
-      return Engines.names().iterator();
-    }
+  @Override
+  public Iterator<String> iterator() {
+    return Engines.names().iterator();
   }
 }

@@ -2,6 +2,7 @@
 package io.pawl.app.cli.offline;
 
 import io.pawl.core.internal.protocol.json.Json;
+import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.wire.Bytes;
 import java.util.Map;
@@ -18,6 +19,13 @@ public record ExportedRow(
     Optional<String> keyHex,
     Optional<Object> value,
     Optional<String> valueHex) {
+
+  /// Converts a row of an application's table, as a backup stores it.
+  public static ExportedRow ofStored(Bytes storedKey, Bytes row) {
+    String table = ApplicationRows.tableOf(storedKey);
+    Bytes key = storedKey.suffix(ApplicationRows.prefixOf(table).length());
+    return of(table, key, ApplicationRows.valueOf(row));
+  }
 
   static ExportedRow of(String table, Bytes key, Bytes value) {
     Optional<String> keyText = key.decodeUtf8();

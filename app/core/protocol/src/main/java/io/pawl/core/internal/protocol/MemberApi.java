@@ -18,8 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// The JSON bodies of the requests between members. Field names are the record components in snake
-/// case.
+/// The JSON bodies of the requests between members, and of the reports on members that the `pawl`
+/// command reads. See [Api].
+///
+/// Different releases exchange these during an upgrade, so a field keeps its name even where the
+/// code has since found a better one.
 public final class MemberApi {
   private MemberApi() {}
 
@@ -53,8 +56,8 @@ public final class MemberApi {
     }
   }
 
-  /// The status of a member. For a member that is down, all optional fields except `detail` are
-  /// empty.
+  /// The JSON form of a [MemberStatus], or of its absence. For a member that is down, all optional
+  /// fields except `detail` are empty.
   ///
   /// @param id unique to the member's data directory
   /// @param address its HTTP address
@@ -132,35 +135,27 @@ public final class MemberApi {
     }
 
     static MemberReport down(RaftMember member) {
-      return new MemberReport(
-          member.node(),
-          member.id(),
-          member.httpAddress(),
-          member.address(),
-          "down",
-          Optional.of("Unreachable."),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
+      // Parsing leaves every field that is missing from the JSON empty.
+      record Down(
+          String name, String id, String address, String listen, String state, String detail) {}
+      var down =
+          new Down(
+              member.node(),
+              member.id(),
+              member.httpAddress(),
+              member.address(),
+              "down",
+              "Unreachable.");
+      return Json.read(Json.write(down), MemberReport.class);
+    }
+
+    public boolean isUp() {
+      return state.equals("up");
+    }
+
+    /// Why the member is down or not ready, if it is either.
+    public Optional<String> problem() {
+      return detail.or(this::waiting).filter(text -> !text.isEmpty());
     }
 
     /// The inverse of [#of], for a member that is up.
@@ -236,6 +231,6 @@ public final class MemberApi {
   /// @param ring the encoded key ring with its wrapped keys; empty if the cluster has no keys yet
   public record Ring(Optional<Bytes> ring) {}
 
-  /// Whether a member's log needs a key.
+  /// Whether a member's log or snapshot needs a key.
   public record Needed(boolean needed) {}
 }

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol.json;
 
-/// What differs between messages and stored rows: how strict a binding is, and whether its errors
-/// address the sender of a request or the programmer of an application. The exceptions pass through
-/// the enclosing records, so none may be an [IllegalArgumentException].
+/// How a binding reacts to JSON that does not fit its record. There are two dialects: that of
+/// messages, whose errors address the sender of a request, and that of stored rows, whose errors
+/// address the application's programmer.
+///
+/// No method may return or throw an [IllegalArgumentException]. An enclosing record would take it
+/// for a mismatch of its own component, and replace it with a less precise error.
 interface Dialect {
   /// Whether a sealed interface of records can take the place of a record.
   boolean allowsSealedInterfaces();

@@ -25,7 +25,7 @@ final class Reloader<T> {
   Reloader(TlsFiles files, Function<Optional<T>, T> reader) {
     this.files = files;
     this.reader = reader;
-    this.fingerprint = TlsIdentity.fingerprint(files);
+    this.fingerprint = PemFiles.fingerprint(files);
     this.content = reader.apply(Optional.empty());
   }
 
@@ -51,7 +51,7 @@ final class Reloader<T> {
   /// Also retries rejected files, because their validity depends on the time.
   private void reload() {
     try {
-      HashCode latest = TlsIdentity.fingerprint(files);
+      HashCode latest = PemFiles.fingerprint(files);
       if (!latest.equals(fingerprint)) {
         content = reader.apply(Optional.of(content));
         fingerprint = latest;

@@ -230,7 +230,7 @@ public final class TestCa {
   }
 
   private static byte[] der(int tag, byte[]... parts) {
-    return TlsIdentity.der(tag, Bytes.concat(parts));
+    return PemFiles.der(tag, Bytes.concat(parts));
   }
 
   private static byte[] hex(String der) {

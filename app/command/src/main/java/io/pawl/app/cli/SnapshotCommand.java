@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.pawl.app.cli;
+
+import io.pawl.app.cli.command.ClusterCommand;
+import io.pawl.app.cli.command.Console;
+import io.pawl.app.client.OperatorClient;
+import io.pawl.domain.machine.LogPosition;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+@Command(
+    description = "Take a snapshot on the first reachable member in --addr, and compact its log.",
+    footer = "pawl snapshot --addr https://n1.example.com:7211")
+final class SnapshotCommand extends ClusterCommand {
+  private record SnapshotTaken(String member, long term, long index) {
+    @Override
+    public String toString() {
+      return "%s: snapshot at term %s, index %s".formatted(member, term, index);
+    }
+  }
+
+  @Override
+  protected List<SnapshotTaken> run(OperatorClient operator, Console console) {
+    String member = operator.status().name();
+    LogPosition position = operator.takeSnapshot();
+    return List.of(new SnapshotTaken(member, position.term(), position.index()));
+  }
+}
