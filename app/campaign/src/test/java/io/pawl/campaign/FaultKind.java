@@ -3,7 +3,6 @@ package io.pawl.campaign;
 
 import com.google.common.collect.ImmutableList;
 import io.pawl.campaign.check.DataFiles;
-import io.pawl.campaign.check.Workload;
 import io.pawl.campaign.cluster.Disk;
 import io.pawl.campaign.cluster.Machine;
 import io.pawl.campaign.cluster.WallClock;
@@ -111,9 +110,10 @@ enum FaultKind {
     return this != FULL_DISK;
   }
 
-  /// The time that a majority agrees on is the cluster's time, so a TTL would rightly expire.
+  /// How far a clock is set wrong. No guarantee depends on the time of day, so these are simply
+  /// large.
   private static Duration clockError(boolean inMinority) {
-    return inMinority ? Workload.TTL.multipliedBy(2) : Workload.TTL.dividedBy(3);
+    return Duration.ofDays(inMinority ? 60 : 10);
   }
 
   private static Remedy kill(Machine member) {

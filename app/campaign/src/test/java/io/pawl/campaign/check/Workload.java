@@ -2,17 +2,12 @@
 package io.pawl.campaign.check;
 
 import io.pawl.core.harness.MemberClient;
-import java.time.Duration;
 import java.util.List;
 
 /// Requests that clients send during faults, and the property that their outcomes must have.
 public interface Workload {
   /// Clients include this in what they write, and it must appear in no member's files.
   String SECRET = "s3cret-Vq8x-";
-
-  /// The TTL of anything that clients create and that can expire. It is much longer than a campaign
-  /// runs, and only the clocks of a minority are wrong by more than that.
-  Duration TTL = Duration.ofDays(30);
 
   /// Sends a few requests to a member, which may be unavailable. Called concurrently.
   void step(MemberClient member);

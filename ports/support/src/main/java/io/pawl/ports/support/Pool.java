@@ -17,27 +17,32 @@ import org.jspecify.annotations.Nullable;
 
 /// A thread pool that grows only under demand, and shrinks again. Thread-safe.
 ///
-/// A *worker* is a thread that runs queued tasks until none is left, and then becomes idle. The
-/// thread that became idle last is woken first, so the others time out. Tasks stay queued while the
-/// pool is at its limit, or the process cannot start a thread. A shortage of threads therefore
-/// never fails a submitter, which may be a timer or an event loop.
+/// The JDK's pools either start a thread although others are idle, or refuse a task instead of
+/// queueing it. This pool queues tasks while it is at its limit, or the process cannot start a
+/// thread. A shortage of threads therefore never fails a submitter, which may be a timer or an
+/// event loop.
 ///
-/// The JDK's pools cannot do this. They either start a thread although others are idle, or refuse a
-/// task instead of queueing it.
+/// A thread is a *worker* while it runs queued tasks. Once none is left, it *retires* and becomes
+/// idle. The thread that became idle last is woken first, so the others time out. Workers are added
+/// in three stages, so that short tasks share a few threads, and blocked ones cannot starve the
+/// rest:
+///
+/// 1. A new task gets a worker at once, while the pool has fewer than it [wants][#wantedWorkers].
+/// 2. Otherwise, a timer checks the queue every 5 ms. Each task that two consecutive checks find is
+///    *overdue*, and gets a worker, up to a total of [#GROWTH].
+/// 3. If a task waits for a whole *round* of 20 checks, the workers are probably blocked. The pool
+///    then adds up to [#GROWTH] more in each round, until it reaches its limit.
 final class Pool implements Executor {
   /// How long an idle thread stays. The last one stays until the pool is closed.
   static final Duration KEEP_ALIVE = Duration.ofSeconds(20);
 
-  /// The limit on workers for overdue tasks, while the queue moves quickly. A slow queue gets up to
-  /// this many additional workers at a time.
+  /// How many workers the pool adds before it waits for evidence that they are blocked.
   static final int GROWTH = 64;
 
   private static final System.Logger LOG = System.getLogger(Pool.class.getName());
 
-  /// A task is overdue if two consecutive checks find it in the queue.
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(5);
 
-  /// The queue is slow if one task stays in it for a whole round of this many checks.
   private static final int CHECKS_PER_ROUND = 20;
 
   private final Consumer<Runnable> starter;
@@ -50,22 +55,24 @@ final class Pool implements Executor {
   private final Queue<Runnable> queue = new ArrayDeque<>();
 
   @GuardedBy("this")
-  private final Deque<Worker> idle = new ArrayDeque<>();
+  private final Deque<PoolThread> idle = new ArrayDeque<>();
 
+  /// Includes the workers that are about to be woken or started.
   @GuardedBy("this")
   private int workers;
 
-  /// A new task gets a worker at once while there are fewer than this.
+  /// A new task gets a worker at once while there are fewer than this. It rises with the number of
+  /// workers, and falls back toward the parallelism as they retire.
   @GuardedBy("this")
   private int wantedWorkers;
 
-  /// The tasks that have been queued since before the last check.
+  /// How many of the queued tasks were already there at the last check.
   @GuardedBy("this")
-  private int olderTasks;
+  private int queuedSinceLastCheck;
 
-  /// The tasks that have been queued since before the current round of checks.
+  /// How many of the queued tasks were already there at the end of the last round.
   @GuardedBy("this")
-  private int oldestTasks;
+  private int queuedSinceLastRound;
 
   @GuardedBy("this")
   private int checksInRound;
@@ -101,6 +108,8 @@ final class Pool implements Executor {
     startThread();
   }
 
+  // Adding workers.
+
   @Override
   public void execute(Runnable task) {
     startWorkers(enqueue(task));
@@ -111,7 +120,7 @@ final class Pool implements Executor {
     if (refusesTasks) {
       throw new RejectedExecutionException("The owner of this thread pool is closed.");
     }
-    int reserved = reserveWorkers(1, wantedWorkers);
+    int reserved = reserveWorkers(/* needed= */ 1, wantedWorkers);
     if (reserved == 0) {
       scheduleCheck();
     }
@@ -135,15 +144,15 @@ final class Pool implements Executor {
       return 0;
     }
     scheduleCheck();
-    int overdue = olderTasks;
-    olderTasks = queue.size();
-    boolean isSlow = false;
+    int overdue = queuedSinceLastCheck;
+    queuedSinceLastCheck = queue.size();
+    boolean areWorkersBlocked = false;
     if (++checksInRound == CHECKS_PER_ROUND) {
-      isSlow = oldestTasks > 0;
-      oldestTasks = queue.size();
+      areWorkersBlocked = queuedSinceLastRound > 0;
+      queuedSinceLastRound = queue.size();
       checksInRound = 0;
     }
-    return reserveWorkers(overdue, Math.min(isSlow ? workers + GROWTH : GROWTH, limit));
+    return reserveWorkers(overdue, Math.min(areWorkersBlocked ? workers + GROWTH : GROWTH, limit));
   }
 
   /// Reserves up to `needed` new workers within a ceiling, and returns how many to start.
@@ -171,9 +180,9 @@ final class Pool implements Executor {
 
   private void startWorkers(int count) {
     for (int left = count; left > 0; left--) {
-      Worker rested = takeIdle();
-      if (rested != null) {
-        LockSupport.unpark(rested.thread);
+      PoolThread sleeper = takeIdle();
+      if (sleeper != null) {
+        LockSupport.unpark(sleeper.thread);
       } else if (!tryStartThread()) {
         loseWorkers(left);
         reportShortage();
@@ -182,12 +191,12 @@ final class Pool implements Executor {
     }
   }
 
-  private synchronized @Nullable Worker takeIdle() {
-    Worker rested = idle.poll();
-    if (rested != null) {
-      rested.isIdle = false;
+  private synchronized @Nullable PoolThread takeIdle() {
+    PoolThread sleeper = idle.poll();
+    if (sleeper != null) {
+      sleeper.isIdle = false;
     }
-    return rested;
+    return sleeper;
   }
 
   private boolean tryStartThread() {
@@ -201,7 +210,7 @@ final class Pool implements Executor {
   }
 
   private void startThread() {
-    starter.accept(() -> work(new Worker(Thread.currentThread())));
+    starter.accept(() -> work(new PoolThread(Thread.currentThread())));
   }
 
   private void reportShortage() {
@@ -212,7 +221,9 @@ final class Pool implements Executor {
     }
   }
 
-  private void work(Worker self) {
+  // A thread's own loop.
+
+  private void work(PoolThread self) {
     do {
       for (Runnable task = takeOrRetire(self); task != null; task = takeOrRetire(self)) {
         run(task);
@@ -233,21 +244,21 @@ final class Pool implements Executor {
     }
   }
 
-  private synchronized @Nullable Runnable takeOrRetire(Worker self) {
+  private synchronized @Nullable Runnable takeOrRetire(PoolThread self) {
     Runnable task = queue.poll();
     if (task == null) {
       releaseWorkers(1);
       self.isIdle = true;
       idle.push(self);
     } else {
-      olderTasks = Math.max(0, olderTasks - 1);
-      oldestTasks = Math.max(0, oldestTasks - 1);
+      queuedSinceLastCheck = Math.max(0, queuedSinceLastCheck - 1);
+      queuedSinceLastRound = Math.max(0, queuedSinceLastRound - 1);
     }
     return task;
   }
 
   /// Returns false if the thread must exit instead.
-  private boolean awaitWakeUp(Worker self) {
+  private boolean awaitWakeUp(PoolThread self) {
     long start = System.nanoTime();
     while (self.isIdle) {
       long left = keepAlive.toNanos() - (System.nanoTime() - start);
@@ -261,10 +272,12 @@ final class Pool implements Executor {
   }
 
   /// An open pool keeps its last thread, so that it works even if no other can be started.
-  private synchronized boolean tryExit(Worker self) {
+  private synchronized boolean tryExit(PoolThread self) {
     boolean isLast = workers + idle.size() == 1;
     return !(keepsIdleThreads && isLast) && idle.removeLastOccurrence(self);
   }
+
+  // Shutting down.
 
   /// Sets whether idle threads stay for later tasks, or exit at once.
   synchronized void keepIdleThreads(boolean keep) {
@@ -282,11 +295,11 @@ final class Pool implements Executor {
     interruptsTasks = true;
   }
 
-  private static final class Worker {
+  private static final class PoolThread {
     final Thread thread;
     volatile boolean isIdle;
 
-    Worker(Thread thread) {
+    PoolThread(Thread thread) {
       this.thread = thread;
     }
   }

@@ -102,15 +102,10 @@ public final class HangReport implements PreInterruptCallback {
   }
 
   private static CompletableFuture<String> query(String name, Supplier<?> query) {
-    return CompletableFuture.supplyAsync(query, HangReport::startDaemon)
+    return CompletableFuture.supplyAsync(
+            query, Thread.ofPlatform().name("hang-report").daemon()::start)
         .orTimeout(QUERY_TIMEOUT_SECONDS, SECONDS)
         .handle((response, failure) -> name + ": " + (failure == null ? response : failure));
-  }
-
-  private static void startDaemon(Runnable task) {
-    Thread thread = new Thread(task, "hang-report");
-    thread.setDaemon(true);
-    thread.start();
   }
 
   /// Starts all queries before it waits for any.

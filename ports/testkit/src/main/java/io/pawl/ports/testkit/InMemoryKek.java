@@ -4,7 +4,6 @@ package io.pawl.ports.testkit;
 import io.pawl.domain.key.WrappedDek;
 import io.pawl.domain.seal.KeyWrap;
 import io.pawl.domain.seal.OpaqueBinding;
-import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -21,9 +20,7 @@ public class InMemoryKek implements Kek {
   private final SecretBytes kek;
 
   public InMemoryKek(int seed) {
-    byte[] bytes = new byte[SecretBytes.LENGTH];
-    Arrays.fill(bytes, (byte) seed);
-    this.kek = SecretBytes.copyOf(bytes, SecretAccess.granted());
+    this.kek = SecretBytes.filledBy(bytes -> Arrays.fill(bytes, (byte) seed));
   }
 
   @Override

@@ -157,11 +157,8 @@ public interface KekContract {
       List<Runnable> tasks =
           IntStream.range(0, 4).mapToObj(n -> repeatedRoundTrip(kek, (byte) n)).toList();
       Executor newThread = task -> new Thread(task).start();
-      Deadline.join(
-          CompletableFuture.allOf(
-              tasks.stream()
-                  .map(task -> CompletableFuture.runAsync(task, newThread))
-                  .toArray(CompletableFuture[]::new)));
+      var running = tasks.stream().map(task -> CompletableFuture.runAsync(task, newThread));
+      Deadline.join(CompletableFuture.allOf(running.toArray(CompletableFuture[]::new)));
     }
   }
 

@@ -46,9 +46,7 @@ final class KekFixtures {
 
   /// A key that consists of one repeated byte.
   static SecretBytes dek(byte value) {
-    byte[] bytes = new byte[SecretBytes.LENGTH];
-    Arrays.fill(bytes, value);
-    return secret(bytes);
+    return SecretBytes.filledBy(bytes -> Arrays.fill(bytes, value));
   }
 
   static SecretBytes dek() {

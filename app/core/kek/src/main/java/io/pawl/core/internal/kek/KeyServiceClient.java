@@ -38,7 +38,8 @@ final class KeyServiceClient implements AutoCloseable {
   private static final int MAX_TOKEN_BYTES = 8192;
   private static final int MAX_RESPONSE_BYTES = 64 << 10;
 
-  /// The TTL assumed if a token's first renewal is refused, so that renewal is tried again.
+  /// The TTL to assume for a token that the service refuses to renew, so that renewal is tried
+  /// again.
   private static final long UNKNOWN_TTL_SECONDS = 180;
 
   /// The only parts of a response that an error may quote, because the rest could echo a secret.
@@ -56,9 +57,10 @@ final class KeyServiceClient implements AutoCloseable {
   // Only renewals use these, and they never overlap.
   private String renewedToken = "";
   private boolean wasRenewable;
-  private long renewalDue;
+  private long renewalDueNanos;
   private String lastFailure = "";
 
+  // The response to a renewal, in the service's JSON.
   private record Renewal(Lease auth) {}
 
   private record Lease(long leaseDuration) {}
@@ -103,7 +105,7 @@ final class KeyServiceClient implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw unavailable(uri, "had not responded when the request was interrupted");
     } finally {
-      response.cancel(true);
+      response.cancel(/* mayInterruptIfRunning= */ true);
     }
   }
 
@@ -156,8 +158,8 @@ final class KeyServiceClient implements AutoCloseable {
     try {
       String token = readToken();
       wasRenewable &= token.equals(renewedToken);
-      if (!token.equals(renewedToken) || System.nanoTime() - renewalDue >= 0) {
-        renewalDue = System.nanoTime() + SECONDS.toNanos(renew()) / 3;
+      if (!token.equals(renewedToken) || System.nanoTime() - renewalDueNanos >= 0) {
+        renewalDueNanos = System.nanoTime() + SECONDS.toNanos(renew()) / 3;
         renewedToken = token;
       }
       lastFailure = "";

@@ -11,6 +11,7 @@ import java.util.Arrays;
 /// The PIN of a PKCS#11 token. It is read on demand and never printed.
 @FunctionalInterface
 interface Pin {
+  /// In bytes. A longer file is unlikely to be the one with the PIN.
   int MAX_LENGTH = 256;
 
   /// Returns a copy of the PIN, which the caller must zero.

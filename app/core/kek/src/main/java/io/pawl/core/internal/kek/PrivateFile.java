@@ -26,12 +26,14 @@ final class PrivateFile {
   /// Includes ctime, which changes even if a file is renamed and then renamed back.
   private static final String ATTRIBUTES = "unix:mode,uid,dev,ino,ctime";
 
+  // Parts of a Unix file mode, in octal.
   private static final int FILE_TYPE_MASK = 0170000;
   private static final int REGULAR_FILE = 0100000;
   private static final int PERMISSION_MASK = 07777;
   private static final int GROUP_AND_OTHER_MASK = 077;
   private static final int GROUP_READ = 040;
-  private static final int ROOT = 0;
+
+  private static final int ROOT_UID = 0;
 
   private final Path path;
   private final ChannelOpener opener;
@@ -94,7 +96,7 @@ final class PrivateFile {
   /// by its group, which is how Kubernetes and systemd pass secrets to a service. An unprivileged
   /// process therefore never uses a file that belongs to another unprivileged user.
   static boolean isPrivate(int mode, int owner) {
-    int allowed = owner == ROOT ? GROUP_READ : 0;
+    int allowed = owner == ROOT_UID ? GROUP_READ : 0;
     return (mode & GROUP_AND_OTHER_MASK & ~allowed) == 0;
   }
 

@@ -34,13 +34,18 @@ final class TransitKek implements Kek {
           "vault:v[1-9]\\d{0,8}:(%1$s{4})+(%1$s[AQgw]==|%1$s{2}[AEIMQUYcgkosw048]=)?"
               .formatted("[A-Za-z0-9+/]"));
 
+  /// Associated data with which no key is ever wrapped.
   private static final Bytes PROBE = Bytes.utf8("pawl.probe");
 
   private final String keyUrl;
   private final KeyServiceClient service;
+
+  /// Set once the service has shown that it does not ignore associated data.
   private volatile boolean checksAssociatedData;
+
   private volatile boolean closed;
 
+  // The responses, in the service's JSON.
   private record Encrypted(Ciphertext data) {}
 
   private record Ciphertext(String ciphertext) {}

@@ -114,46 +114,59 @@ final class JoinClient {
   }
 
   /// Asks the leader to add this node, or to confirm that it is a member. Any member can forward
-  /// the request.
+  /// the request, so this tries one address after another, until a node accepts it or gives a
+  /// refusal that every other node would repeat.
   ///
   /// @return the index of the last log entry that the member has acknowledged
   /// @throws Fault until it is a member
   long requestJoin(RunningMember local, MemberIdentity identity, List<RaftMember> formerPeers) {
-    RaftMember self = local.self();
-    MemberApi.JoinRequest request =
-        new MemberApi.JoinRequest(
-            identity.cluster(),
-            self.id(),
-            self.httpAddress(),
-            self.address(),
-            identity.accepted(),
-            ClusterVersion.SUPPORTED.value());
+    MemberApi.JoinRequest request = requestOf(local.self(), identity);
     List<String> predecessors = predecessorsOf(identity);
     Set<String> addresses = contacts(local, formerPeers);
-    Fault last = LogError.NO_LEADER.fault("No leader is reachable through %s.", addresses);
+    Fault toReport = LogError.NO_LEADER.fault("No leader is reachable through %s.", addresses);
     for (String address : reachableFirst(addresses)) {
       try {
         return peers.join(address, request, predecessors).join().acknowledged();
       } catch (CompletionException e) {
-        if (Throwables.getRootCause(e) instanceof Fault refusal) {
-          if (refusal.sentinel() == LogError.MEMBER_REMOVED && !isRemoved(local, request)) {
-            last =
-                ClusterError.REMOVAL_UNCONFIRMED.fault(
-                    "%s reports that this member was removed, but too few members confirm it.",
-                    address);
-          } else if (!isSpecificToNode(refusal.sentinel())) {
-            throw refusal;
-          } else if (!MOST_TELLING.contains(last.sentinel())) {
-            // The detail of a suspension is dropped, because it would seem to describe this node.
-            last =
-                refusal.sentinel() == ClusterError.MEMBER_SUSPENDED
-                    ? LogError.NO_LEADER.fault("%s failed with %s.", address, refusal.sentinel())
-                    : refusal;
-          }
+        if (!(Throwables.getRootCause(e) instanceof Fault refusal)) {
+          continue; // The node is unreachable.
+        }
+        if (refusal.sentinel() == LogError.MEMBER_REMOVED && !isRemoved(local, request)) {
+          toReport = unconfirmedRemoval(address);
+        } else if (isSpecificToNode(refusal.sentinel())) {
+          toReport = moreTelling(toReport, refusal, address);
+        } else {
+          throw refusal;
         }
       }
     }
-    throw last;
+    throw toReport;
+  }
+
+  private static MemberApi.JoinRequest requestOf(RaftMember self, MemberIdentity identity) {
+    return new MemberApi.JoinRequest(
+        identity.cluster(),
+        self.id(),
+        self.httpAddress(),
+        self.address(),
+        identity.accepted(),
+        ClusterVersion.SUPPORTED.value());
+  }
+
+  private static Fault unconfirmedRemoval(String address) {
+    return ClusterError.REMOVAL_UNCONFIRMED.fault(
+        "%s reports that this member was removed, but too few members confirm it.", address);
+  }
+
+  /// Chooses which of two refusals to report if no node accepts the request.
+  private static Fault moreTelling(Fault earlier, Fault latest, String address) {
+    if (MOST_TELLING.contains(earlier.sentinel())) {
+      return earlier;
+    }
+    // The detail of a suspension is dropped, because it would seem to describe this node.
+    return latest.sentinel() == ClusterError.MEMBER_SUSPENDED
+        ? LogError.NO_LEADER.fault("%s failed with %s.", address, latest.sentinel())
+        : latest;
   }
 
   private List<String> predecessorsOf(MemberIdentity self) {
