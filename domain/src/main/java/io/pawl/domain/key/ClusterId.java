@@ -4,6 +4,7 @@ package io.pawl.domain.key;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
@@ -12,6 +13,7 @@ import java.util.HexFormat;
 /// A 128-bit cluster id. Keys and snapshots are bound to it, so that those of one cluster are
 /// rejected by another. Its first half is the [DatabaseId].
 public record ClusterId(long high, long low) {
+  /// The number of hex digits in each half.
   private static final int HALF = 16;
 
   /// Returns the cluster id of a new database that this node initializes. The first half is
@@ -26,14 +28,8 @@ public record ClusterId(long high, long low) {
   /// Returns the id of the cluster that continues this one's database after a recovery on a node.
   /// Its second half consists of `random`, and of a hash that includes the node's name.
   public ClusterId recoveredBy(String node, int random) {
-    long hash =
-        Hashing.sha256()
-            .newHasher()
-            .putLong(high)
-            .putLong(random)
-            .putString(node, UTF_8)
-            .hash()
-            .asLong();
+    Hasher hasher = Hashing.sha256().newHasher().putLong(high).putLong(random);
+    long hash = hasher.putString(node, UTF_8).hash().asLong();
     return new ClusterId(high, (long) random << Integer.SIZE | hash >>> Integer.SIZE);
   }
 

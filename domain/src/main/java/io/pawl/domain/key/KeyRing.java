@@ -10,10 +10,8 @@ import io.pawl.domain.machine.State;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// A cluster's data encryption keys, all wrapped with the same key encryption key (KEK). For each
 /// [Purpose], the ring holds one active key and the older keys that have not been retired. A key
@@ -32,7 +30,9 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys,
         MAX_KEYS,
         keys.size());
     checkArgument(isSorted(keys), "The keys are not sorted by id.");
-    checkArgument(!hasDuplicateBytes(keys), "Two wrapped keys are identical.");
+    checkArgument(
+        keys.stream().map(RingKey::wrapped).distinct().count() == keys.size(),
+        "Two wrapped keys are identical.");
     checkArgument(
         hasPurpose(Purpose.STORAGE, activeStorage, keys)
             && hasPurpose(Purpose.RAFT, activeRaft, keys),
@@ -133,11 +133,6 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys,
   private static boolean isSorted(List<RingKey> keys) {
     return Comparators.isInStrictOrder(
         Lists.transform(keys, RingKey::id), Comparator.naturalOrder());
-  }
-
-  private static boolean hasDuplicateBytes(List<RingKey> keys) {
-    Set<WrappedDek> seen = new LinkedHashSet<>();
-    return !keys.stream().map(RingKey::wrapped).allMatch(seen::add);
   }
 
   private static boolean hasPurpose(Purpose purpose, DekId id, List<RingKey> keys) {

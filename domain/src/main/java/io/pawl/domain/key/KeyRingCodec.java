@@ -2,6 +2,7 @@
 package io.pawl.domain.key;
 
 import io.pawl.domain.fault.CoreError;
+import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -24,12 +25,8 @@ public final class KeyRingCodec {
   private KeyRingCodec() {}
 
   public static Bytes encode(KeyRing ring) {
-    ByteWriter out =
-        new ByteWriter()
-            .u8(VERSION)
-            .u32(ring.activeStorage().value())
-            .u32(ring.activeRaft().value())
-            .u32(ring.keys().size());
+    ByteWriter out = new ByteWriter().u8(VERSION);
+    out.u32(ring.activeStorage().value()).u32(ring.activeRaft().value()).u32(ring.keys().size());
     ring.keys().forEach(key -> write(out, key));
     write(out, ring.kek());
     return out.toBytes();
@@ -52,14 +49,12 @@ public final class KeyRingCodec {
 
   /// Reads only the id of the active raft key from an encoded ring.
   public static DekId activeRaft(Bytes value) {
-    return Decoded.parse(
-            value.prefix(1 + 2 * Integer.BYTES),
-            CoreError.STORED_VALUE_MALFORMED,
-            in -> {
-              in.bytes(1 + Integer.BYTES, "version and active_storage");
-              return new DekId(in.u32("active_raft"));
-            })
-        .orElseThrow();
+    return Rows.parse(
+        value.prefix(1 + 2 * Integer.BYTES),
+        in -> {
+          in.bytes(1 + Integer.BYTES, "version and active_storage");
+          return new DekId(in.u32("active_raft"));
+        });
   }
 
   private static KeyRing read(ByteReader in) {

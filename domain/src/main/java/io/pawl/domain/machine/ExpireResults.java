@@ -27,6 +27,9 @@ public record ExpireResults(long refuseBefore, long removeBefore) implements Com
   /// so an idle cluster would otherwise never stop writing.
   private static final int BATCH_SIZE = 250;
 
+  /// An estimate of the heap that removing one result takes.
+  private static final int BYTES_PER_RESULT = 256;
+
   public ExpireResults {
     checkArgument(
         0 <= removeBefore && removeBefore <= refuseBefore,
@@ -54,7 +57,7 @@ public record ExpireResults(long refuseBefore, long removeBefore) implements Com
 
   @Override
   public int applyWeight() {
-    return BATCH_SIZE * 256;
+    return BATCH_SIZE * BYTES_PER_RESULT;
   }
 
   @Override

@@ -26,29 +26,17 @@ public enum RefusalCode {
       22,
       CoreError.SLOT_TAKEN,
       "Node {node:hex} cannot register under key {key}: its slot belongs to node {owner:hex}.",
-      "node",
-      "key",
-      "epoch",
-      "owner",
-      "lastEpoch"),
+      deniedRegistration()),
   EPOCH_ROLLBACK(
       23,
       CoreError.EPOCH_ROLLBACK,
       "Node {node:hex} requested epoch {epoch} under key {key}, but has already registered epoch {lastEpoch}.",
-      "node",
-      "key",
-      "epoch",
-      "owner",
-      "lastEpoch"),
+      deniedRegistration()),
   WRITER_CLONED(
       24,
       CoreError.WRITER_CLONED,
       "Another incarnation of node {node:hex} has already registered epoch {epoch} under key {key}.",
-      "node",
-      "key",
-      "epoch",
-      "owner",
-      "lastEpoch"),
+      deniedRegistration()),
   ALREADY_BOOTSTRAPPED(
       40,
       CoreError.KEY_CONFLICT,
@@ -116,6 +104,11 @@ public enum RefusalCode {
     this.labels = ImmutableList.copyOf(labels);
   }
 
+  /// The labels of the numbers with which the writer registry denies a registration.
+  private static String[] deniedRegistration() {
+    return new String[] {"node", "key", "epoch", "owner", "lastEpoch"};
+  }
+
   static RefusalCode ofCode(int code) {
     return Stream.of(values())
         .filter(it -> it.code == code)
@@ -139,10 +132,9 @@ public enum RefusalCode {
   String message(List<Long> numbers) {
     String message = template;
     for (int i = 0; i < numbers.size(); i++) {
-      message =
-          message
-              .replace("{" + labels.get(i) + "}", numbers.get(i).toString())
-              .replace("{" + labels.get(i) + ":hex}", "%016x".formatted(numbers.get(i)));
+      String label = labels.get(i);
+      message = message.replace("{" + label + "}", numbers.get(i).toString());
+      message = message.replace("{" + label + ":hex}", "%016x".formatted(numbers.get(i)));
     }
     return message;
   }

@@ -66,16 +66,16 @@ public sealed class State implements OrderedBytes permits CommandTransaction {
 
   /// Decodes the [#APPLIED] row.
   public static AppliedEntry readLastApplied(Bytes row) {
-    return Rows.parse(
-        row,
-        in -> {
-          LogPosition position = new LogPosition(in.u64("term"), in.u64("index"));
-          long digest = in.u64("digest");
-          boolean hasLineage = in.remaining() > 0;
-          long lineage = hasLineage ? in.u64("lineage") : 0;
-          in.require(hasLineage == (lineage != 0), "A stored lineage must not be 0.");
-          return new AppliedEntry(position, digest, lineage);
-        });
+    return Rows.parse(row, State::parseLastApplied);
+  }
+
+  private static AppliedEntry parseLastApplied(ByteReader in) {
+    LogPosition position = new LogPosition(in.u64("term"), in.u64("index"));
+    long digest = in.u64("digest");
+    boolean hasLineage = in.remaining() > 0;
+    long lineage = hasLineage ? in.u64("lineage") : 0;
+    in.require(hasLineage == (lineage != 0), "A stored lineage must not be 0.");
+    return new AppliedEntry(position, digest, lineage);
   }
 
   /// The [StateDigest] as of the last applied entry.

@@ -2,10 +2,9 @@
 package io.pawl.domain.registry;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.StandardCharsets;
 
 /// The name that an operator gives to a node. It must be well-formed Unicode, because UTF-8 encodes
 /// every lone surrogate as a question mark, which could give two names the same id.
@@ -18,7 +17,7 @@ public record NodeName(String value) {
 
   public NodeName {
     checkArgument(!value.isEmpty(), "A node name must not be empty.");
-    checkArgument(isUnicode(value), "A node name must be well-formed Unicode.");
+    checkArgument(UTF_8.newEncoder().canEncode(value), "A node name must be well-formed Unicode.");
   }
 
   /// The name to use after the given number of slot collisions: `alpha`, then `alpha#1`, `alpha#2`,
@@ -36,10 +35,6 @@ public record NodeName(String value) {
   }
 
   ByteBuffer utf8() {
-    return StandardCharsets.UTF_8.encode(value);
-  }
-
-  private static boolean isUnicode(String value) {
-    return StandardCharsets.UTF_8.newEncoder().canEncode(CharBuffer.wrap(value));
+    return UTF_8.encode(value);
   }
 }

@@ -4,7 +4,6 @@ package io.pawl.domain.seal;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.wire.ByteReader;
-import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.domain.wire.Decoded;
 import java.nio.ByteBuffer;
@@ -61,15 +60,12 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
 
   /// Parses an envelope without authenticating it.
   public static Decoded<Envelope> decode(Bytes envelope) {
-    return Decoded.parse(
-        envelope,
-        CoreError.ENVELOPE_MALFORMED,
-        in ->
-            new Envelope(
-                readKey(in, envelope.length()),
-                Salt.read(in),
-                Nonce.read(in),
-                in.bytes(in.remaining(), "ciphertext")));
+    return Decoded.parse(envelope, CoreError.ENVELOPE_MALFORMED, Envelope::read);
+  }
+
+  private static Envelope read(ByteReader in) {
+    DekId key = readKey(in, in.remaining());
+    return new Envelope(key, Salt.read(in), Nonce.read(in), in.bytes(in.remaining(), "ciphertext"));
   }
 
   private static DekId readKey(ByteReader in, int length) {
@@ -84,11 +80,6 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   }
 
   public Bytes bytes() {
-    return new ByteWriter()
-        .bytes(Bytes.wrap(prefix(dek)))
-        .bytes(salt.bytes())
-        .bytes(nonce.bytes())
-        .bytes(ciphertext)
-        .toBytes();
+    return Bytes.wrap(prefix(dek)).concat(salt.bytes()).concat(nonce.bytes()).concat(ciphertext);
   }
 }

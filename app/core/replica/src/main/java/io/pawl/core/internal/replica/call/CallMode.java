@@ -6,17 +6,15 @@ import io.pawl.core.internal.replica.transaction.Run;
 /// The ways to run an application's function.
 public enum CallMode {
   /// May write. Its outcome is that of a state with every acknowledged write.
-  TRANSACT(Run.Access.READ_WRITE),
+  TRANSACT,
 
   /// Reads a state with every acknowledged write.
-  READ(Run.Access.READ_ONLY),
+  READ,
 
   /// Reads whichever state its member has.
-  READ_STALE(Run.Access.READ_ONLY);
+  READ_STALE;
 
-  final Run.Access access;
-
-  CallMode(Run.Access access) {
-    this.access = access;
+  Run.Access access() {
+    return this == TRANSACT ? Run.Access.READ_WRITE : Run.Access.READ_ONLY;
   }
 }

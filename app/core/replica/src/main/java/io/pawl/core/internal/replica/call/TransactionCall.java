@@ -260,7 +260,7 @@ final class TransactionCall<T> {
 
   private Run.Finished<T> callFunction(Replica replica, Optional<CompletableFuture<Void>> trigger) {
     Run.Context context =
-        new Run.Context(mode.access, replica.transactions(), memory, this::hasEnded, trigger);
+        new Run.Context(mode.access(), replica.transactions(), memory, this::hasEnded, trigger);
     observer.onRun();
     long start = call.scheduler().nanos();
     Run.Finished<T> run = Run.execute(function, context);

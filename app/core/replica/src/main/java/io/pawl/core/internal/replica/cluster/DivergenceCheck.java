@@ -3,14 +3,13 @@ package io.pawl.core.internal.replica.cluster;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 
 /// Finds out whether this member's state differs from that of the others. Thread-safe.
 ///
@@ -43,23 +42,21 @@ public final class DivergenceCheck {
   }
 
   private Optional<Fault> judge(long index, List<Optional<Long>> responses) {
-    Map<Long, Long> counts =
-        responses.stream()
-            .flatMap(Optional::stream)
-            .collect(Collectors.groupingBy(digest -> digest, Collectors.counting()));
-    long most = counts.isEmpty() ? 0 : Collections.max(counts.values());
+    Multiset<Long> counts = HashMultiset.create();
+    responses.forEach(response -> response.ifPresent(counts::add));
+    int most = counts.stream().mapToInt(counts::count).max().orElse(0);
     boolean haveAllResponded =
         !responses.isEmpty() && responses.stream().allMatch(Optional::isPresent);
     Optional<Long> own = cluster.digestAfter(index);
     boolean diverges =
         2 * most > responses.size()
-            ? own.filter(it -> counts.getOrDefault(it, most) < most).isPresent()
+            ? own.filter(it -> counts.contains(it) && counts.count(it) < most).isPresent()
             : haveAllResponded;
     if (diverges) {
       return Optional.of(
           ClusterError.HISTORY_DIVERGED.fault(
               "This member has diverged: after entry %s, the members have %s different states.",
-              index, counts.size()));
+              index, counts.elementSet().size()));
     }
     if (haveAllResponded && responses.stream().allMatch(own::equals)) {
       agreedIndex = index;

@@ -58,12 +58,9 @@ public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
 
   /// Says how much space lets the work resume.
   public String describeShortage() {
+    // Whole MiB, so that the warning does not change with every write.
+    long mebibytes = Math.ceilDiv(-spareBytes(), 1 << 20);
     return "The work on old keys is paused, because %s needs at least %s MiB more free disk space."
-        .formatted(node, mebibytes(-spareBytes()));
-  }
-
-  /// Rounds up, so that a warning does not change with every write.
-  private static long mebibytes(long bytes) {
-    return Math.ceilDiv(bytes, 1 << 20);
+        .formatted(node, mebibytes);
   }
 }

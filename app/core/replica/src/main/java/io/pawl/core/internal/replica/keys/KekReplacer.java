@@ -8,7 +8,6 @@ import io.pawl.domain.key.KekHistory;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.rotation.KekChange;
-import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
 
 /// Replaces the KEK, and with it every data key:
@@ -72,12 +71,11 @@ public final class KekReplacer implements KeyProcedure {
 
   private void requireNewKek(Report report) {
     String node = report.member().node();
-    MemberStatus status =
-        report
-            .status()
-            .orElseThrow(() -> ClusterError.MEMBERS_NOT_READY.fault(node + " is unreachable."));
+    if (report.status().isEmpty()) {
+      throw ClusterError.MEMBERS_NOT_READY.fault(node + " is unreachable.");
+    }
     // A member lists its new KEK first.
-    if (status.kekIds().indexOf(generator.kekChoice().newKek().id()) != 0) {
+    if (report.status().get().kekIds().indexOf(generator.kekChoice().newKek().id()) != 0) {
       throw ClusterError.MEMBERS_NOT_READY.fault(node + " does not have the new KEK.");
     }
   }

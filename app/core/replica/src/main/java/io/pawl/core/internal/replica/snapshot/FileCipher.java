@@ -75,12 +75,8 @@ final class FileCipher {
   }
 
   private byte[] associatedData(byte[] previousTag, boolean isLast) {
-    return new ByteWriter()
-        .bytes(header)
-        .bytes(Bytes.wrap(previousTag))
-        .flag(isLast)
-        .toBytes()
-        .toArray();
+    ByteWriter out = new ByteWriter().bytes(header).bytes(Bytes.wrap(previousTag));
+    return out.flag(isLast).toBytes().toArray();
   }
 
   private final class Encrypting extends OutputStream {
@@ -179,7 +175,7 @@ final class FileCipher {
   }
 
   /// Every JDK provides the algorithms and the parameters are constant, so a failure is a bug.
-  private static IllegalStateException bug(GeneralSecurityException failure) {
+  static IllegalStateException bug(GeneralSecurityException failure) {
     return new IllegalStateException("Unexpected failure of the file cipher.", failure);
   }
 }

@@ -152,7 +152,7 @@ final class Release5Backup implements Backup {
     try {
       return new AesGcmHkdfStreaming(material, "HmacSha256", SecretBytes.LENGTH, SEGMENT_BYTES, 0);
     } catch (GeneralSecurityException e) {
-      throw bug(e);
+      throw FileCipher.bug(e);
     } finally {
       Arrays.fill(material, (byte) 0);
     }
@@ -167,14 +167,14 @@ final class Release5Backup implements Backup {
   }
 
   private void forEachStoredRow(BiConsumer<Bytes, Bytes> visitor, LongConsumer progress) {
-    RowStream.read(file, header.bytes().length(), this::decrypt, visitor, progress);
+    new RowStream(file, header.bytes().length(), this::decrypt).read(visitor, progress);
   }
 
   private InputStream decrypt(InputStream ciphertext) throws IOException {
     try {
       return aead.newDecryptingStream(ciphertext, header.bytes().toArray());
     } catch (GeneralSecurityException e) {
-      throw bug(e);
+      throw FileCipher.bug(e);
     }
   }
 
@@ -220,8 +220,7 @@ final class Release5Backup implements Backup {
   }
 
   private KekHistory historyOfOldestNeededKek() {
-    List<Kek> needed = neededKeks(kek);
-    return KekHistory.startingWith(KekId.parse(needed.getLast().id()));
+    return KekHistory.startingWith(KekId.parse(neededKeks(kek).getLast().id()));
   }
 
   @Override
@@ -313,12 +312,10 @@ final class Release5Backup implements Backup {
     try {
       return Bytes.wrap(opener.open(envelope.toArray(), key.toArray()));
     } catch (Fault damaged) {
+      String table = ApplicationRows.tableOf(convertKey(key));
       throw Faults.withRemedy(
           LogError.SNAPSHOT_MALFORMED.fault(
-              damaged,
-              "A value of table %s in %s does not decrypt.",
-              ApplicationRows.tableOf(convertKey(key)),
-              file),
+              damaged, "A value of table %s in %s does not decrypt.", table, file),
           "Overwrite or remove that row with Pawl 5.1, and take a new backup.");
     }
   }
@@ -329,10 +326,5 @@ final class Release5Backup implements Backup {
 
   private static boolean isIn(List<Bytes> tables, Bytes key) {
     return tables.stream().anyMatch(key::startsWith);
-  }
-
-  /// Every JDK provides the algorithms and the parameters are constant, so a failure is a bug.
-  private static IllegalStateException bug(GeneralSecurityException failure) {
-    return new IllegalStateException("Unexpected failure of the streaming cipher.", failure);
   }
 }

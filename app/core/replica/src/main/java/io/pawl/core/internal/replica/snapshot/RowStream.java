@@ -28,7 +28,16 @@ import java.util.function.Predicate;
 ///   | 0 u32
 /// ```
 final class RowStream {
-  private RowStream() {}
+  private final Path file;
+  private final int headerLength;
+  private final Decryption decryption;
+
+  /// Refers to the rows in an existing file, without opening it yet.
+  RowStream(Path file, int headerLength, Decryption decryption) {
+    this.file = file;
+    this.headerLength = headerLength;
+    this.decryption = decryption;
+  }
 
   /// Decrypts the part of a file that follows its header.
   interface Decryption {
@@ -54,41 +63,28 @@ final class RowStream {
     }
   }
 
-  /// Passes every row of a file to the visitor.
+  /// Passes every row of the file to the visitor.
   ///
   /// @param progress receives the number of bytes of the file that have been read
   /// @throws Fault `SNAPSHOT_MALFORMED` if the file is not authentic, or `STORE_UNAVAILABLE` if it
   ///   cannot be read
-  static void read(
-      Path file,
-      int headerLength,
-      Decryption decryption,
-      BiConsumer<Bytes, Bytes> visitor,
-      LongConsumer progress) {
-    readUntil(file, headerLength, decryption, _ -> false, visitor, progress);
+  void read(BiConsumer<Bytes, Bytes> visitor, LongConsumer progress) {
+    readUntil(_ -> false, visitor, progress);
   }
 
   /// Returns the row with a key. The chunks that follow it are neither read nor authenticated.
-  static Optional<Bytes> find(Path file, int headerLength, Decryption decryption, Bytes key) {
-    return readUntil(file, headerLength, decryption, key::equals, (_, _) -> {}, _ -> {});
+  Optional<Bytes> find(Bytes key) {
+    return readUntil(key::equals, (_, _) -> {}, _ -> {});
   }
 
   /// Returns the first row whose key is wanted, and passes the rows before it to the visitor.
-  private static Optional<Bytes> readUntil(
-      Path file,
-      int headerLength,
-      Decryption decryption,
-      Predicate<Bytes> isWanted,
-      BiConsumer<Bytes, Bytes> visitor,
-      LongConsumer progress) {
+  private Optional<Bytes> readUntil(
+      Predicate<Bytes> isWanted, BiConsumer<Bytes, Bytes> visitor, LongConsumer progress) {
     try (CountingInputStream ciphertext = new CountingInputStream(SectorReader.open(file))) {
       ciphertext.readNBytes(headerLength);
-      Optional<Bytes> found =
-          readRows(
-              file,
-              decryption.apply(new UncheckedSource(ciphertext)),
-              isWanted,
-              visitor.andThen((_, _) -> progress.accept(ciphertext.getCount())));
+      InputStream plaintext = decryption.apply(new UncheckedSource(ciphertext));
+      var reporting = visitor.andThen((_, _) -> progress.accept(ciphertext.getCount()));
+      Optional<Bytes> found = readRows(plaintext, isWanted, reporting);
       progress.accept(ciphertext.getCount());
       return found;
     } catch (IOException | UncheckedIOException e) {
@@ -96,18 +92,15 @@ final class RowStream {
     }
   }
 
-  private static Optional<Bytes> readRows(
-      Path file,
-      InputStream plaintext,
-      Predicate<Bytes> isWanted,
-      BiConsumer<Bytes, Bytes> visitor) {
+  private Optional<Bytes> readRows(
+      InputStream plaintext, Predicate<Bytes> isWanted, BiConsumer<Bytes, Bytes> visitor) {
     DataInputStream in = new DataInputStream(new BufferedInputStream(plaintext));
     try {
-      for (Bytes key = read(in); !key.isEmpty(); key = read(in)) {
+      for (Bytes key = readBlob(in); !key.isEmpty(); key = readBlob(in)) {
         if (isWanted.test(key)) {
-          return Optional.of(read(in));
+          return Optional.of(readBlob(in));
         }
-        visitor.accept(key, read(in));
+        visitor.accept(key, readBlob(in));
       }
       if (in.read() >= 0) {
         throw new IOException("Unexpected data after the last row.");
@@ -119,7 +112,7 @@ final class RowStream {
     }
   }
 
-  private static Bytes read(DataInputStream in) throws IOException {
+  private static Bytes readBlob(DataInputStream in) throws IOException {
     int length = in.readInt();
     // Allocates as it reads, so even a wrong length takes no more memory than the file has bytes.
     byte[] bytes = in.readNBytes(Math.max(length, 0));

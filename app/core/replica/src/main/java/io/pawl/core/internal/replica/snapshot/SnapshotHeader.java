@@ -55,9 +55,9 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped, KekId ke
     }
   }
 
-  /// Decodes the header from the first bytes of the file with this name.
-  static SnapshotHeader decode(String file, Bytes start) {
-    return parse(file, start, SnapshotHeader::read);
+  /// Reads the header of a file, without authenticating it.
+  static SnapshotHeader readFrom(Path file) {
+    return parse(file.toString(), readStart(file), SnapshotHeader::read);
   }
 
   /// Runs the parser of a header, and ignores the ciphertext that follows.

@@ -4,7 +4,6 @@ package io.pawl.core.internal.replica.store;
 import com.google.common.base.Stopwatch;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.domain.fault.CoreError;
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyRing;
 import io.pawl.ports.support.ResourceStack;
 import java.time.Duration;
@@ -82,10 +81,7 @@ final class Rewriter {
       }
       return unlessCanceled(copy, () -> switchToTarget(copy));
     } catch (RuntimeException | Error e) {
-      ResourceStack.closeAfter(
-          e,
-          () ->
-              unlessCanceled(copy, () -> generations.deleteAllButCurrent(Rewriter::expiredFault)));
+      ResourceStack.closeAfter(e, () -> unlessCanceled(copy, this::deleteOthers));
       throw e;
     }
   }
@@ -126,23 +122,24 @@ final class Rewriter {
     }
     while (hasOldReaders()) {
       if (settings.nanoClock().getAsLong() - start >= READER_TIMEOUT.toNanos()) {
-        LOG.warn(
-            "Ending the reads that have used the old store for {} minutes.",
-            READER_TIMEOUT.toMinutes());
+        long minutes = READER_TIMEOUT.toMinutes();
+        LOG.warn("Ending the reads that have used the old store for {} minutes.", minutes);
         break;
       }
       pacer.awaitReaders();
     }
-    generations.runWithLock(() -> generations.deleteAllButCurrent(Rewriter::expiredFault));
+    generations.runWithLock(this::deleteOthers);
   }
 
   private boolean hasOldReaders() {
     return generations.withLock(generations::hasPreviousReaders);
   }
 
-  private static Fault expiredFault() {
-    return CoreError.READ_EXPIRED.fault(
-        "The read was still running %s minutes after the store was rewritten.",
-        READER_TIMEOUT.toMinutes());
+  /// Deletes every generation but the current one, and fails any read that still uses one.
+  private void deleteOthers() {
+    generations.deleteAllButCurrent(() ->
+        CoreError.READ_EXPIRED.fault(
+            "The read was still running %s minutes after the store was rewritten.",
+            READER_TIMEOUT.toMinutes()));
   }
 }

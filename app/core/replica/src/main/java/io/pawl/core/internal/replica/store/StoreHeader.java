@@ -43,8 +43,7 @@ record StoreHeader(DekId key, WrappedDek wrapped, Bytes ringHash, Bytes id) {
   /// Returns the header for a new store, whose state has this ring.
   static StoreHeader generate(KeyRing ring, Entropy entropy) {
     RingKey storage = ring.active(Purpose.STORAGE);
-    byte[] id = new byte[ID_BYTES];
-    entropy.fill(id);
+    byte[] id = entropy.nextBytes(ID_BYTES).array();
     return new StoreHeader(storage.id(), storage.wrapped(), hashOf(ring), Bytes.wrap(id));
   }
 
@@ -60,11 +59,10 @@ record StoreHeader(DekId key, WrappedDek wrapped, Bytes ringHash, Bytes id) {
 
   /// Throws `STORE_CORRUPTED` if the header is missing or malformed.
   static StoreHeader readFrom(OrderedBytes engine) {
-    Bytes row =
-        engine
-            .get(NAME)
-            .orElseThrow(() -> StoreError.STORE_CORRUPTED.fault("The store has no header."));
-    return Decoded.parse(row, StoreError.STORE_CORRUPTED, StoreHeader::read).orElseThrow();
+    return engine
+        .get(NAME)
+        .map(row -> Decoded.parse(row, StoreError.STORE_CORRUPTED, StoreHeader::read).orElseThrow())
+        .orElseThrow(() -> StoreError.STORE_CORRUPTED.fault("The store has no header."));
   }
 
   private static StoreHeader read(ByteReader in) {

@@ -42,11 +42,7 @@ record TreePage(byte[] bytes) {
   }
 
   static int sizeOf(List<Cell> cells) {
-    int size = 0;
-    for (Cell cell : cells) {
-      size += sizeOf(cell);
-    }
-    return size;
+    return cells.stream().mapToInt(TreePage::sizeOf).sum();
   }
 
   int cellCount() {

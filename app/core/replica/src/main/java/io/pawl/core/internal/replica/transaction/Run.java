@@ -24,7 +24,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// One execution of an application's function: what its `View` or `Transaction` calls, once the
@@ -266,8 +265,8 @@ public final class Run {
     ReadWriteSet changes = writable();
     if (!changes.hasTouched(key)) {
       // Only the size of the old row matters, so a change to it is no conflict.
-      read(() -> reader().find(key))
-          .ifPresent(old -> failRunIfThrows(() -> changes.addLoaded(key, old.valueLength())));
+      failRunIfThrows(
+          () -> reader().find(key).ifPresent(old -> changes.addLoaded(key, old.valueLength())));
     }
     changes.expect(value);
     check.run();
@@ -336,18 +335,12 @@ public final class Run {
   }
 
   private Optional<Bytes> lookUp(Bytes key) {
-    Optional<Bytes> row = read(() -> reader().find(key).map(reader()::load));
-    failRunIfThrows(() -> recorded.addLookup(key, row));
-
-    return row;
-  }
-
-  /// Like [#failRunIfThrows], for a read from the store.
-  private <T> T read(Supplier<T> read) {
     try {
-      return read.get();
+      Optional<Bytes> row = reader().find(key).map(reader()::load);
+      recorded.addLookup(key, row);
+      return row;
     } catch (RuntimeException e) {
-      failure = e;
+      failure = e; // It fails the run, even if the function catches it.
       throw e;
     }
   }

@@ -104,7 +104,7 @@ final class FileCipherProperties {
           };
 
       assertThatThrownBy(
-              () -> RowStream.read(file, 0, afterDiskFailure, (name, row) -> {}, bytes -> {}))
+              () -> new RowStream(file, 0, afterDiskFailure).read((name, row) -> {}, bytes -> {}))
           .hasMessageStartingWith("STORE_UNAVAILABLE");
     } finally {
       Files.delete(file);
