@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.mvstore;
 
+import io.pawl.domain.wire.Bytes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /// Detects corruption of an open file. It keeps a checksum of each block in memory, about 1 MiB per
 /// GiB, and verifies it on every read. The content at construction is trusted. Not thread-safe.
@@ -128,9 +128,7 @@ final class ChecksummedFile {
   }
 
   private static int crc(byte[] content) {
-    CRC32C crc = new CRC32C();
-    crc.update(content);
-    return (int) crc.getValue();
+    return (int) Bytes.wrap(content).crc32c();
   }
 
   private static int blockAt(long position) {

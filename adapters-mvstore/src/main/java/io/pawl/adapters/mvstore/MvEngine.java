@@ -34,25 +34,23 @@ public final class MvEngine implements WriterRegistryStore.Engine {
 
   @Override
   public WriterRegistryStore open(Path directory) {
-    ResourceStack resources = new ResourceStack();
-    try {
-      H2Release.check();
-      DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, LOCK));
-      ShutdownMarker marker = new ShutdownMarker(directory, FILE);
-      requireCleanShutdown(marker, directory.resolve(FILE));
-      MVStore store = open(directory.resolve(FILE).toString());
-      resources.add(() -> abandon(store));
-      return new GuardedStore(new MvStore(store, lock, marker, resources));
-    } catch (MVStoreException e) {
-      resources.closeAfter(e);
-      throw MvStore.fault("open " + directory, e);
-    } catch (IOException e) {
-      resources.closeAfter(e);
-      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
-    } catch (RuntimeException e) {
-      resources.closeAfter(e);
-      throw e;
-    }
+    return ResourceStack.ownedBy(resources -> {
+      try {
+        H2Release.check();
+        DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, LOCK));
+        ShutdownMarker marker = new ShutdownMarker(directory, FILE);
+        requireCleanShutdown(marker, directory.resolve(FILE));
+        MVStore store = open(directory.resolve(FILE).toString());
+        resources.add(() -> abandon(store));
+        return new GuardedStore(new MvStore(store, lock, marker, resources));
+      } catch (MVStoreException e) {
+
+        throw MvStore.fault("open " + directory, e);
+      } catch (IOException e) {
+
+        throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
+      }
+    });
   }
 
   @Override

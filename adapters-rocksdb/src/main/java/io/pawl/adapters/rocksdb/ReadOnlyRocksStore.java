@@ -33,12 +33,12 @@ final class ReadOnlyRocksStore implements WriterRegistryStore.ReadOnly {
     Path directory = marker.directory();
     RocksOptions options = new RocksOptions();
     options
-        .database()
+        .database
         .setCreateIfMissing(false)
         .setParanoidChecks(false)
         .setMaxOpenFiles(MAX_OPEN_FILES);
     try {
-      RocksDB db = RocksDB.openReadOnly(options.database(), directory.toString());
+      RocksDB db = RocksDB.openReadOnly(options.database, directory.toString());
       return new ReadOnlyRocksStore(db, options, marker);
     } catch (RocksDBException e) {
       options.close();

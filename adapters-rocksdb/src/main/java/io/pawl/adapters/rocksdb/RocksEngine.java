@@ -41,22 +41,19 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
   @Override
   public WriterRegistryStore open(Path directory) {
     check();
-    ResourceStack resources = new ResourceStack();
-    try {
-      DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, LOCK));
-      ShutdownMarker marker = new ShutdownMarker(directory, MANIFEST);
-      RocksFaults.requireUnchanged(marker);
-      RocksOptions options = resources.add(new RocksOptions());
-      marker.markOpen();
-      RocksDB db = resources.add(openDatabase(options, directory));
-      return new GuardedStore(new RocksStore(db, options, lock, marker, resources));
-    } catch (IOException e) {
-      resources.closeAfter(e);
-      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
-    } catch (RuntimeException e) {
-      resources.closeAfter(e);
-      throw e;
-    }
+    return ResourceStack.ownedBy(resources -> {
+      try {
+        DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, LOCK));
+        ShutdownMarker marker = new ShutdownMarker(directory, MANIFEST);
+        RocksFaults.requireUnchanged(marker);
+        RocksOptions options = resources.add(new RocksOptions());
+        marker.markOpen();
+        RocksDB db = resources.add(openDatabase(options, directory));
+        return new GuardedStore(new RocksStore(db, options, lock, marker, resources));
+      } catch (IOException e) {
+        throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
+      }
+    });
   }
 
   @Override
@@ -100,7 +97,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
       failure = damagedManifest(directory);
     } else {
       try {
-        return RocksDB.open(options.database(), directory.toString());
+        return RocksDB.open(options.database, directory.toString());
       } catch (RocksDBException e) {
         failure = RocksFaults.fault("open " + directory, e);
       }

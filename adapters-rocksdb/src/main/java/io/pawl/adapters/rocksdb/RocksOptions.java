@@ -29,13 +29,13 @@ final class RocksOptions implements AutoCloseable {
       new HyperClockCache(8 * MIB, AUTO_ENTRY_CHARGE, DEFAULT_SHARDS, STRICT_CAPACITY_LIMIT);
 
   private final Filter bloom = new BloomFilter();
-  private final Options database;
+  final Options database;
 
   /// A scan may read the entire database, and must not evict the blocks that lookups need.
-  private final ReadOptions scanOptions = new ReadOptions().setFillCache(false);
+  final ReadOptions scanOptions = new ReadOptions().setFillCache(false);
 
   /// The replicated log already serves as the write-ahead log.
-  private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
+  final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
 
   RocksOptions() {
     this.database =
@@ -85,18 +85,6 @@ final class RocksOptions implements AutoCloseable {
         // A lookup that misses the cache reads and verifies a whole block.
         .setBlockSize(4 * KIB)
         .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash);
-  }
-
-  Options database() {
-    return database;
-  }
-
-  ReadOptions scanOptions() {
-    return scanOptions;
-  }
-
-  WriteOptions writeOptions() {
-    return writeOptions;
   }
 
   /// Must be called after the database is closed.

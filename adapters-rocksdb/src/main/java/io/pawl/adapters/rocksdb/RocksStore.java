@@ -74,7 +74,7 @@ final class RocksStore implements WriterRegistryStore {
 
   static void scan(RocksDB db, RocksOptions options, Bytes from, BiPredicate<Bytes, Bytes> visitor)
       throws RocksDBException {
-    try (RocksIterator iterator = db.newIterator(options.scanOptions())) {
+    try (RocksIterator iterator = db.newIterator(options.scanOptions)) {
       iterator.seek(from.toArray());
       // Advance only if the visitor continues, because any number of tombstones may follow a row.
       while (iterator.isValid()
@@ -97,7 +97,7 @@ final class RocksStore implements WriterRegistryStore {
           batch.delete(key);
         }
       }
-      db.write(options.writeOptions(), batch);
+      db.write(options.writeOptions, batch);
     } catch (RocksDBException e) {
       throw failure("write", e);
     }

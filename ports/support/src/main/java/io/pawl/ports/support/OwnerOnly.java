@@ -20,13 +20,8 @@ public final class OwnerOnly {
   ///
   /// @throws FileAlreadyExistsException if the path exists, even as a symlink
   public static OutputStream newOutputStream(Path file) throws IOException {
-    Files.createFile(file, fileAttributes(file));
+    Files.createFile(file, attributes(file, "rw-------"));
     return Files.newOutputStream(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
-  }
-
-  /// Returns the attributes that create a file with mode 0600.
-  public static FileAttribute<?>[] fileAttributes(Path file) {
-    return attributes(file, "rw-------");
   }
 
   /// Returns the attributes that create a directory with mode 0700.

@@ -62,8 +62,7 @@ public record ShutdownMarker(Path directory, String glob) {
   }
 
   private void writeMarker(String content) throws IOException {
-    DurableFile.replace(
-        directory.resolve(MARKER_FILE), Bytes.wrap(content.getBytes(StandardCharsets.ISO_8859_1)));
+    DurableFile.replace(directory.resolve(MARKER_FILE), Bytes.utf8(content));
   }
 
   private String checksum() throws IOException {

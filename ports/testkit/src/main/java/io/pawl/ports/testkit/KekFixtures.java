@@ -54,10 +54,6 @@ final class KekFixtures {
     for (int i = 0; i < bytes.length; i++) {
       bytes[i] = (byte) (0xA0 + 3 * i);
     }
-    return secret(bytes);
-  }
-
-  static SecretBytes secret(byte[] bytes) {
     return SecretBytes.copyOf(bytes, SecretAccess.granted());
   }
 
