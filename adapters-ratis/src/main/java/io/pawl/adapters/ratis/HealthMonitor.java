@@ -68,20 +68,20 @@ final class HealthMonitor implements AutoCloseable {
   }
 
   private void repeat(Runnable check, Duration interval) {
-    Runnable guarded =
-        () -> {
-          try {
-            check.run();
-          } catch (RuntimeException e) {
-            // A division that has closed can throw anything.
-            if (division.getInfo().isAlive()) {
-              LOG.error("A health check of the log failed.", e);
-            }
-          } catch (Error e) {
-            stateMachine.notifyLogFailed(e, /* failedEntry= */ null);
-          }
-        };
-    threads.repeat(thread, interval, interval, guarded);
+    threads.repeat(thread, interval, interval, () -> run(check));
+  }
+
+  private void run(Runnable check) {
+    try {
+      check.run();
+    } catch (RuntimeException e) {
+      // A division that has closed can throw anything.
+      if (division.getInfo().isAlive()) {
+        LOG.error("A health check of the log failed.", e);
+      }
+    } catch (Error e) {
+      stateMachine.notifyLogFailed(e, /* failedEntry= */ null);
+    }
   }
 
   /// Returns why this member can neither serve nor lead, if its disk is slow or it has stalled.

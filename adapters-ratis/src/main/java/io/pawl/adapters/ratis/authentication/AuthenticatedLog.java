@@ -72,10 +72,9 @@ public final class AuthenticatedLog {
           throw fault;
         }
         if (attempt % ATTEMPTS_PER_WARNING == 0) {
+          TermIndex position = TermIndex.valueOf(entry);
           LOG.warn(
-              "This member is waiting for the key of entry {}. {}",
-              TermIndex.valueOf(entry),
-              fault.getMessage());
+              "This member is waiting for the key of entry {}. {}", position, fault.getMessage());
         }
         Uninterruptibles.sleepUninterruptibly(RETRY_DELAY);
       }

@@ -29,6 +29,9 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 /// [Link] on the leader, and checks them on a follower. Thread-safe.
 public final class LogChain {
   private static final SecureRandom RANDOM = new SecureRandom();
+  private static final String FORK_REMEDY =
+      "Keep its data directory for analysis. If a majority is ready, remove this member, and start the node"
+          + " with an empty one.";
 
   private final Applier applier;
   private final Supplier<ClusterVersion> clusterVersion;
@@ -91,6 +94,7 @@ public final class LogChain {
   }
 
   private static Link withNewLineage(Link link) {
+    // The low bit keeps the lineage from being 0, which means that there is none.
     return new Link(RANDOM.nextLong() | 1, link.parent());
   }
 
@@ -175,11 +179,7 @@ public final class LogChain {
       Fault fault = LogError.LOG_ENTRY_ALTERED.fault(finding);
       division.get().getStateMachine().event().notifyLogFailed(fault, null);
     }
-    problem =
-        Optional.of(
-            finding
-                + " Keep its data directory for analysis. If a majority is ready, remove this member, and start the node"
-                + " with an empty one.");
+    problem = Optional.of(finding + " " + FORK_REMEDY);
     return new IOException(finding);
   }
 

@@ -30,22 +30,19 @@ public final class LogSummarizer {
   public static LogSummary read(StoredLog log, Optional<TermIndex> snapshot) throws IOException {
     LogSummarizer summarizer = new LogSummarizer();
     snapshot.ifPresent(position -> summarizer.advance(position.getTerm(), position.getIndex()));
-    summarizer.readAppliedConfiguration(log);
-    long held = snapshot.map(TermIndex::getIndex).orElse(RaftLog.INVALID_LOG_INDEX);
-    boolean isComplete = log.exists() && LogInspection.of(log, held, summarizer::add).isComplete();
-    return new LogSummary(
-        summarizer.last,
-        summarizer.members,
-        summarizer.oldMembers,
-        isComplete && summarizer.isIntact);
+    return summarizer.summarize(
+        log, snapshot.map(TermIndex::getIndex).orElse(RaftLog.INVALID_LOG_INDEX));
   }
 
-  private void readAppliedConfiguration(StoredLog log) throws IOException {
+  private LogSummary summarize(StoredLog log, long snapshotIndex) throws IOException {
     try {
       log.readConfiguration().ifPresent(this::adoptIfConfiguration);
     } catch (InvalidProtocolBufferException _) {
       isIntact = false;
     }
+    boolean isComplete =
+        log.exists() && LogInspection.of(log, snapshotIndex, this::add).isComplete();
+    return new LogSummary(last, members, oldMembers, isComplete && isIntact);
   }
 
   private void adoptIfConfiguration(StoredEntry entry) {

@@ -3,6 +3,7 @@ package io.pawl.adapters.ratis.disk;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.google.common.io.MoreFiles;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.adapters.ratis.disk.SegmentReader.End;
 import io.pawl.adapters.ratis.disk.SegmentReader.Finding;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -93,11 +93,11 @@ public record StoredLog(Path directory) {
     Optional<Segment> segment = segmentFrom(next);
     while (segment.isPresent() && !segment.equals(last)) {
       try {
-        if (segment.get().first() > next && firstIndex().orElse(next) < next) {
-          visitor.damaged(
-              0,
-              "Entries %s to %s are missing after this segment."
-                  .formatted(next, segment.get().first() - 1));
+        long first = segment.get().first();
+        if (first > next && firstIndex().orElse(next) < next) {
+          String gap =
+              "Entries %s to %s are missing after this segment.".formatted(next, first - 1);
+          visitor.damaged(/* offset= */ 0, gap);
         }
         next = read(segment.get(), next, visitor);
         last = segment;
@@ -210,13 +210,11 @@ public record StoredLog(Path directory) {
   }
 
   private List<Segment> listSegments() throws IOException {
-    try (Stream<Path> files = Files.list(directory.resolve(SEGMENT_DIRECTORY))) {
-      return files
-          .filter(Files::isRegularFile)
-          .flatMap(file -> Segment.of(file).stream())
-          .sorted(Segment.ORDER)
-          .toList();
-    }
+    return MoreFiles.listFiles(directory.resolve(SEGMENT_DIRECTORY)).stream()
+        .filter(Files::isRegularFile)
+        .flatMap(file -> Segment.of(file).stream())
+        .sorted(Segment.ORDER)
+        .toList();
   }
 
   /// Reads the entries of a segment.

@@ -76,14 +76,11 @@ public final class PatchedRpc implements RpcType {
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
       PatchedServer patched = new PatchedServer(server);
+      var clientTls = dependencies.tls().map(tls -> MemberTls.clientContext(tls.context()));
       GrpcServicesImpl.Builder builder =
           GrpcServicesImpl.newBuilder()
               .setServer(patched.proxy())
-              .setServerSslContextForClient(
-                  dependencies
-                      .tls()
-                      .map(tls -> MemberTls.clientContext(tls.context()))
-                      .orElse(null))
+              .setServerSslContextForClient(clientTls.orElse(null))
               .setCustomizer((netty, _) -> customize(netty));
       GrpcServicesImpl services = builder.build();
       // Set the event loops after build(). Ratis then uses them for each new channel, but does not

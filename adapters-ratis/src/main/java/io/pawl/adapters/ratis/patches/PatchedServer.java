@@ -59,11 +59,20 @@ final class PatchedServer {
   /// that waits for a hung disk.
   private final Semaphore calls = new Semaphore(MAX_CONCURRENT_CALLS);
 
-  private record Group(
-      RaftServer.Division division,
-      EarlyAckPatch acks,
-      StaleConfigurationPatch elections,
-      PartialSnapshotPatch snapshots) {}
+  /// The patches of one Raft group. A member has only one group.
+  private static final class Group {
+    final RaftServer.Division division;
+    final EarlyAckPatch acks;
+    final StaleConfigurationPatch elections;
+    final PartialSnapshotPatch snapshots;
+
+    Group(RaftServer.Division division) {
+      this.division = division;
+      this.acks = new EarlyAckPatch(division::getRaftLog);
+      this.elections = new StaleConfigurationPatch(division);
+      this.snapshots = new PartialSnapshotPatch(division);
+    }
+  }
 
   PatchedServer(RaftServer server) {
     this.server = server;
@@ -72,16 +81,9 @@ final class PatchedServer {
   /// Must be called once the divisions have started, and before the port is opened.
   void start() throws IOException {
     for (RaftGroupId id : server.getGroupIds()) {
-      RaftServer.Division division = server.getDivision(id);
-      StaleConfigurationPatch elections = new StaleConfigurationPatch(division);
-      elections.start();
-      groups.put(
-          id,
-          new Group(
-              division,
-              new EarlyAckPatch(division::getRaftLog),
-              elections,
-              new PartialSnapshotPatch(division)));
+      Group group = new Group(server.getDivision(id));
+      group.elections.start();
+      groups.put(id, group);
     }
   }
 
@@ -118,9 +120,9 @@ final class PatchedServer {
     var request = invocation.firstArgument(AppendEntriesRequestProto.class);
     Group group = requireOwnGroup(request.getServerRequest());
     try {
-      return group.acks().append(request, () -> append(group.division(), request));
+      return group.acks.append(request, () -> append(group.division, request));
     } finally {
-      group.elections().followConfiguration();
+      group.elections.followConfiguration();
     }
   }
 
@@ -138,15 +140,13 @@ final class PatchedServer {
   private Object requestVote(Invocation invocation) throws IOException {
     var request = invocation.firstArgument(RequestVoteRequestProto.class);
     Group group = requireOwnGroup(request.getServerRequest());
-    Optional<RequestVoteReplyProto> refusal = group.elections().refuseIfDisruptive(request);
+    Optional<RequestVoteReplyProto> refusal = group.elections.refuseIfDisruptive(request);
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    return group
-        .acks()
-        .exclusively(
-            request.getCandidateTerm(),
-            () -> group.elections().vote(request, () -> server.requestVote(request)));
+    return group.acks.exclusively(
+        request.getCandidateTerm(),
+        () -> group.elections.vote(request, () -> server.requestVote(request)));
   }
 
   /// The path is checked before anything is written. [PartialSnapshotPatch] wraps the installation,
@@ -156,22 +156,20 @@ final class PatchedServer {
     var request = invocation.firstArgument(InstallSnapshotRequestProto.class);
     Group group = requireOwnGroup(request.getServerRequest());
     checkPath(request);
+    long term = request.getLeaderTerm();
     CheckedSupplier<InstallSnapshotReplyProto, IOException> install =
         () ->
-            group
-                .acks()
-                .exclusively(
-                    request.getLeaderTerm(),
-                    () -> EarlyConfigurationPatch.install(group.division(), request));
+            group.acks.exclusively(
+                term, () -> EarlyConfigurationPatch.install(group.division, request));
     boolean continues = false;
     try {
-      InstallSnapshotReplyProto reply = group.snapshots().receive(request, install);
+      InstallSnapshotReplyProto reply = group.snapshots.receive(request, install);
       continues = expectsMoreChunks(request, reply);
       return reply;
     } finally {
-      group.elections().followConfiguration();
+      group.elections.followConfiguration();
       if (!continues) {
-        group.elections().restartTimer(request.getLeaderTerm());
+        group.elections.restartTimer(term);
       }
     }
   }

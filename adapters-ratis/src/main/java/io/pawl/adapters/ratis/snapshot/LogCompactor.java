@@ -30,7 +30,7 @@ public final class LogCompactor {
   private static final ClientId CLIENT_ID = ClientId.randomId();
 
   /// How many entries must follow the last snapshot before Ratis honors a request for another.
-  private static final long PURGE_AFTER_ENTRIES = 1;
+  private static final long MIN_NEW_ENTRIES = 1;
 
   private final RunningLog log;
   private final RaftServer.Division division;
@@ -109,6 +109,6 @@ public final class LogCompactor {
                 division.getMemberId().getGroupId(),
                 CallId.getAndIncrement(),
                 Snapshotter.PURGE_TIMEOUT.toMillis(),
-                PURGE_AFTER_ENTRIES));
+                MIN_NEW_ENTRIES));
   }
 }

@@ -18,7 +18,6 @@ import io.pawl.ports.support.SectorReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -31,7 +30,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -213,7 +211,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
   long oldSnapshotBytes() {
     try {
       return newestFirst().stream().skip(1).mapToLong(old -> old.toFile().length()).sum();
-    } catch (IOException | UncheckedIOException _) {
+    } catch (IOException _) {
       return 0;
     }
   }
@@ -270,12 +268,10 @@ public final class SnapshotDirectory implements StateMachineStorage {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .filter(file -> NAME.matcher(String.valueOf(file.getFileName())).matches())
-          .sorted(Comparator.comparing(SnapshotDirectory::positionOf).reversed())
-          .toList();
-    }
+    return MoreFiles.listFiles(directory).stream()
+        .filter(file -> NAME.matcher(String.valueOf(file.getFileName())).matches())
+        .sorted(Comparator.comparing(SnapshotDirectory::positionOf).reversed())
+        .toList();
   }
 
   /// Installs a snapshot, and checks it against its file name, which is not authenticated. Ratis

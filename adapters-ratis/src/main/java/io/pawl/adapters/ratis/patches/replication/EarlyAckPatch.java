@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.function.CheckedSupplier;
@@ -83,16 +82,11 @@ public final class EarlyAckPatch {
         exclusively(request.getLeaderTerm(), call);
     CompletableFuture<?> earlier = earlierAppends;
     earlierAppends = CompletableFuture.allOf(earlier, ratisReply.handle((_, _) -> true));
-    TermIndex last = last(request);
+    TermIndex last = TermIndex.valueOf(request.getEntriesList().getLast());
     return ratisReply.thenCompose(reply ->
         reply.getResult() == AppendResult.SUCCESS
             ? earlier.thenCompose(_ -> whenSynced(last, reply))
             : ratisReply);
-  }
-
-  private static TermIndex last(AppendEntriesRequestProto request) {
-    LogEntryProto last = request.getEntriesList().getLast();
-    return TermIndex.valueOf(last.getTerm(), last.getIndex());
   }
 
   /// Completes with `reply` once the log is synced through `last`.

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
@@ -29,6 +30,7 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
@@ -82,15 +84,13 @@ final class PatchedAppender extends GrpcLogAppender {
     this.replyTimeoutMillis = server.properties().minRpcTimeoutMs();
     this.onStop = onStop;
     this.source = new CorruptSourcePatch(server.getStateMachine());
-    Duration transferTimeout =
-        Duration.ofMillis(
-            GrpcConfigKeys.Server.installSnapshotRequestTimeout(
-                    server.getRaftServer().getProperties())
-                .toLong(TimeUnit.MILLISECONDS));
+    RaftProperties properties = server.getRaftServer().getProperties();
+    TimeDuration timeout = GrpcConfigKeys.Server.installSnapshotRequestTimeout(properties);
+    Duration transferTimeout = Duration.ofMillis(timeout.toLong(TimeUnit.MILLISECONDS));
     this.snapshots = new BlockingTransferPatch(this, source, reconnector, transferTimeout);
     this.window = new SlowLinkPatch(transferTimeout);
     this.resends = new LostAckPatch(follower, replyTimeoutMillis);
-    this.announcements = new LateCommitPatch(server.getRaftServer().getProperties());
+    this.announcements = new LateCommitPatch(properties);
   }
 
   /// Must not use the fields of this class, because the superclass constructor calls it.

@@ -6,14 +6,12 @@ import io.pawl.adapters.ratis.replication.Followers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.jspecify.annotations.Nullable;
 
 /// Makes reads linearizable: the leader serves a read only after a quorum has acknowledged a
 /// request sent after the read arrived.
@@ -21,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// Ratis contacts a quorum only once per commit index, so a deposed leader that has not yet heard
 /// of its successor could return stale data.
 public final class StaleReadPatch implements Followers {
-  /// This member's most recent term as leader, which may have ended. Null if it has never led.
-  private volatile @Nullable Leadership latest;
+  /// This member's most recent term as leader, which may have ended. Empty if it has never led.
+  private volatile Optional<Leadership> latest = Optional.empty();
 
   /// Creates the appender for a follower. A new `state` starts a new leadership.
   public LogAppender appender(
@@ -31,18 +29,15 @@ public final class StaleReadPatch implements Followers {
   }
 
   private synchronized Leadership leadershipFor(RaftServer.Division division, LeaderState state) {
-    Leadership leadership = latest;
-    if (leadership == null || !leadership.belongsTo(state)) {
-      leadership = new Leadership(division, state);
-      latest = leadership;
+    if (latest.filter(leadership -> leadership.belongsTo(state)).isEmpty()) {
+      latest = Optional.of(new Leadership(division, state));
     }
-    return leadership;
+    return latest.orElseThrow();
   }
 
   @Override
   public long millisAsLeader() {
-    Leadership leadership = latest;
-    return leadership == null ? 0 : leadership.ageMillis();
+    return latest.map(Leadership::ageMillis).orElse(0L);
   }
 
   @Override
@@ -59,7 +54,7 @@ public final class StaleReadPatch implements Followers {
 
   @Override
   public long lowestMatchIndex(Duration recently) {
-    return Stream.ofNullable(latest)
+    return latest.stream()
         .flatMap(leadership -> leadership.followers().stream())
         .filter(info -> info.getLastRpcResponseTime().elapsedTimeMs() < recently.toMillis())
         .mapToLong(FollowerInfo::getMatchIndex)
@@ -68,15 +63,12 @@ public final class StaleReadPatch implements Followers {
   }
 
   private Optional<FollowerInfo> follower(RaftPeerId id) {
-    return Optional.ofNullable(latest).flatMap(leadership -> leadership.follower(id));
+    return latest.flatMap(leadership -> leadership.follower(id));
   }
 
   @Override
   public void announceCommit(RaftPeerId follower, long index) {
-    Leadership leadership = latest;
-    if (leadership != null) {
-      leadership.announceCommit(follower, index);
-    }
+    latest.ifPresent(leadership -> leadership.announceCommit(follower, index));
   }
 
   @Override
@@ -87,7 +79,6 @@ public final class StaleReadPatch implements Followers {
     if (Leadership.isQuorum(ImmutableSet.of(reader, division.getId()), division.getRaftConf())) {
       return CompletableFuture.completedFuture(true);
     }
-    Leadership leadership = latest;
-    return leadership == null ? CompletableFuture.completedFuture(false) : leadership.confirm();
+    return latest.map(Leadership::confirm).orElse(CompletableFuture.completedFuture(false));
   }
 }

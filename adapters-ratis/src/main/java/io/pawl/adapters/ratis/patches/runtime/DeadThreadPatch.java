@@ -37,10 +37,8 @@ public final class DeadThreadPatch extends ThreadGroup {
       return;
     }
     Fault cause = Halts.faultOf(failure);
-    Fault fault =
-        cause
-            .sentinel()
-            .fault(failure, "The thread %s has died. %s", thread.getName(), cause.detail());
+    String detail = "The thread %s has died. %s".formatted(thread.getName(), cause.detail());
+    Fault fault = new Fault(cause.sentinel(), detail, failure);
     watched.getStateMachine().event().notifyLogFailed(fault, /* failedEntry= */ null);
   }
 

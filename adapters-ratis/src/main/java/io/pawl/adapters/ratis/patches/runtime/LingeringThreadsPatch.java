@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches.runtime;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -29,12 +28,7 @@ public final class LingeringThreadsPatch {
   /// gRPC schedules the shutdown of a shared pool here, once the pool has no more users.
   private static final class ImmediateDestroyer extends ScheduledThreadPoolExecutor {
     ImmediateDestroyer() {
-      super(
-          1,
-          new ThreadFactoryBuilder()
-              .setNameFormat("grpc-shared-destroyer")
-              .setDaemon(true)
-              .build());
+      super(1, Thread.ofPlatform().name("grpc-shared-destroyer").daemon().factory());
     }
 
     @Override

@@ -69,7 +69,8 @@ public final class PartialSnapshotPatch {
       } else if (reply.getResult() != InstallSnapshotResult.SUCCESS) {
         abandon(transfer, "This member replied %s.".formatted(reply.getResult()));
       } else if (chunk.getDone()) {
-        finish(transfer);
+        LOG.info("Received {} in {} ms.", transfer.subject(), transfer.start().elapsedTimeMs());
+        end();
       } else if ((chunk.getRequestIndex() + 1) % CHUNKS_PER_SYNC == 0) {
         inbox.sync();
       }
@@ -111,11 +112,6 @@ public final class PartialSnapshotPatch {
     } else {
       AFTER_A_SECOND.execute(() -> watch(transfer));
     }
-  }
-
-  private void finish(Transfer transfer) {
-    LOG.info("Received {} in {} ms.", transfer.subject(), transfer.start().elapsedTimeMs());
-    end();
   }
 
   private void abandon(Transfer transfer, String reason) {

@@ -41,12 +41,9 @@ final class SnapshotStream implements AutoCloseable {
     this.follower = follower;
     this.window = GrpcConfigKeys.Server.installSnapshotRequestElementLimit(properties);
     this.timeout = timeout;
-    this.requests = stub(clients.getProxy(follower.getId())).installSnapshot(new ReplyObserver());
-  }
-
-  /// Shares Ratis' channel, with its TLS settings, so that a `DeadConnectionPatch` covers both.
-  private static RaftServerProtocolServiceStub stub(Object client) {
-    return (RaftServerProtocolServiceStub) RatisField.ASYNC_STUB.get(client);
+    // Shares Ratis' channel, with its TLS settings, so that a `DeadConnectionPatch` covers both.
+    Object stub = RatisField.ASYNC_STUB.get(clients.getProxy(follower.getId()));
+    this.requests = ((RaftServerProtocolServiceStub) stub).installSnapshot(new ReplyObserver());
   }
 
   /// Whether the follower has the snapshot, or has committed the entries that it covers.

@@ -63,21 +63,19 @@ public final class UnsafeTrailerPatch implements ClientInterceptor {
     return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
       @Override
       public void start(Listener<R> listener, Metadata headers) {
-        super.start(new FilteringListener<>(listener), headers);
+        super.start(filtering(listener), headers);
       }
     };
   }
 
-  private static final class FilteringListener<R> extends SimpleForwardingClientCallListener<R> {
-    FilteringListener(ClientCall.Listener<R> delegate) {
-      super(delegate);
-    }
-
-    @Override
-    public void onClose(Status status, Metadata trailers) {
-      Metadata allowed = new Metadata();
-      allowed.merge(trailers, ALLOWED);
-      super.onClose(status, allowed);
-    }
+  private static <R> ClientCall.Listener<R> filtering(ClientCall.Listener<R> listener) {
+    return new SimpleForwardingClientCallListener<>(listener) {
+      @Override
+      public void onClose(Status status, Metadata trailers) {
+        Metadata allowed = new Metadata();
+        allowed.merge(trailers, ALLOWED);
+        super.onClose(status, allowed);
+      }
+    };
   }
 }

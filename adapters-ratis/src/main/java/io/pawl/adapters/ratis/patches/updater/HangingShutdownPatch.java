@@ -19,24 +19,20 @@ public final class HangingShutdownPatch {
 
   /// Patches a division that has not started yet.
   public static void install(RaftServer.Division division) {
-    Updater.onCreation(
-        division,
-        updater -> {
-          Interceptor.Handler exitIfFailed =
-              call -> {
-                if (hasFailed(updater)) {
-                  allowExit(updater);
-                }
-                return call.proceed();
-              };
-          RaftLog log = (RaftLog) RatisField.UPDATER_LOG.get(updater);
-          RatisField.UPDATER_LOG.set(
-              updater, Interceptor.wrap(RaftLog.class, log, Map.of(), exitIfFailed));
-        });
+    Updater.onCreation(division, HangingShutdownPatch::replaceLog);
   }
 
-  private static boolean hasFailed(Object updater) {
-    return ((Enum<?>) RatisField.UPDATER_STATE.get(updater)).name().equals("EXCEPTION");
+  private static void replaceLog(Object updater) {
+    Interceptor.Handler exitIfFailed =
+        call -> {
+          if (Updater.isInState(updater, "EXCEPTION")) {
+            allowExit(updater);
+          }
+          return call.proceed();
+        };
+    RaftLog log = (RaftLog) RatisField.UPDATER_LOG.get(updater);
+    RatisField.UPDATER_LOG.set(
+        updater, Interceptor.wrap(RaftLog.class, log, Map.of(), exitIfFailed));
   }
 
   /// The updater exits once it has applied the stop index, and the invalid index precedes all.

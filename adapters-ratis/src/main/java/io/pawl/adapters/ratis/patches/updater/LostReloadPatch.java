@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches.updater;
 
-import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import org.apache.ratis.server.RaftServer;
 
 /// Ratis tracks the reload of an installed snapshot in one flag, which it clears when the reload
@@ -12,7 +11,6 @@ public final class LostReloadPatch {
 
   /// Whether Ratis has yet to finish loading the last snapshot that it installed.
   public static boolean isPending(RaftServer.Division division) {
-    Object updater = Updater.of(division);
-    return ((Enum<?>) RatisField.UPDATER_STATE.get(updater)).name().equals("RELOAD");
+    return Updater.isInState(Updater.of(division), "RELOAD");
   }
 }

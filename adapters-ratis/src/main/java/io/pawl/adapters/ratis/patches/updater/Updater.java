@@ -15,6 +15,11 @@ final class Updater {
     return ((Supplier<?>) RatisField.UPDATER.get(RatisField.SERVER_STATE.get(division))).get();
   }
 
+  /// Compares the updater's state by its name, because the enum is not public.
+  static boolean isInState(Object updater, String state) {
+    return ((Enum<?>) RatisField.UPDATER_STATE.get(updater)).name().equals(state);
+  }
+
   /// Changes the updater of a division that has not started yet, before its thread runs.
   static void onCreation(RaftServer.Division division, Consumer<Object> change) {
     RatisField.UPDATER.decorate(
