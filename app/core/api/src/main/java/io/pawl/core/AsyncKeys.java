@@ -94,14 +94,8 @@ public final class AsyncKeys {
   }
 
   private static RekeyProgress describe(Rekey.Progress progress) {
-    return new RekeyProgress(
-        switch (progress.stage()) {
-          case ROTATING -> RekeyProgress.Stage.ROTATING;
-          case RETIRING -> RekeyProgress.Stage.RETIRING;
-          case ERASING -> RekeyProgress.Stage.ERASING;
-          case DONE -> RekeyProgress.Stage.DONE;
-        },
-        progress.remaining());
+    var stage = RekeyProgress.Stage.valueOf(progress.stage().name());
+    return new RekeyProgress(stage, progress.remaining());
   }
 
   private static KekStatus describe(KekHistory history) {
@@ -115,18 +109,12 @@ public final class AsyncKeys {
     RingKey key = usage.key();
     return new DataKey(
         key.id().value(),
-        switch (key.purpose()) {
-          case STORAGE -> DataKey.Purpose.STORAGE;
-          case RAFT -> DataKey.Purpose.RAFT;
-        },
+        DataKey.Purpose.valueOf(key.purpose().name()),
         usage.state() == KeyState.ACTIVE,
         Instant.ofEpochMilli(key.createdAt().unixMillis()));
   }
 
   private static Purpose toDomain(DataKey.Purpose purpose) {
-    return switch (purpose) {
-      case STORAGE -> Purpose.STORAGE;
-      case RAFT -> Purpose.RAFT;
-    };
+    return Purpose.valueOf(purpose.name());
   }
 }

@@ -24,7 +24,7 @@ final class PairCodec<A, B> extends Codec<Pair<A, B>> {
 
   PairCodec(Codec<A> first, Codec<B> second) {
     super(
-        pair -> join(first.toBytes(pair.first()), second.toBytes(pair.second())),
+        pair -> Bytes.concat(terminate(first.toBytes(pair.first())), second.toBytes(pair.second())),
         bytes -> split(bytes, first, second),
         first.suitsKeys() && second.suitsKeys());
     this.first = requireNonNull(first);
@@ -34,10 +34,6 @@ final class PairCodec<A, B> extends Codec<Pair<A, B>> {
   /// Returns the bytes with which exactly the pairs with this first part start.
   byte[] prefixOf(A part) throws Exception {
     return terminate(first.toBytes(part));
-  }
-
-  private static byte[] join(byte[] first, byte[] second) {
-    return Bytes.concat(terminate(first), second);
   }
 
   /// Encodes a part that another one follows.

@@ -44,24 +44,7 @@ public record Warning(Kind kind, String message) {
   }
 
   static Warning of(MemberStatus.Warning warning) {
-    return new Warning(kindOf(WarningKind.of(warning)), warning.message());
-  }
-
-  private static Kind kindOf(WarningKind kind) {
-    return switch (kind) {
-      case BACKUP_FAILING -> Kind.BACKUP_FAILING;
-      case BACKUP_OVERDUE -> Kind.BACKUP_OVERDUE;
-      case CERTIFICATE_EXPIRING -> Kind.CERTIFICATE_EXPIRING;
-      case CERTIFICATE_INVALID -> Kind.CERTIFICATE_INVALID;
-      case MEMBER_UNREACHABLE -> Kind.MEMBER_UNREACHABLE;
-      case FOREIGN_PEER -> Kind.FOREIGN_PEER;
-      case DATABASE_ID_OUTDATED -> Kind.DATABASE_ID_OUTDATED;
-      case UPGRADE_UNFINISHED -> Kind.UPGRADE_UNFINISHED;
-      case KEK_REPLACEMENT_UNFINISHED -> Kind.KEK_REPLACEMENT_UNFINISHED;
-      case KEY_RING_FILLING_UP -> Kind.KEY_RING_FILLING_UP;
-      case DISK_SPACE_LOW -> Kind.DISK_SPACE_LOW;
-      case TOO_FEW_MEMBERS -> Kind.TOO_FEW_MEMBERS;
-      case WATCH_FAILED -> Kind.WATCH_FAILED;
-    };
+    // `AdviceTest` checks that both enums have the same constants.
+    return new Warning(Kind.valueOf(WarningKind.of(warning).name()), warning.message());
   }
 }

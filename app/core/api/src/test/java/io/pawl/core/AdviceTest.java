@@ -4,8 +4,10 @@ package io.pawl.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.node.monitor.WarningKind;
+import io.pawl.core.internal.replica.keys.Rekey;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.Sentinels;
+import io.pawl.domain.key.Purpose;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -37,5 +39,13 @@ final class AdviceTest {
   void the_api_has_a_kind_for_every_warning() {
     assertThat(Stream.of(Warning.Kind.values()).map(Enum::name))
         .containsExactlyElementsOf(Stream.of(WarningKind.values()).map(Enum::name).toList());
+  }
+
+  @Test
+  void the_api_names_every_purpose_and_every_stage_as_the_internal_code_does() {
+    assertThat(Stream.of(DataKey.Purpose.values()).map(Enum::name))
+        .containsExactlyElementsOf(Stream.of(Purpose.values()).map(Enum::name).toList());
+    assertThat(Stream.of(RekeyProgress.Stage.values()).map(Enum::name))
+        .containsExactlyElementsOf(Stream.of(Rekey.Stage.values()).map(Enum::name).toList());
   }
 }
