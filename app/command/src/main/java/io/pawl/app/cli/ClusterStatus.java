@@ -30,20 +30,16 @@ record ClusterStatus(
   static ClusterStatus of(SurveyedCluster cluster, ClusterSurvey survey) {
     List<MemberApi.MemberReport> members = cluster.list().members();
     Optional<String> leader = cluster.list().leader();
+    Stream<String> memberProblems =
+        members.stream().flatMap(it -> it.problem().map(text -> it.name() + ": " + text).stream());
     return new ClusterStatus(
         leader.isPresent(),
         cluster.id().database().toString(),
         leader,
         members.size(),
-        Stream.concat(
-                members.stream().flatMap(it -> problemOf(it).stream()), survey.problems().stream())
-            .toList(),
+        Stream.concat(memberProblems, survey.problems().stream()).toList(),
         members.stream().flatMap(it -> it.writesRefused().stream()).findFirst(),
         MemberWarnings.lines(members));
-  }
-
-  private static Optional<String> problemOf(MemberApi.MemberReport member) {
-    return member.problem().map(problem -> member.name() + ": " + problem);
   }
 
   @Override

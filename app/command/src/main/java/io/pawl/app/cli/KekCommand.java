@@ -152,7 +152,7 @@ final class KekCommand extends PawlCommand {
     protected List<Replaced> run(OperatorClient operator, Console console) {
       KeyApi.Keks before = keksOf(operator);
       try (Progress display = new Progress(console, /* isVisible= */ true)) {
-        operator.replaceKek(progress -> RekeyCommand.show(progress, display));
+        operator.keyChanges().replaceKek(progress -> RekeyCommand.show(progress, display));
       }
       KeyApi.Keks after = keksOf(operator);
       return List.of(

@@ -132,7 +132,8 @@ final class KeyCommands extends PawlCommand {
 
     @Override
     protected List<Retired> run(OperatorClient operator, Console console) {
-      operator.retireKeys(parseArgument(() -> ids.stream().map(DekId::new).toList()));
+      List<DekId> keys = parseArgument(() -> ids.stream().map(DekId::new).toList());
+      operator.keyChanges().retire(keys);
       List<String> members = operator.members().stream().map(MemberApi.MemberReport::name).toList();
       return ids.stream().map(id -> new Retired(id, members)).toList();
     }

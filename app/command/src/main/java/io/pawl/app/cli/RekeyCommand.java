@@ -36,10 +36,12 @@ final class RekeyCommand extends ClusterCommand {
   protected List<Rekeyed> run(OperatorClient operator, Console console) {
     AtomicLong since = new AtomicLong();
     try (Progress display = new Progress(console, /* isVisible= */ true)) {
-      operator.rekey(progress -> {
-        since.set(progress.since());
-        show(progress, display);
-      });
+      operator
+          .keyChanges()
+          .rekey(progress -> {
+            since.set(progress.since());
+            show(progress, display);
+          });
     }
     return List.of(new Rekeyed(since.get()));
   }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.client;
 
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toList;
 
 import com.google.common.base.Joiner;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Multimaps;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Faults;
@@ -14,7 +14,6 @@ import io.pawl.domain.fault.LogError;
 import java.net.URI;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,13 +26,10 @@ public final class ClusterSurvey {
 
   ClusterSurvey(List<NodeResponse> responses) {
     this.responses = responses;
+    var identified = Iterables.filter(responses, it -> it.cluster().isPresent());
     this.clusters =
-        responses.stream()
-            .filter(it -> it.cluster().isPresent())
-            .collect(groupingBy(it -> it.cluster().orElseThrow(), LinkedHashMap::new, toList()))
-            .entrySet()
-            .stream()
-            .map(it -> new SurveyedCluster(it.getKey(), it.getValue()))
+        Multimaps.index(identified, it -> it.cluster().orElseThrow()).asMap().entrySet().stream()
+            .map(it -> new SurveyedCluster(it.getKey(), List.copyOf(it.getValue())))
             .toList();
   }
 
@@ -53,10 +49,8 @@ public final class ClusterSurvey {
   public SurveyedCluster clusterAtFirstAddress() {
     NodeResponse first = responses.getFirst();
     if (!first.listsMembers()) {
-      throw first
-          .failure()
-          .orElseGet(() ->
-              ClusterError.NODE_NOT_READY.fault("%s does not know its members yet.", first.url()));
+      Fault.throwIfPresent(first.failure());
+      throw ClusterError.NODE_NOT_READY.fault("%s does not know its members yet.", first.url());
     }
     return clusters.getFirst();
   }
@@ -149,10 +143,8 @@ public final class ClusterSurvey {
             .map(Fault::detail)
             .distinct()
             .collect(joining(" "));
-    return Optional.of(
-        Faults.withRemedy(
-            new Fault(mostSpecific.sentinel(), details.strip(), mostSpecific),
-            mostSpecific.remedy()));
+    Fault combined = new Fault(mostSpecific.sentinel(), details.strip(), mostSpecific);
+    return Optional.of(Faults.withRemedy(combined, mostSpecific.remedy()));
   }
 
   private boolean isInformative() {

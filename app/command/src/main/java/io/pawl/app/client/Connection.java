@@ -10,12 +10,10 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 /// The addresses, credentials and timeouts with which a client reaches a cluster.
 ///
@@ -42,10 +40,10 @@ public record Connection(
   public static Connection onLoopback(String addresses) {
     Connection connection = of(addresses, "http", Optional.empty());
     for (URI member : connection.members) {
-      checkTls(
-          Credentials.isLoopback(member.getHost()),
-          member,
-          "is not a loopback address, so it requires TLS");
+      if (!connection.allows(member)) {
+        throw RequestError.TLS_REQUIRED.fault(
+            "%s is not a loopback address, so it requires TLS.", member);
+      }
     }
     return connection;
   }
@@ -67,12 +65,12 @@ public record Connection(
             .map(Connection::parse)
             .toList();
     for (URI member : members) {
-      checkTls(
-          member.getScheme().equals(scheme),
-          member,
-          tls.isPresent()
-              ? "uses plain HTTP, but TLS is configured"
-              : "uses HTTPS, but TLS is not configured");
+      if (!member.getScheme().equals(scheme)) {
+        throw RequestError.TLS_REQUIRED.fault(
+            tls.isPresent()
+                ? "%s uses plain HTTP, but TLS is configured.".formatted(member)
+                : "%s uses HTTPS, but TLS is not configured.".formatted(member));
+      }
     }
     return new Connection(members, tls, DEFAULT_TIMEOUT, DEFAULT_BULK_TIMEOUT);
   }
@@ -93,12 +91,6 @@ public record Connection(
         : URI.create("%s://%s:%s".formatted(member.getScheme(), member.getHost(), defaultPort));
   }
 
-  private static void checkTls(boolean condition, URI member, String problem) {
-    if (!condition) {
-      throw RequestError.TLS_REQUIRED.fault("%s %s.", member, problem);
-    }
-  }
-
   /// Returns whether the client may use an address that the cluster advertises. Without TLS, it
   /// never leaves this machine.
   boolean allows(URI member) {
@@ -106,21 +98,11 @@ public record Connection(
   }
 
   HttpClient.Builder httpClientBuilder() {
+    // The JDK's client needs a context even for plain HTTP. The default one loads all public CAs,
+    // which would slow down every command.
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
-        .sslContext(tls.orElseGet(Connection::trustingNobody));
-  }
-
-  /// The JDK's HTTP client needs a context even for plain HTTP. The default one loads all public
-  /// CAs, which would slow down every command.
-  private static SSLContext trustingNobody() {
-    try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, new TrustManager[0], null);
-      return context;
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("Every JDK supports TLS.", e);
-    }
+        .sslContext(tls.orElseGet(Credentials::trustingNobody));
   }
 
   /// Returns a copy with the given timeout, which also limits bulk requests.

@@ -7,6 +7,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
+import io.pawl.domain.fault.Sentinel;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -17,6 +18,7 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
+import java.util.Set;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
@@ -25,6 +27,8 @@ import javax.net.ssl.SSLSocketFactory;
 /// Translates I/O failures into [Fault]s.
 final class Failures {
   private static final int PROBE_TIMEOUT_MILLIS = 500;
+  private static final Set<Sentinel> PERMANENT =
+      Set.of(OperatorError.TLS_FAILED, RequestError.TLS_REQUIRED, ClusterError.WRONG_DATABASE_KIND);
 
   private Failures() {}
 
@@ -42,9 +46,8 @@ final class Failures {
     }
     // A connection that drops during the handshake does not mean that a certificate was rejected.
     boolean isConnectionLost =
-        cause(failure, EOFException.class)
-            .or(() -> cause(failure, SocketException.class))
-            .isPresent();
+        cause(failure, EOFException.class).isPresent()
+            || cause(failure, SocketException.class).isPresent();
     Optional<Throwable> tls =
         isConnectionLost ? Optional.empty() : cause(failure, SSLException.class);
     if (tls.isPresent()) {
@@ -92,10 +95,7 @@ final class Failures {
 
   /// Returns whether retrying is futile until someone fixes the certificates or addresses.
   static boolean isPermanent(Fault failure) {
-    return failure
-        .sentinel()
-        .isAnyOf(
-            OperatorError.TLS_FAILED, RequestError.TLS_REQUIRED, ClusterError.WRONG_DATABASE_KIND);
+    return PERMANENT.contains(failure.sentinel());
   }
 
   /// Returns whether a plain HTTP request failed because the server requires TLS. Such a server

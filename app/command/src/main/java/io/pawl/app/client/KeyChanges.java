@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 
 /// The changes to the keys for which every member rewrites its files. Their requests can take
 /// minutes. They are idempotent, so they need no idempotency key, and any member can take a retry.
-final class KeyChanges {
+public final class KeyChanges {
   /// How long a rekey is retried at least, which allows for a member's restart.
   private static final Duration MIN_REKEY_TIMEOUT = Duration.ofSeconds(30);
 
@@ -52,7 +52,11 @@ final class KeyChanges {
     this.transport = transport;
   }
 
-  void retire(List<DekId> keys) {
+  /// Removes keys from the cluster for good, and from every member's files.
+  ///
+  /// @throws Fault `KEY_ACTIVE` or `KEY_IN_LOG` if one is still needed. Those before it may then
+  ///   remain in the files
+  public void retire(List<DekId> keys) {
     requireRecentCluster();
     for (int i = 0; i < keys.size(); i++) {
       // Only the last retirement rewrites the files, which then lack all of the keys.
@@ -66,11 +70,18 @@ final class KeyChanges {
     }
   }
 
-  void rekey(Consumer<KeyApi.RekeyProgress> listener) {
+  /// Replaces every key of the cluster, and erases from the members' files what has been removed.
+  ///
+  /// @param listener receives the progress before each step
+  public void rekey(Consumer<KeyApi.RekeyProgress> listener) {
     takeSteps("rekey", UNFINISHED_REKEY, listener);
   }
 
-  void replaceKek(Consumer<KeyApi.RekeyProgress> listener) {
+  /// Replaces the KEK with the members' new one, and every key with it. Once this returns, no
+  /// member needs the old KEK.
+  ///
+  /// @param listener receives the progress before each step of the rekey
+  public void replaceKek(Consumer<KeyApi.RekeyProgress> listener) {
     takeSteps("replace-kek", UNFINISHED_REPLACEMENT, listener);
   }
 

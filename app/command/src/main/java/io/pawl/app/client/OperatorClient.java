@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// The requests with which the `pawl` command manages a cluster. Each method is one operation, and
 /// blocks until it has ended. Not thread-safe.
@@ -155,30 +154,10 @@ public final class OperatorClient implements AutoCloseable {
         Call.of("PUT", KEYS + "/schedule", new KeyApi.Schedule(period.toSeconds())));
   }
 
-  /// Removes keys from the cluster for good, and from every member's files.
-  ///
-  /// @throws Fault `KEY_ACTIVE` or `KEY_IN_LOG` if one is still needed. Those before it may then
-  ///   remain in the files
-  public void retireKeys(List<DekId> keys) {
-
-    new KeyChanges(transport).retire(keys);
-  }
-
-  /// Replaces the KEK with the members' new one, and every key with it. Once this returns, no
-  /// member needs the old KEK.
-  ///
-  /// @param listener receives the progress before each step of the rekey
-  public void replaceKek(Consumer<KeyApi.RekeyProgress> listener) {
-
-    new KeyChanges(transport).replaceKek(listener);
-  }
-
-  /// Replaces every key of the cluster, and erases from the members' files what has been removed.
-  ///
-  /// @param listener receives the progress before each step
-  public void rekey(Consumer<KeyApi.RekeyProgress> listener) {
-
-    new KeyChanges(transport).rekey(listener);
+  /// Returns the operations that destroy keys: a retirement, a rekey and the replacement of the
+  /// KEK.
+  public KeyChanges keyChanges() {
+    return new KeyChanges(transport);
   }
 
   // Recovery and backups.

@@ -2,7 +2,6 @@
 package io.pawl.app.client;
 
 import com.google.common.util.concurrent.Futures;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pawl.domain.fault.Fault;
 import java.io.IOException;
 import java.net.URI;
@@ -26,8 +25,7 @@ import java.util.stream.Stream;
 /// Sends a query to many nodes in parallel. Closing it abandons those that have not responded.
 final class Surveyor implements AutoCloseable {
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(
-          new ThreadFactoryBuilder().setNameFormat("pawl-survey-%d").setDaemon(true).build());
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("pawl-survey-", 0).daemon().factory());
 
   private final Connection connection;
   private final Duration gracePeriod;

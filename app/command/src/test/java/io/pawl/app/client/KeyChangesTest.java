@@ -27,7 +27,7 @@ final class KeyChangesTest {
         OperatorClient operator = new OperatorClient(Connection.onLoopback(member.address()))) {
       member.status = "{\"cluster_version\": %s}".formatted(ClusterVersion.SUPPORTED);
 
-      assertThatThrownBy(() -> operator.rekey(progress -> {}))
+      assertThatThrownBy(() -> operator.keyChanges().rekey(progress -> {}))
           .hasMessageStartingWith("DIRECTORY_UNWRITABLE")
           .hasMessageEndingWith("Run it again to finish it.");
     }
@@ -48,7 +48,7 @@ final class KeyChangesTest {
         OperatorClient operator = new OperatorClient(Connection.onLoopback(member.address()))) {
       member.status = "{\"cluster_version\": %s}".formatted(ClusterVersion.SUPPORTED);
 
-      assertThatThrownBy(() -> operator.replaceKek(progress -> {}))
+      assertThatThrownBy(() -> operator.keyChanges().replaceKek(progress -> {}))
           .hasMessageStartingWith("REQUEST_MALFORMED");
     }
   }
@@ -61,11 +61,11 @@ final class KeyChangesTest {
         OperatorClient operator = new OperatorClient(Connection.onLoopback(member.address()))) {
       member.status = "{\"cluster_version\": 6}";
 
-      assertThatThrownBy(() -> operator.replaceKek(progress -> {}))
+      assertThatThrownBy(() -> operator.keyChanges().replaceKek(progress -> {}))
           .hasMessageStartingWith("CLUSTER_TOO_OLD");
-      assertThatThrownBy(() -> operator.retireKeys(List.of(new DekId(7))))
+      assertThatThrownBy(() -> operator.keyChanges().retire(List.of(new DekId(7))))
           .hasMessageStartingWith("CLUSTER_TOO_OLD");
-      assertThatThrownBy(() -> operator.rekey(progress -> {}))
+      assertThatThrownBy(() -> operator.keyChanges().rekey(progress -> {}))
           .hasMessageStartingWith("CLUSTER_TOO_OLD");
       assertThat(member.requests()).isEmpty();
     }

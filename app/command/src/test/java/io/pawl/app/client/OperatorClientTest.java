@@ -94,7 +94,7 @@ final class OperatorClientTest {
               operator::recoveryTarget,
               operator::compact,
               () -> operator.rotateKey(Purpose.STORAGE),
-              () -> operator.rekey(progress -> {}),
+              () -> operator.keyChanges().rekey(progress -> {}),
               () -> operator.removeMember("n1"),
               () -> operator.backup(directory.resolve("backup"), (bytes, total) -> {}));
 

@@ -15,10 +15,9 @@ public final class MemberWarnings {
     ListMultimap<String, String> namesByMessage =
         MultimapBuilder.linkedHashKeys().arrayListValues().build();
     for (MemberApi.MemberReport member : members) {
-      member
-          .warnings()
-          .orElse(List.of())
-          .forEach(it -> namesByMessage.put(it.message(), member.name()));
+      for (var warning : member.warnings().orElse(List.of())) {
+        namesByMessage.put(warning.message(), member.name());
+      }
     }
     return namesByMessage.asMap().entrySet().stream()
         .map(it -> String.join(", ", it.getValue()) + ": " + it.getKey())

@@ -10,6 +10,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekReplacement;
+import io.pawl.ports.support.ResourceStack;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,7 +102,7 @@ public sealed interface KekLocation {
 
     @Override
     public Kek open() {
-      return Pkcs11Kek.open(Pkcs11Token.open(location(), pin));
+      return new Pkcs11Kek(Pkcs11Token.open(location(), pin));
     }
 
     @Override
@@ -188,13 +189,8 @@ public sealed interface KekLocation {
 
     /// Opens both KEKs, or neither.
     public static Kek openBoth(Supplier<Kek> current, Supplier<Kek> old) {
-      Kek opened = current.get();
-      try {
-        return new KekReplacement(opened, old.get());
-      } catch (RuntimeException | Error e) {
-        opened.close();
-        throw e;
-      }
+      return ResourceStack.ownedBy(
+          opened -> new KekReplacement(opened.add(current.get()), old.get()));
     }
 
     @Override

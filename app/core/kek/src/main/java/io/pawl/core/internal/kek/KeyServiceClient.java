@@ -141,9 +141,8 @@ final class KeyServiceClient implements AutoCloseable {
   private String readToken() {
     String token;
     try {
-      token =
-          new PrivateFile(tokenFile)
-              .read(MAX_TOKEN_BYTES, bytes -> new String(bytes, UTF_8).strip());
+      PrivateFile file = new PrivateFile(tokenFile);
+      token = file.read(MAX_TOKEN_BYTES, bytes -> new String(bytes, UTF_8).strip());
     } catch (Fault e) {
       throw new Fault(KekError.KEK_UNAVAILABLE, e.detail(), e);
     }

@@ -20,18 +20,13 @@ final class Pkcs11Kek implements Kek {
   private final String id;
   private volatile boolean closed;
 
-  private Pkcs11Kek(Pkcs11Token token) {
+  /// Exercises both ciphers once, to fail fast if the token does not support one of them.
+  Pkcs11Kek(Pkcs11Token token) {
     this.token = token;
     this.id = computeId();
-  }
-
-  /// Exercises both ciphers once, to fail fast if the token does not support one of them.
-  static Pkcs11Kek open(Pkcs11Token token) {
-    Pkcs11Kek kek = new Pkcs11Kek(token);
     try (SecretBytes probe = SecretBytes.filledBy(zeros -> {})) {
-      kek.wrap(KeyBinding.PROBE, probe);
+      wrap(KeyBinding.PROBE, probe);
     }
-    return kek;
   }
 
   @Override

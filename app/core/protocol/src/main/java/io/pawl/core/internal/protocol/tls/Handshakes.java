@@ -39,7 +39,7 @@ public final class Handshakes {
   ///
   /// @return why it failed, or empty if it succeeded
   static Optional<String> withItself(TlsIdentity identity, String host) {
-    SSLContext tls = new Credentials(identity).context();
+    SSLContext tls = new Credentials(() -> identity, () -> identity).context();
     SSLEngine client = tls.createSSLEngine(host, /* peerPort= */ -1);
     client.setUseClientMode(true);
     SSLParameters parameters = client.getSSLParameters();
