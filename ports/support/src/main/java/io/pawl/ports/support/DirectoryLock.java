@@ -81,8 +81,7 @@ public final class DirectoryLock implements AutoCloseable {
             StandardOpenOption.WRITE,
             LinkOption.NOFOLLOW_LINKS);
     try {
-      @Nullable FileLock lock = Uninterrupted.<@Nullable FileLock>run(channel::tryLock);
-      if (lock == null) {
+      if (Uninterrupted.<@Nullable FileLock>run(channel::tryLock) == null) {
         throw locked(directory, "another process");
       }
       return new DirectoryLock(directory, fileName, channel);

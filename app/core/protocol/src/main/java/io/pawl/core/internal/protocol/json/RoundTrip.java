@@ -2,7 +2,6 @@
 package io.pawl.core.internal.protocol.json;
 
 import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Maps;
 import io.pawl.core.internal.protocol.json.JsonRecord.Component;
 import io.pawl.domain.wire.Bytes;
 import java.util.LinkedHashMap;
@@ -62,7 +61,7 @@ final class RoundTrip {
       case byte[] array -> Bytes.wrap(array);
       case Optional<?> optional -> stateOfList(optional.stream().toList());
       case List<?> list -> stateOfList(list);
-      case Map<?, ?> map -> new LinkedHashMap<>(Maps.transformValues(map, RoundTrip::stateOf));
+      case Map<?, ?> map -> stateOfMap(map);
       case Set<?> set -> HashMultiset.create(set.stream().map(RoundTrip::stateOf).toList());
       case Record instance -> stateOfRecord(instance);
       default -> value;
@@ -72,6 +71,13 @@ final class RoundTrip {
   private static Object stateOfList(List<?> list) {
     Map<Integer, @Nullable Object> state = new LinkedHashMap<>();
     list.forEach(element -> state.put(state.size(), stateOf(element)));
+    return state;
+  }
+
+  private static Object stateOfMap(Map<?, ?> map) {
+    Map<Object, @Nullable Object> state = new LinkedHashMap<>();
+    // The keys are scalars, which are their own state.
+    map.forEach((key, content) -> state.put(key, stateOf(content)));
     return state;
   }
 

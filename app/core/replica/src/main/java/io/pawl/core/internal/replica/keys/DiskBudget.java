@@ -4,9 +4,6 @@ package io.pawl.core.internal.replica.keys;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
-import io.pawl.ports.peers.Report;
-import java.util.List;
-import java.util.stream.Stream;
 
 /// Decides whether a member has the disk space for an erasure. It must have room for the
 /// application's writes, its next snapshot, and a copy of its store. An erasure makes such a copy,
@@ -14,11 +11,6 @@ import java.util.stream.Stream;
 public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
   static DiskBudget of(MemberStatus status) {
     return new DiskBudget(status.member().node(), status.disk(), status.nextSnapshotBytes());
-  }
-
-  /// Returns the budgets of the members that have responded to a survey.
-  static Stream<DiskBudget> ofAll(List<Report> survey) {
-    return survey.stream().flatMap(report -> report.status().stream()).map(DiskBudget::of);
   }
 
   /// The space that is left beyond those three. If it is negative, the erasure must pause.

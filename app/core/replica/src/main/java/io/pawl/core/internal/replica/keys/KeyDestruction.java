@@ -18,6 +18,7 @@ import io.pawl.domain.machine.StateMachine;
 import io.pawl.domain.rotation.KeyChange;
 import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.Peers;
+import io.pawl.ports.peers.Report;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -143,8 +144,10 @@ public final class KeyDestruction {
     diskBudgets(context).forEach(DiskBudget::require);
   }
 
+  /// Returns the budgets of the members that respond.
   private Stream<DiskBudget> diskBudgets(OperationContext context) {
-    return DiskBudget.ofAll(context.await(cluster.memberStatuses()));
+    List<Report> survey = context.await(cluster.memberStatuses());
+    return survey.stream().flatMap(report -> report.status().stream()).map(DiskBudget::of);
   }
 
   // This member's responses. A request goes out through Peers, and arrives at the recipient's
