@@ -217,7 +217,7 @@ final class PatchedServer {
   }
 
   private CompletableFuture<?> reject(Invocation invocation) throws IOException {
-    String method = invocation.method().getName();
+    String method = invocation.methodName();
     if (warnings.permits(method)) {
       LOG.warn(
           "Refused the call {} on the member port. No member sends it, so check who can connect.",
@@ -225,7 +225,7 @@ final class PatchedServer {
     }
     IOException rejection =
         new IOException("%s is not allowed on the member port.".formatted(method));
-    if (invocation.method().getReturnType().equals(CompletableFuture.class)) {
+    if (invocation.returnType().equals(CompletableFuture.class)) {
       return CompletableFuture.failedFuture(rejection);
     }
     throw rejection;

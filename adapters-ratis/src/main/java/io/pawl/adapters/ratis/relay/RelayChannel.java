@@ -75,7 +75,7 @@ final class RelayChannel implements AutoCloseable {
     RelayCall call = idle.remove(method);
     return call != null && call.isOpen()
         ? call
-        : new RelayCall(channel.newCall(method, CallOptions.DEFAULT));
+        : RelayCall.start(channel.newCall(method, CallOptions.DEFAULT));
   }
 
   private void release(MethodDescriptor<Bytes, Bytes> method, RelayCall call) {
@@ -108,11 +108,15 @@ final class RelayChannel implements AutoCloseable {
     /// ends while idle.
     private volatile CompletableFuture<Bytes> nextResponse = new CompletableFuture<>();
 
-    /// Starts the call.
-    RelayCall(ClientCall<Bytes, Bytes> call) {
+    private RelayCall(ClientCall<Bytes, Bytes> call) {
       this.call = call;
-      call.start(this, new Metadata());
+    }
+
+    static RelayCall start(ClientCall<Bytes, Bytes> call) {
+      RelayCall started = new RelayCall(call);
+      call.start(started, new Metadata());
       call.request(1);
+      return started;
     }
 
     boolean isOpen() {

@@ -39,12 +39,12 @@ public final class AsyncKeys {
 
   /// See [Keys#active].
   public CompletableFuture<Long> active(DataKey.Purpose purpose) {
-    return Conversions.map(calls.active(toDomain(purpose)), DekId::value);
+    return Conversions.map(calls.active(Purpose.valueOf(purpose.name())), DekId::value);
   }
 
   /// See [Keys#rotate].
   public CompletableFuture<Long> rotate(DataKey.Purpose purpose) {
-    return Conversions.map(calls.rotate(toDomain(purpose)), key -> key.id().value());
+    return Conversions.map(calls.rotate(Purpose.valueOf(purpose.name())), key -> key.id().value());
   }
 
   /// See [Keys#scheduleRotation].
@@ -112,9 +112,5 @@ public final class AsyncKeys {
         DataKey.Purpose.valueOf(key.purpose().name()),
         usage.state() == KeyState.ACTIVE,
         Instant.ofEpochMilli(key.createdAt().unixMillis()));
-  }
-
-  private static Purpose toDomain(DataKey.Purpose purpose) {
-    return Purpose.valueOf(purpose.name());
   }
 }

@@ -108,7 +108,10 @@ public final class Node implements AutoCloseable {
   ///
   /// @throws IllegalArgumentException if the file exists, or its directory does not
   public void backUp(Path file) {
-    OwnThread.run(() -> node.backUp(file));
+    OwnThread.call(() -> {
+      node.backUp(file);
+      return file;
+    });
   }
 
   /// Like [#close], but first keeps serving while unready, so that load balancers notice.

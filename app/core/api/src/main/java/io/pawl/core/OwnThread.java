@@ -17,14 +17,6 @@ import java.util.function.Supplier;
 final class OwnThread {
   private OwnThread() {}
 
-  /// Like [#call].
-  static void run(Runnable task) {
-    call(() -> {
-      task.run();
-      return true;
-    });
-  }
-
   /// Waits for the task, and throws what it throws. The caller's interrupt flag is preserved.
   static <T> T call(Supplier<T> task) {
     FutureTask<T> result = new FutureTask<>(task::get);

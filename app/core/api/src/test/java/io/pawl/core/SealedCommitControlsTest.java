@@ -36,7 +36,7 @@ final class SealedCommitControlsTest {
         home -> new PeerWithoutKekTest().it_can_neither_forge_a_commit_nor_repeat_one(home),
         "The refusal of a commit under another request id"),
     UNSEALED_COMMIT_ADMITTED(
-        Patch.of("RaftCipher", "if (proposal.command() instanceof Confidential) {", "if (false) {"),
+        Patch.of("RaftCipher", "if (isConfidential(proposal.command())) {", "if (false) {"),
         home -> new PeerWithoutKekTest().it_can_neither_forge_a_commit_nor_repeat_one(home),
         "The refusal of an unsealed commit"),
     PLAINTEXT_IN_THE_ENVELOPE(

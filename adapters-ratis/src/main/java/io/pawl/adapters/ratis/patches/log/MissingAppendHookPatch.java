@@ -30,6 +30,6 @@ public final class MissingAppendHookPatch {
   private static Object reject(Invocation call) {
     throw new IllegalStateException(
         "Ratis called %s during an append, which could store an entry without its MAC."
-            .formatted(call.method().getName()));
+            .formatted(call.methodName()));
   }
 }

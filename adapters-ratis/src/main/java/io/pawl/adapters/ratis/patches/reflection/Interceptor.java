@@ -28,6 +28,14 @@ public final class Interceptor extends AbstractInvocationHandler {
   /// An intercepted call.
   @SuppressWarnings("ArrayRecordComponent") // Calls are never compared for equality.
   public record Invocation(Object target, Method method, @Nullable Object[] arguments) {
+    public String methodName() {
+      return method.getName();
+    }
+
+    public Class<?> returnType() {
+      return method.getReturnType();
+    }
+
     public <A> A firstArgument(Class<A> argumentType) {
       return argumentType.cast(requireNonNull(arguments[0]));
     }

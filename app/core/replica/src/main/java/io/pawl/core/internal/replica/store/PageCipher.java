@@ -31,6 +31,9 @@ final class PageCipher {
   private static final Bytes KEY_LABEL = Bytes.utf8("pawl.page.v1");
   private static final int SIV_KEY_BYTES = 64;
 
+  /// Every JDK provides the algorithms and the parameters are constant, so a failure is a bug.
+  private static final String BUG = "Unexpected failure of the page cipher.";
+
   private final DeterministicAead aead;
 
   /// Derives a cipher from a storage key.
@@ -41,7 +44,7 @@ final class PageCipher {
     try {
       aead = new AesSiv(Hkdf.derive(storageKey, info, SIV_KEY_BYTES, SecretAccess.granted()));
     } catch (GeneralSecurityException e) {
-      throw bug(e);
+      throw new IllegalStateException(BUG, e);
     }
   }
 
@@ -51,7 +54,7 @@ final class PageCipher {
       return aead.encryptDeterministically(
           Arrays.copyOf(plaintext, units * PADDING_UNIT), name.toArray());
     } catch (GeneralSecurityException e) {
-      throw bug(e);
+      throw new IllegalStateException(BUG, e);
     }
   }
 
@@ -62,10 +65,5 @@ final class PageCipher {
     } catch (GeneralSecurityException notAuthentic) {
       return Optional.empty();
     }
-  }
-
-  /// Every JDK provides the algorithms and the parameters are constant, so a failure is a bug.
-  private static IllegalStateException bug(GeneralSecurityException failure) {
-    return new IllegalStateException("Unexpected failure of the page cipher.", failure);
   }
 }

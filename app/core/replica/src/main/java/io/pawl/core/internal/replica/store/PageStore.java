@@ -395,7 +395,7 @@ final class PageStore {
   private void mergeSomeChanges() {
     Memtable frozen = latest.frozen();
     PageTree before = latest.tree();
-    Pager.Batch batch = pager.newBatch(before.nextId());
+    Pager.Batch batch = pager.new Batch(before.nextId());
     Merge merge = new Merge(before, frozen.scan(new byte[0], Direction.ASCENDING), batch, sizes);
     PageTree after = merge.run();
     Memtable rest = frozen.after(merge.lastChange());

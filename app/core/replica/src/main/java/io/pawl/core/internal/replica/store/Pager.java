@@ -99,11 +99,6 @@ final class Pager {
     return new Fault(StoreError.STORE_CORRUPTED, detail, CoreError.INTEGRITY.fault(detail));
   }
 
-  /// Starts a batch whose pages get consecutive IDs.
-  Batch newBatch(long firstId) {
-    return new Batch(firstId);
-  }
-
   /// The pages that one step of a flush writes and replaces. Not thread-safe.
   final class Batch {
     private final Map<Bytes, Optional<Bytes>> written = new HashMap<>();
@@ -111,7 +106,8 @@ final class Pager {
     private final List<PageRef> replaced = new ArrayList<>();
     private long nextId;
 
-    private Batch(long firstId) {
+    /// Starts a batch whose pages get consecutive IDs.
+    Batch(long firstId) {
       this.nextId = firstId;
     }
 

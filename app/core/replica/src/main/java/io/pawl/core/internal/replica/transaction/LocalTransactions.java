@@ -66,11 +66,6 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
     claims.endAll();
   }
 
-  /// Releases what the functions of ended calls still hold in the store. Call this regularly.
-  public void closeAbandonedReaders() {
-    readers.closeAbandoned();
-  }
-
   public NodeId node() {
     return node;
   }
@@ -79,7 +74,7 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
     return scheduler;
   }
 
-  Readers readers() {
+  public Readers readers() {
     return readers;
   }
 

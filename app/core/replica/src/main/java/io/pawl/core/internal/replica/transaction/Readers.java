@@ -133,7 +133,7 @@ public final class Readers {
   }
 
   /// Closes the readers of functions that have outlived their calls, and may never return.
-  void closeAbandoned() {
+  public void closeAbandoned() {
     openReaders().stream().filter(it -> it.isAbandoned.getAsBoolean()).forEach(Reader::close);
   }
 
