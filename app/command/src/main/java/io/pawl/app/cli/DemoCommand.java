@@ -10,10 +10,14 @@ import io.pawl.app.demo.Demo;
 import io.pawl.app.demo.Line;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /// Runs the demo, which in turn runs commands as a user would.
@@ -31,10 +35,29 @@ final class DemoCommand extends PawlCommand {
   @ParentCommand
   private Dispatcher pawl;
 
+  @Option(
+      names = "--keep",
+      paramLabel = "DIRECTORY",
+      description =
+          "Create DIRECTORY, with the KEK and with copies of the data directories from before and"
+              + " after a rekey, for `pawl inspect`.")
+  private Optional<Path> keepIn = Optional.empty();
+
   @Override
   protected List<Line> run(Console console) throws IOException {
-    Demo.play(this::capture, line -> show(console, line));
+    keepIn.ifPresent(this::createDirectory);
+    Demo.play(this::capture, keepIn, line -> show(console, line));
     return List.of();
+  }
+
+  private void createDirectory(Path directory) {
+    try {
+      Files.createDirectory(directory);
+    } catch (IOException e) {
+      throw usageError(
+          "Cannot create %s (%s). Pass --keep a new name in a writable directory."
+              .formatted(directory, e.getClass().getSimpleName()));
+    }
   }
 
   private void show(Console console, Line line) {

@@ -4,6 +4,8 @@ package io.pawl.app.demo;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -18,11 +20,14 @@ public final class Demo {
   }
 
   /// Runs the demo on temporary clusters.
-  public static void play(Shell shell, Consumer<Line> listener) throws IOException {
-    new Demo(new Transcript(listener)).play(shell);
+  ///
+  /// @param keepIn an empty directory for copies of the library's data directories
+  public static void play(Shell shell, Optional<Path> keepIn, Consumer<Line> listener)
+      throws IOException {
+    new Demo(new Transcript(listener)).play(shell, keepIn);
   }
 
-  private void play(Shell shell) throws IOException {
+  private void play(Shell shell, Optional<Path> keepIn) throws IOException {
     try {
       try (RegistryTour registry = closeAtExit(new RegistryTour(transcript))) {
         transcript.heading("1. The attack: a writer keeps its AES-GCM epoch in a file");
@@ -34,6 +39,10 @@ public final class Demo {
         transcript.heading("3. The library: encrypted tables around the same registry");
         cluster.start();
         new ClusterTour(cluster, new Operator(shell, cluster), transcript).play();
+        if (keepIn.isPresent()) {
+          transcript.heading("4. The disks: what a thief sees, and what a rekey changes");
+          new KeptDisks(cluster, transcript).copyTo(keepIn.get());
+        }
       }
     } catch (IOException | RuntimeException e) {
       if (isInterrupted.get()) {
@@ -43,6 +52,9 @@ public final class Demo {
     }
     transcript.heading("What to try next");
     transcript.show("Study the design", "docs/guides/tutorial.md");
+    if (keepIn.isEmpty()) {
+      transcript.show("Look at the disks", "pawl demo --keep DIRECTORY");
+    }
     transcript.show("Swap a storage engine", "docs/guides/add-a-storage-engine.md");
     transcript.show("Property-test an application", "docs/guides/property-test-an-application.md");
     transcript.show("Browse the documentation", "docs/README.md");

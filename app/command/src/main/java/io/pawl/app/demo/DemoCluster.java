@@ -57,6 +57,11 @@ final class DemoCluster implements Closeable {
   /// Creates a database on n1, and waits until the other nodes have joined it.
   void start() throws IOException {
     createDatabase();
+    startAll();
+  }
+
+  /// Starts all nodes, which must be stopped, and waits until they are ready.
+  void startAll() {
     names().forEach(this::launch);
     names().forEach(name -> node(name).awaitReady(TIMEOUT));
   }

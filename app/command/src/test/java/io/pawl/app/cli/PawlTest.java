@@ -146,6 +146,15 @@ final class PawlTest {
   }
 
   @Test
+  void the_demo_does_not_keep_its_files_in_an_existing_directory(@TempDir Path home) {
+    Output output = Output.of("demo", "--keep", home.toString());
+
+    assertThat(output.code()).isEqualTo(2);
+    assertThat(output.err()).contains("Pass --keep a new name");
+    assertThat(home).isEmptyDirectory();
+  }
+
+  @Test
   void members_list_does_not_advise_running_itself() {
     Output output = Output.of("members", "list", "--addr=http://127.0.0.1:1", "--timeout=0.1");
 
