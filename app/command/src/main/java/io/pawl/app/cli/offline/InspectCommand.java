@@ -5,12 +5,15 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.KekOptions;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.Progress;
+import io.pawl.app.cli.offline.page.PageFile;
 import io.pawl.app.cli.offline.report.DiskReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// Explains what a member's data directory holds.
@@ -30,10 +33,21 @@ public final class InspectCommand extends PawlCommand {
 
   @Mixin private final KekOptions kek = new KekOptions();
 
+  @Option(
+      names = "--html",
+      paramLabel = "FILE",
+      description =
+          "Also draw the report as a self-contained page, in a new file outside the directory.")
+  private Optional<Path> html = Optional.empty();
+
   @Override
   protected List<DiskReport> run(Console console) throws IOException {
+    Optional<PageFile> page =
+        html.map(file -> parseArgument(() -> PageFile.outside(directory, file)));
     try (Progress progress = new Progress(console)) {
-      return List.of(DiskReader.read(directory, parseArgument(kek::source), progress));
+      DiskReport report = DiskReader.read(directory, parseArgument(kek::source), progress);
+      page.ifPresent(file -> file.write(report));
+      return List.of(report);
     }
   }
 }

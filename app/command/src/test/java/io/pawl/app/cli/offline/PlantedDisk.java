@@ -3,6 +3,7 @@ package io.pawl.app.cli.offline;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.CharMatcher;
@@ -95,17 +96,18 @@ final class PlantedDisk implements AutoCloseable {
   }
 
   /// Runs the command, and asserts what must hold for any directory: it stays as it is, and the
-  /// output has no secret, no stack trace and nothing that a terminal would obey.
+  /// output and the page have no secret, no stack trace and nothing that a terminal would obey.
   static Output inspect(Path directory, String... options) throws IOException {
     Map<Path, String> before = fingerprint(directory);
+    Path page = Files.createTempDirectory("pawl-page").resolve("page.html");
+    String[] command = {"inspect", directory.toString(), "--html=" + page};
 
-    Output output =
-        Output.of(
-            ObjectArrays.concat(
-                new String[] {"inspect", directory.toString()}, options, String.class));
+    Output output = Output.of(ObjectArrays.concat(command, options, String.class));
 
+    String drawn = output.code() == 0 || Files.exists(page) ? Files.readString(page) : "";
+    TestDirectories.delete(requireNonNull(page.getParent()));
     assertThat(fingerprint(directory)).isEqualTo(before);
-    assertThat(output.out() + output.err())
+    assertThat(output.out() + output.err() + drawn)
         .doesNotContain(encodingsOf(SECRET.getBytes(UTF_8)))
         .doesNotContain("INTERNAL_ERROR")
         .doesNotContainPattern("[\\p{Cc}\\p{Cf}&&[^\n]]");
