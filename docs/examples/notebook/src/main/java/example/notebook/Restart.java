@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package example.notebook;
 
-import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.Database;
-import io.pawl.core.Keys;
 import io.pawl.core.Member;
 import io.pawl.core.Node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// Restarts the cluster after [Main] has crashed and n3 has lost its disk, and retires its raft
-/// key.
+/// Restarts the cluster after [Main] has crashed and n3 has lost its disk, and rekeys it.
 final class Restart {
   void main(String[] args) {
     Path directory = Path.of(args[0]);
@@ -30,11 +27,8 @@ final class Restart {
       new Notebook(n2.database()).write("bicycle lock", "1729");
       IO.println("n2 wrote another note");
 
-      Keys keys = n1.database().keys();
-      long old = keys.active(Purpose.RAFT);
-      keys.rotate(Purpose.RAFT);
-      keys.retire(old);
-      IO.println("n1 retired the key that encrypted those commits");
+      n1.database().keys().rekey();
+      IO.println("n1 replaced every key, and every member erased its old files");
       IO.println("n1 read the note: " + spareKey(n1));
     }
   }
