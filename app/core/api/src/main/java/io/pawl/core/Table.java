@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.store.Direction;
+import io.pawl.core.internal.replica.transaction.RowDecoder;
 import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.Bytes;
@@ -30,6 +31,7 @@ public final class Table<K, V> {
   private final Bytes prefix;
   private final Codec<K> keys;
   private final Codec<V> values;
+  private final RowDecoder decoder = new Decoder();
 
   private Table(String name, Codec<K> keys, Codec<V> values) {
     this.name = name;
@@ -91,10 +93,29 @@ public final class Table<K, V> {
     return convert("decode a value", () -> values.fromBytes(plaintext.toArray()));
   }
 
+  private K decodeKey(Bytes storedKey) {
+    return convert(
+        "decode a key", () -> keys.fromBytes(storedKey.suffix(prefix.length()).toArray()));
+  }
+
   Row<K, V> decode(Bytes storedKey, Bytes plaintext) {
-    K key =
-        convert("decode a key", () -> keys.fromBytes(storedKey.suffix(prefix.length()).toArray()));
-    return new Row<>(key, decodeValue(plaintext));
+    return new Row<>(decodeKey(storedKey), decodeValue(plaintext));
+  }
+
+  RowDecoder decoder() {
+    return decoder;
+  }
+
+  private final class Decoder implements RowDecoder {
+    @Override
+    public Object key(Bytes storedKey) {
+      return decodeKey(storedKey);
+    }
+
+    @Override
+    public Object value(Bytes plaintext) {
+      return decodeValue(plaintext);
+    }
   }
 
   /// Returns the stored keys in a range.

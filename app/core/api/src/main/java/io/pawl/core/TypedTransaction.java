@@ -37,6 +37,7 @@ final class TypedTransaction extends TypedView implements Transaction {
   private <K, V> void putRow(Table<K, V> table, K key, V value) {
     Bytes storedKey = table.encodeKey(key);
     Bytes plaintext = table.encodeValue(value);
+    run.observer().onWrite(storedKey, table.decoder());
     // Check that the new row decodes, so that an unreadable row never replaces a readable one.
     run.put(storedKey, plaintext, () -> table.decode(storedKey, plaintext));
     if (streams > 0) {
@@ -60,6 +61,11 @@ final class TypedTransaction extends TypedView implements Transaction {
 
   @Override
   public <K, V> boolean remove(Table<K, V> table, K key) {
-    return perform(() -> table.encodeKeyIfValid(key).map(run::remove).orElse(false));
+    return perform(() -> table.encodeKeyIfValid(key).map(it -> removeRow(table, it)).orElse(false));
+  }
+
+  private boolean removeRow(Table<?, ?> table, Bytes storedKey) {
+    run.observer().onWrite(storedKey, table.decoder());
+    return run.remove(storedKey);
   }
 }

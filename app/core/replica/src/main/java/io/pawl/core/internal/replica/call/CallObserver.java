@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.call;
 
+import io.pawl.core.internal.replica.transaction.Changes;
+import io.pawl.core.internal.replica.transaction.Run;
+import io.pawl.domain.machine.RequestId;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -31,7 +34,7 @@ public interface CallObserver {
   default void onWatchFailure(Throwable failure) {}
 
   /// Follows the runs of one call's function.
-  interface Runs {
+  interface Runs extends Run.Observer {
     Runs UNOBSERVED = new Runs() {};
 
     default void onRun() {}
@@ -41,8 +44,19 @@ public interface CallObserver {
       return false;
     }
 
+    /// Reports what the run that has just ended wants to commit.
+    default void onChanges(Changes changes) {}
+
+    /// Reports the ID under which those changes will be proposed.
+    default void onCommitStart(RequestId id) {}
+
     /// Reports why the last run will not commit. A run whose attempt fails is not reported.
     default void onDiscard(Discard reason) {}
+
+    /// Returns the executor that is to complete the application's future, which may delay that.
+    default Executor returningOn(Executor callbacks) {
+      return callbacks;
+    }
   }
 
   /// Why a run is discarded.

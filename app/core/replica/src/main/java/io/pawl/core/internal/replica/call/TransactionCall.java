@@ -233,6 +233,7 @@ final class TransactionCall<T> {
     }
 
     Changes changes = run.toCommit().get();
+    observer.onChanges(changes);
     Optional<Conflict> conflict = foreseeConflict(replica, changes, run.isDoomed());
     if (conflict.isPresent()) {
       return afterConflict(replica, conflict.get());
@@ -241,7 +242,9 @@ final class TransactionCall<T> {
     // could hold uncounted memory while they wait to be proposed.
     memory.startCommit(changes.commitBytes());
     pendingWrites.startCommit(changes);
-    pending = new PendingRun<>(run.result(), changes, isConfirmed, replica);
+    PendingRun<T> started = new PendingRun<>(run.result(), changes, isConfirmed, replica);
+    pending = started;
+    observer.onCommitStart(started.id);
     return commit(replica);
   }
 
@@ -260,7 +263,8 @@ final class TransactionCall<T> {
 
   private Run.Finished<T> callFunction(Replica replica, Optional<CompletableFuture<Void>> trigger) {
     Run.Context context =
-        new Run.Context(mode.access(), replica.transactions(), memory, this::hasEnded, trigger);
+        new Run.Context(
+            mode.access(), replica.transactions(), memory, this::hasEnded, trigger, observer);
     observer.onRun();
     long start = call.scheduler().nanos();
     Run.Finished<T> run = Run.execute(function, context);

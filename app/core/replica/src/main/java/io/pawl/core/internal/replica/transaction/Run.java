@@ -73,6 +73,12 @@ public final class Run {
     READ_WRITE
   }
 
+  /// Lets a simulation follow a run. A node has no observer.
+  public interface Observer {
+    /// Reports that the function is about to put or remove a row.
+    default void onWrite(Bytes key, RowDecoder decoder) {}
+  }
+
   /// What a run needs from its member and its call.
   ///
   /// @param trigger if the run has nothing to commit, this completes once a row that it has read
@@ -82,7 +88,8 @@ public final class Run {
       LocalTransactions transactions,
       TransactionMemory.Share memory,
       BooleanSupplier hasCallEnded,
-      Optional<CompletableFuture<Void>> trigger) {}
+      Optional<CompletableFuture<Void>> trigger,
+      Observer observer) {}
 
   /// A run that has seen a consistent state.
   ///
@@ -144,6 +151,10 @@ public final class Run {
               .formatted(thrown.getClass().getName()),
           broken);
     }
+  }
+
+  public Observer observer() {
+    return context.observer();
   }
 
   /// Records an exception that tells the function of a mistake. If the function catches it, the run

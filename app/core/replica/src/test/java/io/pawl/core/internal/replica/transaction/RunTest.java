@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pawl.core.internal.replica.ScriptedReplica;
+import io.pawl.core.internal.replica.call.CallObserver;
 import io.pawl.core.internal.replica.transaction.Run.Access;
 import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.commit.Commit;
@@ -121,7 +122,12 @@ final class RunTest {
   private <T> T execute(Access access, Run.Function<T> function) {
     Run.Context context =
         new Run.Context(
-            access, member.replica.transactions(), share, hasCallEnded, Optional.empty());
+            access,
+            member.replica.transactions(),
+            share,
+            hasCallEnded,
+            Optional.empty(),
+            CallObserver.Runs.UNOBSERVED);
     return Run.execute(function, context).result().join();
   }
 
