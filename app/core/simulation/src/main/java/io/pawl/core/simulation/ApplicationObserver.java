@@ -3,7 +3,6 @@ package io.pawl.core.simulation;
 
 import io.pawl.core.internal.replica.call.CallMode;
 import io.pawl.core.internal.replica.call.CallObserver;
-import io.pawl.core.internal.replica.call.CallObserver.Discard;
 import io.pawl.core.internal.replica.call.WatchListener;
 import io.pawl.core.simulation.Timeline.Activity;
 import io.pawl.core.simulation.Timeline.Kind;
@@ -21,12 +20,15 @@ final class ApplicationObserver implements CallObserver {
 
   private final World world;
   private final SimulatedNode node;
+  private final Pauses pauses;
   private final Predicate<Throwable> isExpected;
   private int watches;
 
-  ApplicationObserver(World world, SimulatedNode node, Predicate<Throwable> isExpected) {
+  ApplicationObserver(
+      World world, SimulatedNode node, Pauses pauses, Predicate<Throwable> isExpected) {
     this.world = world;
     this.node = node;
+    this.pauses = pauses;
     this.isExpected = isExpected;
   }
 
@@ -42,60 +44,15 @@ final class ApplicationObserver implements CallObserver {
       return Runs.UNOBSERVED;
     }
     world.track(outcome);
-    Activity call = world.timeline().startCall(node, mode, world.caller());
+    ObservedCall call = new ObservedCall(world, node, pauses, mode);
     outcome.whenComplete((value, thrown) -> onEnd(call, value, thrown));
-    return new Reruns(call, world.nextCallReruns());
+    return call;
   }
 
-  private void onEnd(Activity call, @Nullable Object value, @Nullable Throwable thrown) {
-    call.recordEnd(value, thrown);
+  private void onEnd(ObservedCall call, @Nullable Object value, @Nullable Throwable thrown) {
+    call.onOutcome(value, thrown);
     if (thrown instanceof Fault fault && fault.sentinel() == CoreError.OUTCOME_UNKNOWN) {
       node.unknownOutcomes().fire(node);
-    }
-  }
-
-  /// Records why a call's function runs again, and may force it to. A real node can discard a run
-  /// without another writer, for example if it is short of memory, but far too rarely for a test to
-  /// notice. A forced rerun takes no time, so it changes nothing else about a run.
-  private static final class Reruns implements Runs {
-    private final Activity call;
-    private final boolean isForced;
-    private int runs;
-    private Optional<Discard> reason = Optional.empty();
-
-    Reruns(Activity call, boolean isForced) {
-      this.call = call;
-      this.isForced = isForced;
-    }
-
-    @Override
-    public void onRun() {
-      if (++runs > 1) {
-        call.record(
-            Mark.RERUN,
-            "runs its function again, "
-                + reason.map(Reruns::explain).orElse("after a failed attempt"));
-      }
-      reason = Optional.empty();
-    }
-
-    @Override
-    public boolean forcesRerun() {
-      return isForced && runs == 1;
-    }
-
-    @Override
-    public void onDiscard(Discard discard) {
-      reason = Optional.of(discard);
-    }
-
-    private static String explain(Discard reason) {
-      return switch (reason) {
-        case CONFLICT -> "after a conflict";
-        case ROWS_CLAIMED -> "after waiting for its turn";
-        case ROWS_MAY_BE_STALE -> "because it may have read stale rows";
-        case FORCED -> "as a node may at any time";
-      };
     }
   }
 

@@ -82,11 +82,16 @@ public final class Instances<S> {
 
   private final class Instance {
     private final SimulatedNode node;
+
+    /// The timeline leaves out the start of the first instances, which every run has.
+    private final boolean isRestart;
+
     private Optional<S> application = Optional.empty();
     private boolean isLaunched;
 
     Instance(SimulatedNode node) {
       this.node = node;
+      this.isRestart = node.world().endOfSetUp().isDone();
     }
 
     void launch() {
@@ -107,10 +112,10 @@ public final class Instances<S> {
         node.system().schedule(RESTART_DELAY, this::start);
         return;
       }
-      if (node.isRunning()) {
-        node.world().record(node, "the application starts");
-      } else {
+      if (!node.isRunning()) {
         stop();
+      } else if (isRestart) {
+        node.world().record(node, "the application restarts");
       }
     }
 

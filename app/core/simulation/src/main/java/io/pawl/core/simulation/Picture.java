@@ -1,17 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.simulation;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
-
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
-import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import com.google.common.xml.XmlEscapers;
 import com.google.errorprone.annotations.FormatMethod;
-import io.pawl.core.simulation.Timeline.Activity;
+import io.pawl.core.simulation.PictureRow.Note;
 import io.pawl.core.simulation.Timeline.Event;
 import io.pawl.core.simulation.Timeline.Kind;
 import io.pawl.core.simulation.Timeline.Mark;
@@ -21,39 +16,53 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Draws a failed run's [Timeline] as one self-contained SVG file.
 ///
 /// ```
 ///       name               0.270 s      0.290 s
-///  n1   #1 Withdraw 5      [=====R======] returns 5
-///       CRASH                    [========]
-///  n2   #2 Withdraw 5      [========] returns 5
+///  n1   #1 Withdraw 5      [=====R===C==] returns 0
+///                                runs its function again, after a conflict on balance[a] with #2
+///                                    commits balance[a] = 0
+///       CRASH                              [========]
+///  n2   #2 Withdraw 5      [===C=] returns 5
+///                              commits balance[a] = 5
 /// ```
 ///
-/// Each node has a *lane*, and each activity has a *row* in its lane, so no label can cover
-/// another. Each distinct time has a *column*. Time is thus in order but not to scale, because a
-/// race of a millisecond matters as much as an outage of a minute.
+/// Each node has a *lane*, and each activity has a [row][PictureRows] in its lane, so no label can
+/// cover another. Each distinct time has a *column*. Time is thus in order but not to scale,
+/// because a race of a millisecond matters as much as an outage of a minute.
 final class Picture {
   private static final int MAX_ROWS = 200;
-  private static final int MAX_PROBLEM_LINES = 10;
+  private static final int MAX_PROBLEM_LINES = 3;
+  private static final int MAX_PROBLEM_LINE_LENGTH = 140;
   private static final int MAX_NAME_LENGTH = 44;
-  private static final int MAX_CAPTION_LENGTH = 90;
+  private static final int MAX_CAPTION_LENGTH = PictureRow.MAX_CAPTION_LENGTH;
   private static final int MAX_LANE_NAME_LENGTH = 6;
-
-  /// A watch's caption quotes this many of its latest events.
-  private static final int QUOTED_EVENTS = 3;
 
   // Sizes, in pixels. The font is monospaced, so a text's width follows from its length.
   private static final double CHARACTER = 7.3;
   private static final int LINE = 20;
+  private static final int NOTE_LINE = 16;
   private static final int MARGIN = 12;
   private static final int NAMES_LEFT = 64;
   private static final int MIN_WIDTH = 760;
-  private static final int PREFERRED_CHART_WIDTH = 560;
+  private static final int PREFERRED_CHART_WIDTH = 480;
   private static final int MIN_COLUMN = 6;
   private static final int MAX_COLUMN = 48;
+
+  private static final List<String> LEGEND =
+      List.of(
+          "success",
+          "failure",
+          "doubt",
+          "commit",
+          "rerun",
+          "pause",
+          "outage",
+          "incident",
+          "rotation");
 
   private static final String STYLE =
       """
@@ -64,7 +73,9 @@ final class Picture {
       text.faint { fill: #656d76 }
       text.doubt { fill: #9a6700 }
       text.rerun, circle.rerun { fill: #8250df }
-      circle.rerun { stroke: #fff; stroke-width: 1.5 }
+      text.commit, circle.commit { fill: #116329 }
+      text.pause { fill: #bc4c00 }
+      circle.rerun, circle.commit { stroke: #fff; stroke-width: 1.5 }
       circle.moment { fill: #57606a }
       line { stroke: #d8dee4 }
       line.milestone { stroke: #1f2328; stroke-dasharray: 4 3 }
@@ -73,6 +84,7 @@ final class Picture {
       rect.success { fill: #4ac26b }
       rect.failure { fill: #ff8182 }
       rect.doubt { fill: #d4a72c }
+      rect.pause { fill: #fff1e5; stroke: #bc4c00; stroke-dasharray: 3 2 }
       rect.unfinished { fill: #afb8c1 }
       rect.outage { fill: #57606a }
       rect.incident { fill: #54aeff }
@@ -82,45 +94,21 @@ final class Picture {
 
   private final String problem;
   private final long seed;
-  private final Map<String, List<Row>> lanes = new LinkedHashMap<>();
+  private final Map<String, List<PictureRow>> lanes = new LinkedHashMap<>();
   private final int omittedRows;
   private final List<Duration> columns;
   private final int columnWidth;
   private final int chartLeft;
 
-  /// An activity with its events.
-  ///
-  /// @param subject precedes the caption, if the row also stands for the activity's only call
-  private record Row(Activity activity, List<Event> events, String subject) {
-
-    Optional<Event> end() {
-      return events.stream().filter(it -> it.mark().isEnd()).findFirst();
-    }
-
-    List<Event> reruns() {
-      return events.stream().filter(it -> it.mark() == Mark.RERUN).toList();
-    }
-
-    boolean isBar() {
-      return events.getFirst().mark() == Mark.START;
-    }
-
-    /// Reruns are explained on a second line.
-    int height() {
-      return reruns().isEmpty() ? LINE : 2 * LINE;
-    }
-  }
-
   /// @param nodes each gets a lane, even if nothing has happened there
   Picture(String problem, long seed, List<String> nodes, List<Event> events) {
     this.problem = problem;
     this.seed = seed;
-    List<Row> all = rowsOf(events);
+    List<PictureRow> all = PictureRows.of(events);
     omittedRows = Math.max(0, all.size() - MAX_ROWS);
-    List<Row> rows = all.subList(omittedRows, all.size());
+    List<PictureRow> rows = all.subList(omittedRows, all.size());
     nodes.forEach(node -> lanes.put(node, new ArrayList<>()));
-    rows.forEach(
-        row -> lanes.computeIfAbsent(row.activity().actor, _ -> new ArrayList<>()).add(row));
+    rows.forEach(row -> lanes.computeIfAbsent(row.lane(), _ -> new ArrayList<>()).add(row));
     columns =
         rows.stream()
             .flatMap(row -> row.events().stream())
@@ -132,85 +120,19 @@ final class Picture {
         Math.clamp(PREFERRED_CHART_WIDTH / Math.max(1, columns.size()), MIN_COLUMN, MAX_COLUMN);
     chartLeft =
         NAMES_LEFT
-            + rows.stream().mapToInt(row -> widthOf(nameOf(row))).max().orElse(0)
+            + rows.stream().mapToInt(row -> widthOf(row.name(), MAX_NAME_LENGTH)).max().orElse(0)
             + 2 * MARGIN;
   }
 
-  // From events to rows.
-
-  /// Returns the rows in the order of their start, except that an action's calls follow it.
-  private static List<Row> rowsOf(List<Event> events) {
-    Map<Activity, List<Event>> eventsOf =
-        events.stream().collect(groupingBy(Event::activity, LinkedHashMap::new, toList()));
-    Map<Activity, List<Row>> families = new LinkedHashMap<>();
-    eventsOf.forEach((activity, own) ->
-        families
-            .computeIfAbsent(
-                actionOf(activity).filter(eventsOf::containsKey).orElse(activity),
-                _ -> new ArrayList<>())
-            .add(new Row(activity, own, "")));
-    return families.values().stream().flatMap(family -> merged(family).stream()).toList();
-  }
-
-  /// Returns the action that has made a call, if both are in the same lane.
-  private static Optional<Activity> actionOf(Activity call) {
-    return call.caller.filter(it -> it.kind == Kind.ACTION && it.actor.equals(call.actor));
-  }
-
-  /// An action that only returns the result of its one call shares a row with that call.
-  private static List<Row> merged(List<Row> family) {
-    if (family.size() != 2) {
-      return family;
-    }
-    Row action = family.getFirst();
-    Row call = family.get(1);
-    if (!action.end().map(Event::predicate).equals(call.end().map(Event::predicate))) {
-      return family;
-    }
-    List<Event> events = new ArrayList<>(action.events());
-    events.addAll(1, call.reruns());
-    return List.of(new Row(action.activity(), events, call.activity().name + " "));
-  }
-
-  private static String nameOf(Row row) {
-    Activity activity = row.activity();
-    String name = actionOf(activity).isPresent() ? "   " + activity.name : activity.title();
-    return row.isBar() || activity.kind == Kind.WATCH
-        ? Ascii.truncate(name, MAX_NAME_LENGTH, "...")
-        : "";
-  }
-
-  private static String captionOf(Row row) {
-    return switch (row.activity().kind) {
-      case ACTION, CALL -> row.subject() + row.end().map(Event::predicate).orElse("has not ended");
-      case OUTAGE, INCIDENT -> "";
-      case ROTATION, MILESTONE, NOTE -> row.activity().name;
-      case WATCH -> {
-        List<String> all = Lists.transform(row.events(), Event::predicate);
-        int omitted = Math.max(0, all.size() - QUOTED_EVENTS);
-        yield (omitted == 0 ? "" : "..., ") + String.join(", ", all.subList(omitted, all.size()));
-      }
-    };
-  }
-
-  private static String explanationOfReruns(Row row) {
-    List<Event> reruns = row.reruns();
-    String first = reruns.getFirst().predicate();
-    return reruns.size() == 1
-        ? first
-        : "%s (the first of %s reruns)".formatted(first, reruns.size());
-  }
-
-  // From rows to shapes. Later shapes cover earlier ones.
-
+  /// Later shapes cover earlier ones.
   String toSvg() {
     Canvas canvas = new Canvas();
     int width = width();
     int top = drawHeading(canvas, width) + LINE;
     int bottom = drawLanes(canvas, width, top);
     drawTimes(canvas, top, bottom);
-    for (Row row : Iterables.concat(lanes.values())) {
-      if (row.activity().kind == Kind.MILESTONE) {
+    for (PictureRow row : Iterables.concat(lanes.values())) {
+      if (row.kind() == Kind.MILESTONE) {
         canvas.verticalLine("milestone", left(row), top, bottom);
       }
     }
@@ -221,51 +143,73 @@ final class Picture {
 
   private int width() {
     int right = x(columns.size()) + MARGIN;
-    for (Row row : Iterables.concat(lanes.values())) {
-      right = Math.max(right, right(row) + MARGIN + widthOfCaption(captionOf(row)));
-      if (!row.reruns().isEmpty()) {
-        right =
-            Math.max(right, x(row.reruns().getFirst()) + widthOfCaption(explanationOfReruns(row)));
+    for (PictureRow row : Iterables.concat(lanes.values())) {
+      right = Math.max(right, captionLeft(row) + widthOf(row.caption(), MAX_CAPTION_LENGTH));
+      for (Note note : row.notes()) {
+        right = Math.max(right, x(note.event()) + widthOf(note.text(), MAX_CAPTION_LENGTH));
       }
     }
     return Math.max(MIN_WIDTH, right + 2 * MARGIN);
   }
 
-  private static int heightOf(List<Row> lane) {
-    return Math.max(LINE, lane.stream().mapToInt(Row::height).sum());
+  private static int heightOf(List<PictureRow> lane) {
+    return Math.max(LINE, lane.stream().mapToInt(Picture::heightOf).sum());
+  }
+
+  private static int heightOf(PictureRow row) {
+    return LINE + row.notes().size() * NOTE_LINE;
   }
 
   /// Returns the position below it.
   private int drawHeading(Canvas canvas, int width) {
-    int length = (int) ((width - 2 * MARGIN) / CHARACTER);
-    List<String> lines =
-        problem
-            .lines()
-            .filter(line -> !line.isBlank())
-            .flatMap(Splitter.fixedLength(length)::splitToStream)
-            .toList();
+    int length = Math.min(MAX_PROBLEM_LINE_LENGTH, (int) ((width - 2 * MARGIN) / CHARACTER));
     int y = LINE;
-    for (String line : Iterables.limit(lines, MAX_PROBLEM_LINES)) {
+    for (String line : linesOfProblem(length)) {
       canvas.text("problem", MARGIN, y, line, length);
       y += LINE;
     }
     String subtitle =
-        (lines.size() > MAX_PROBLEM_LINES ? "The message continues. " : "")
-            + "Seed %s. Time runs to the right, and is not to scale.".formatted(seed)
+        "Seed %s. Time runs to the right, and is not to scale.".formatted(seed)
             + (omittedRows == 0 ? "" : " %s earlier rows are left out.".formatted(omittedRows));
     canvas.text("faint", MARGIN, y, subtitle, length);
     return y + LINE;
   }
 
+  /// Fits the problem into a few lines. A long one loses its middle, because an assertion usually
+  /// begins with its subject, and ends with what was wrong.
+  private List<String> linesOfProblem(int length) {
+    String flowing = CharMatcher.whitespace().trimAndCollapseFrom(problem, ' ');
+    List<String> lines = wrap(flowing, length);
+    if (lines.size() <= MAX_PROBLEM_LINES) {
+      return lines;
+    }
+    String ending = "... " + flowing.substring(flowing.length() - length + "... ".length());
+    return Stream.concat(lines.stream().limit(MAX_PROBLEM_LINES - 1), Stream.of(ending)).toList();
+  }
+
+  /// Breaks a text at its spaces, and within a word only if that is longer than a line.
+  private static List<String> wrap(String text, int length) {
+    List<String> lines = new ArrayList<>();
+    int start = 0;
+    while (text.length() - start > length) {
+      int space = text.substring(start, start + length).lastIndexOf(' ');
+      int end = start + (space < 0 ? length : space + 1);
+      lines.add(text.substring(start, end));
+      start = end;
+    }
+    lines.add(text.substring(start));
+    return lines;
+  }
+
   /// Draws the empty lanes, shaded during their outages, and returns the position below them.
   private int drawLanes(Canvas canvas, int width, int top) {
     int y = top;
-    for (Map.Entry<String, List<Row>> lane : lanes.entrySet()) {
+    for (Map.Entry<String, List<PictureRow>> lane : lanes.entrySet()) {
       int height = heightOf(lane.getValue());
       canvas.rect("lane", MARGIN / 2, y, width - MARGIN, height);
       canvas.text("lane-name", MARGIN, y + LINE / 2, lane.getKey(), MAX_LANE_NAME_LENGTH);
-      for (Row row : lane.getValue()) {
-        if (row.activity().kind == Kind.OUTAGE) {
+      for (PictureRow row : lane.getValue()) {
+        if (row.kind() == Kind.OUTAGE) {
           canvas.rect("shade", left(row), y, right(row) - left(row), height);
         }
       }
@@ -289,67 +233,77 @@ final class Picture {
 
   private void drawRows(Canvas canvas, int top) {
     int laneTop = top;
-    for (List<Row> lane : lanes.values()) {
+    for (List<PictureRow> lane : lanes.values()) {
       int y = laneTop + LINE / 2;
-      for (Row row : lane) {
+      for (PictureRow row : lane) {
         drawRow(canvas, row, y);
-        y += row.height();
+        y += heightOf(row);
       }
       laneTop += heightOf(lane);
     }
   }
 
-  private void drawRow(Canvas canvas, Row row, int y) {
-    String style = styleOf(row);
-    canvas.text("name", NAMES_LEFT, y, nameOf(row), MAX_NAME_LENGTH);
+  private void drawRow(Canvas canvas, PictureRow row, int y) {
+    canvas.text("name", NAMES_LEFT, y, row.name(), MAX_NAME_LENGTH);
     if (row.isBar()) {
-      int thickness = row.activity().kind == Kind.ACTION ? 12 : 6;
-      canvas.rect(style, left(row), y - thickness / 2, right(row) - left(row), thickness);
-    } else if (row.activity().kind == Kind.ROTATION) {
-      canvas.diamond(left(row), y);
-    } else {
-      row.events().forEach(event -> canvas.circle("moment", x(event), y, 3));
+      drawBar(canvas, row, y);
     }
-    canvas.text(style, right(row) + MARGIN, y, captionOf(row), MAX_CAPTION_LENGTH);
-    if (!row.reruns().isEmpty()) {
-      row.reruns().forEach(rerun -> canvas.circle("rerun", x(rerun), y, 5));
-      canvas.text(
-          "rerun",
-          x(row.reruns().getFirst()),
-          y + LINE - 4,
-          explanationOfReruns(row),
-          MAX_CAPTION_LENGTH);
+    for (Event event : row.events()) {
+      switch (event.mark()) {
+        case RERUN -> canvas.circle("rerun", x(event), y, 5);
+        case COMMIT -> canvas.circle("commit", x(event), y, 5);
+        default -> {
+          if (row.kind() == Kind.ROTATION) {
+            canvas.diamond(x(event), y);
+          } else if (!row.isBar()) {
+            canvas.circle("moment", x(event), y, 3);
+          }
+        }
+      }
+    }
+    canvas.text(row.style(), captionLeft(row), y, row.caption(), MAX_CAPTION_LENGTH);
+    int noteY = y;
+    for (Note note : row.notes()) {
+      noteY += NOTE_LINE;
+      canvas.text(note.style(), x(note.event()), noteY, note.text(), MAX_CAPTION_LENGTH);
     }
   }
 
-  private static String styleOf(Row row) {
-    return switch (row.activity().kind) {
-      case ACTION, CALL ->
-          row.end().map(it -> Ascii.toLowerCase(it.mark().name())).orElse("unfinished");
-      default -> Ascii.toLowerCase(row.activity().kind.name());
-    };
+  private void drawBar(Canvas canvas, PictureRow row, int y) {
+    int thickness = row.kind() == Kind.ACTION ? 12 : 6;
+    int top = y - thickness / 2;
+    canvas.rect(row.style(), left(row), top, right(row) - left(row), thickness);
+    row.first(Mark.PAUSE)
+        .ifPresent(pause -> {
+          int end = row.first(Mark.RESUMPTION).map(this::x).orElse(right(row));
+          canvas.rect("pause", x(pause), top, end - x(pause), thickness);
+        });
   }
 
   private static void drawLegend(Canvas canvas, int y) {
     int x = MARGIN;
-    for (String style :
-        List.of("success", "failure", "doubt", "outage", "incident", "rerun", "rotation")) {
+    for (String style : LEGEND) {
       switch (style) {
-        case "rerun" -> canvas.circle(style, x + 6, y, 5);
+        case "commit", "rerun" -> canvas.circle(style, x + 6, y, 5);
         case "rotation" -> canvas.diamond(x + 6, y);
         default -> canvas.rect(style, x, y - 5, 12, 10);
       }
       canvas.text("faint", x + 18, y, style, MAX_CAPTION_LENGTH);
-      x += 18 + widthOf(style) + 2 * MARGIN;
+      x += 18 + widthOf(style) + MARGIN;
     }
   }
 
-  private int left(Row row) {
+  /// A commit in doubt can take effect after its bar has ended.
+  private int captionLeft(PictureRow row) {
+    return Math.max(right(row), x(row.events().getLast())) + MARGIN;
+  }
+
+  private int left(PictureRow row) {
     return x(row.events().getFirst());
   }
 
   /// A bar that has not ended extends beyond the last column.
-  private int right(Row row) {
+  private int right(PictureRow row) {
     if (!row.isBar()) {
       return x(row.events().getLast());
     }
@@ -364,8 +318,8 @@ final class Picture {
     return chartLeft + column * columnWidth;
   }
 
-  private static int widthOfCaption(String text) {
-    return widthOf(Ascii.truncate(text, MAX_CAPTION_LENGTH, "..."));
+  private static int widthOf(String text, int maxLength) {
+    return widthOf(Ascii.truncate(text, maxLength, "..."));
   }
 
   private static int widthOf(String text) {

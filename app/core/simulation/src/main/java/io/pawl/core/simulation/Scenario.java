@@ -10,7 +10,7 @@ import net.jqwik.api.Arbitrary;
 ///
 /// @param <A> an action of the application, which the timeline shows by its `toString`
 /// @param seed determines every delay, choice and key, and also which functions are forced to run
-///   again
+///   again, and which callers are paused
 public record Scenario<A>(long seed, List<Step<A>> steps) {
 
   /// An action, and the incidents that begin just before or during it.

@@ -26,22 +26,23 @@ final class Schedule {
   static final Duration SETTLING_TIME = Duration.ofSeconds(5);
 
   private static final Duration WRITE_TIME = Duration.ofMillis(30);
-  private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
+  private static final Duration MAX_GAP = Duration.ofSeconds(1);
 
   /// Long enough for an action to read what its member has.
   private static final Duration READ_TIME = Duration.ofMillis(5);
 
   private final World world;
   private final Nodes nodes;
+  private final Pauses pauses;
   private final Pace favorite;
 
-  /// The calls that have started since the last pause.
+  /// The calls that have started since the schedule last slept.
   private final List<Started> latest = new ArrayList<>();
 
   /// Completes once every call and incident that has started so far has ended.
   private CompletableFuture<?> allEnded = CompletableFuture.completedFuture(null);
 
-  /// The member that lacks the latest acknowledged writes, until the next pause.
+  /// The member that lacks the latest acknowledged writes, until the schedule next sleeps.
   private Optional<SimulatedNode> laggard = Optional.empty();
 
   private Optional<SimulatedNode> target = Optional.empty();
@@ -61,9 +62,10 @@ final class Schedule {
 
   private record Started(SimulatedNode node, CompletableFuture<?> outcome) {}
 
-  Schedule(World world, Nodes nodes, Seed seed) {
+  Schedule(World world, Nodes nodes, Pauses pauses, Seed seed) {
     this.world = world;
     this.nodes = nodes;
+    this.pauses = pauses;
     this.favorite = FAVORITES.get(Math.floorMod(seed.value(), FAVORITES.size()));
   }
 
@@ -74,7 +76,7 @@ final class Schedule {
 
   /// Returns the node for the next call, if the schedule has chosen one.
   Optional<SimulatedNode> takeTarget() {
-    Optional<SimulatedNode> taken = target.filter(SimulatedNode::isRunning);
+    Optional<SimulatedNode> taken = target.or(pauses::nextTarget).filter(SimulatedNode::isRunning);
     target = Optional.empty();
     return taken;
   }
@@ -96,7 +98,7 @@ final class Schedule {
       case AT_ONCE -> {}
       case MIDWAY -> sleep(world.upTo(WRITE_TIME));
       case ON_ACKNOWLEDGMENT -> targetALaggard();
-      case LATER -> pauseUnlessANodeStarts();
+      case LATER -> sleepUnlessANodeStarts();
     }
     world.nextIdleTime().ifPresent(this::idle);
   }
@@ -104,7 +106,7 @@ final class Schedule {
   /// Skips time only while the cluster is at rest, because no real call or lag would last for days.
   /// The first seconds really pass, so that watches and late commits arrive.
   private void idle(Duration duration) {
-    pauseUntil(CompletableFuture.anyOf(allEnded, world.time().after(MAX_PAUSE)));
+    sleepUntil(CompletableFuture.anyOf(allEnded, world.time().after(SETTLING_TIME)));
     if (allEnded.isDone()) {
       sleep(Duration.ofNanos(1)); // So that those calls strictly precede the idle time.
       world.timeline().recordAdvanceOfClock(duration);
@@ -114,9 +116,9 @@ final class Schedule {
     }
   }
 
-  private void pauseUnlessANodeStarts() {
+  private void sleepUnlessANodeStarts() {
     CompletableFuture<SimulatedNode> started = nodes.nextStart();
-    pauseUntil(CompletableFuture.anyOf(started, world.time().after(world.upTo(MAX_PAUSE))));
+    sleepUntil(CompletableFuture.anyOf(started, world.time().after(world.upTo(MAX_GAP))));
     if (started.isDone()) {
       sleep(world.upTo(READ_TIME));
       target = Optional.of(started.join());
@@ -135,7 +137,7 @@ final class Schedule {
     CompletableFuture<?> outcomes =
         CompletableFuture.allOf(
             latest.stream().map(Started::outcome).toArray(CompletableFuture<?>[]::new));
-    CompletableFuture<?> end = CompletableFuture.anyOf(outcomes, world.time().after(MAX_PAUSE));
+    CompletableFuture<?> end = CompletableFuture.anyOf(outcomes, world.time().after(MAX_GAP));
     List<SimulatedNode> bystanders =
         nodes.all().stream()
             .filter(node ->
@@ -145,7 +147,10 @@ final class Schedule {
     CompletableFuture<?> endOfLag = end.thenCompose(_ -> world.time().after(READ_TIME));
     bystanders.forEach(node -> node.lag().onUntil(endOfLag));
 
-    pauseUntil(end);
+    // A paused caller would withhold the acknowledgment that the next action must follow.
+    pauses.setAllowed(false);
+    sleepUntil(end);
+    pauses.setAllowed(true);
     sleep(Duration.ofNanos(1)); // So that those calls strictly precede the next one.
     if (outcomes.isDone()) {
       laggard =
@@ -154,10 +159,10 @@ final class Schedule {
   }
 
   private void sleep(Duration duration) {
-    pauseUntil(world.time().after(duration));
+    sleepUntil(world.time().after(duration));
   }
 
-  private void pauseUntil(CompletableFuture<?> end) {
+  private void sleepUntil(CompletableFuture<?> end) {
     world.time().runUntil(end::isDone);
     latest.clear();
     laggard = Optional.empty();

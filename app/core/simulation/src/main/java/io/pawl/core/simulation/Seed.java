@@ -11,14 +11,17 @@ import java.util.stream.Stream;
 
 /// What a scenario's seed decides.
 ///
-/// Its lower bits determine every delay, choice and key. The whole seed determines two *traits*:
-/// whether functions are forced to run again, and for how long the cluster idles between actions.
-/// Among the seeds with the same lower bits, each combination of traits occurs exactly once.
-/// Shrinking can therefore take a trait away, and keep the same random choices.
+/// Its lower bits determine every delay, choice and key. The whole seed determines three *traits*:
+/// whether callers are paused, whether functions are forced to run again, and for how long the
+/// cluster idles between actions. Among the seeds with the same lower bits, each combination of
+/// traits occurs exactly once. Shrinking can therefore take a trait away, and keep the same random
+/// choices.
 record Seed(long value) {
-  private static final int TRAIT_BITS = 5;
+  private static final int TRAIT_BITS = 7;
   private static final int OTHER_BITS = Long.SIZE - TRAIT_BITS;
-  private static final int RERUN_BIT = 1;
+  private static final int PAUSE_BITS = 0b11;
+  private static final int RERUN_BIT = 0b100;
+  private static final int IDLE_BITS = 0b1111000;
 
   /// The multiplier of Fibonacci hashing, which gives consecutive seeds different traits.
   private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
@@ -46,13 +49,22 @@ record Seed(long value) {
     return new SplittableRandom(lowerBits()).split().split();
   }
 
+  RandomGenerator newRandomForPauses() {
+    return new SplittableRandom(lowerBits()).split().split().split();
+  }
+
+  /// True for three seeds in four.
+  boolean pausesCallers() {
+    return (traits() & PAUSE_BITS) != 0;
+  }
+
   boolean forcesReruns() {
     return (traits() & RERUN_BIT) != 0;
   }
 
   /// Zero if the cluster never idles.
   Duration idleTime() {
-    return IDLE_TIMES.get(traits() >> 1);
+    return IDLE_TIMES.get(traits() >> Integer.numberOfTrailingZeros(IDLE_BITS));
   }
 
   /// Zero for a seed without traits.
@@ -62,7 +74,8 @@ record Seed(long value) {
 
   /// Returns the seeds that differ from this one only by lacking one of its traits.
   Stream<Seed> withFewerTraits() {
-    return IntStream.of(traits() & ~RERUN_BIT, traits() & RERUN_BIT)
+    return IntStream.of(PAUSE_BITS, RERUN_BIT, IDLE_BITS)
+        .map(trait -> traits() & ~trait)
         .filter(fewer -> fewer != traits())
         .mapToObj(this::withTraits);
   }

@@ -11,12 +11,12 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The story of one run, which a failure tells as text and draws as a [Picture].
@@ -28,15 +28,22 @@ final class Timeline {
   private static final int MAX_VALUE_LENGTH = 200;
   private static final int MAX_CALLER_LENGTH = 40;
 
+  /// The text folds longer sequences of calls that no action caused.
+  private static final int MAX_UNFOLDED_CALLS = 2;
+
   private final Supplier<Duration> now;
   private final BooleanSupplier hasRunEnded;
   private final boolean showsInternals;
   private final List<Event> events = new ArrayList<>();
-  private int transactions;
+
+  /// Counts each start of a transaction, and each commit.
+  private int signsOfWriting;
 
   /// What an activity is.
   enum Kind {
     ACTION,
+    /// An action that controls the whole cluster.
+    DIRECTION,
     CALL,
     WATCH,
     /// An incident during which its node is down or partitioned.
@@ -52,6 +59,10 @@ final class Timeline {
   enum Mark {
     START,
     RERUN,
+    /// The first member has applied a transaction's writes, which may be after its call has failed.
+    COMMIT,
+    PAUSE,
+    RESUMPTION,
     MOMENT,
     SUCCESS,
     FAILURE,
@@ -63,7 +74,15 @@ final class Timeline {
   }
 
   /// @param predicate continues a sentence that begins with the activity's name
-  record Event(Duration time, Activity activity, Mark mark, String predicate) {}
+  /// @param details continues the predicate. It is evaluated only when the timeline is read, so it
+  ///   can tell what happened later
+  record Event(
+      Duration time, Activity activity, Mark mark, String predicate, Supplier<String> details) {
+
+    String text() {
+      return predicate + details.get();
+    }
+  }
 
   /// Something that happens on a node, or in the test. Compared by identity.
   final class Activity {
@@ -81,22 +100,43 @@ final class Timeline {
       this.caller = caller;
     }
 
-    /// Adds an event, unless it is only a consequence of the run's end.
     void record(Mark mark, String predicate) {
+      record(mark, predicate, () -> "");
+    }
+
+    /// Adds an event, unless it is only a consequence of the run's end.
+    void record(Mark mark, String predicate, Supplier<String> details) {
+      if (mark == Mark.COMMIT) {
+        signsOfWriting++;
+      }
       if (!hasRunEnded.getAsBoolean()) {
-        events.add(new Event(now.get(), this, mark, predicate));
+        events.add(new Event(now.get(), this, mark, predicate, details));
       }
     }
 
     void recordEnd(@Nullable Object value, @Nullable Throwable thrown) {
-      record(thrown == null ? Mark.SUCCESS : markOf(thrown), describeEnd(value, thrown));
+      recordEnd(value, thrown, () -> "");
+    }
+
+    void recordEnd(@Nullable Object value, @Nullable Throwable thrown, Supplier<String> details) {
+      record(thrown == null ? Mark.SUCCESS : markOf(thrown), describeEnd(value, thrown), details);
     }
 
     /// Its name, after that of its caller.
     String title() {
+      return caller.isPresent() ? callerName() + ": " + name : name;
+    }
+
+    String callerName() {
       return caller
-          .map(it -> Ascii.truncate(it.name, MAX_CALLER_LENGTH, "...") + ": " + name)
-          .orElse(name);
+          .map(it -> Ascii.truncate(it.name, MAX_CALLER_LENGTH, "..."))
+          .orElse("a callback");
+    }
+
+    /// Whether this is a call that no action caused, such as one of the setup or of a check.
+    boolean isBackgroundCall() {
+      return kind == Kind.CALL
+          && caller.filter(it -> it.kind == Kind.ACTION || it.kind == Kind.DIRECTION).isEmpty();
     }
   }
 
@@ -120,7 +160,7 @@ final class Timeline {
           case READ_STALE -> "a stale read";
         };
     if (mode == CallMode.TRANSACT) {
-      transactions++;
+      signsOfWriting++;
     }
     Activity call = new Activity(String.valueOf(node), Kind.CALL, name, caller);
     call.record(Mark.START, "starts");
@@ -148,13 +188,13 @@ final class Timeline {
   }
 
   /// Runs one of the simulation's own checks, and then forgets its events. They stay if the check
-  /// fails, or if the application has started a transaction meanwhile, which may explain a later
-  /// failure.
+  /// fails, or if the application has started or committed a transaction meanwhile, which may
+  /// explain a later failure.
   void hideIfUneventful(Runnable check) {
     int eventsBefore = events.size();
-    int transactionsBefore = transactions;
+    int signsBefore = signsOfWriting;
     check.run();
-    if (!showsInternals && transactions == transactionsBefore) {
+    if (!showsInternals && signsOfWriting == signsBefore) {
       events.subList(eventsBefore, events.size()).clear();
     }
   }
@@ -178,8 +218,7 @@ final class Timeline {
   }
 
   static String describe(@Nullable Object value) {
-    String full = value instanceof byte[] bytes ? Arrays.toString(bytes) : String.valueOf(value);
-    return Ascii.truncate(full, MAX_VALUE_LENGTH, "...");
+    return Excerpt.of(value, MAX_VALUE_LENGTH);
   }
 
   /// Formats a time as in `0.270 s` or `30 d 1 h 12.000 s`.
@@ -195,11 +234,61 @@ final class Timeline {
     return List.copyOf(events);
   }
 
-  /// Leaves out the start of a call, which follows from the line before.
   List<String> lines() {
-    int width = events.stream().mapToInt(it -> format(it.time()).length()).reduce(10, Math::max);
+    return linesOf(eventsInText());
+  }
+
+  /// The text of a failure, which folds calls unless the test has asked for internals.
+  String latestLines() {
+    List<Event> all = showsInternals ? eventsInText() : folded(eventsInText());
+    int omitted = Math.max(0, all.size() - REPORTED_EVENTS);
+    String latest = String.join("\n", linesOf(all.subList(omitted, all.size())));
+    return omitted == 0 ? latest : "(%s earlier events)%n%s".formatted(omitted, latest);
+  }
+
+  /// Leaves out the start of a call, which follows from the line before.
+  private List<Event> eventsInText() {
     return events.stream()
         .filter(it -> it.activity().kind != Kind.CALL || it.mark() != Mark.START)
+        .toList();
+  }
+
+  /// Shortens each sequence of events that come from the background calls of one caller.
+  private List<Event> folded(List<Event> all) {
+    List<Event> result = new ArrayList<>();
+    int start = 0;
+    for (int end = 1; end <= all.size(); end++) {
+      if (end == all.size() || !foldTogether(all.get(start).activity(), all.get(end).activity())) {
+        result.addAll(withOnlyLastCall(all.subList(start, end)));
+        start = end;
+      }
+    }
+    return result;
+  }
+
+  private static boolean foldTogether(Activity one, Activity other) {
+    return one.isBackgroundCall()
+        && other.isBackgroundCall()
+        && one.callerName().equals(other.callerName());
+  }
+
+  private List<Event> withOnlyLastCall(List<Event> sequence) {
+    long calls = sequence.stream().map(Event::activity).distinct().count();
+    if (calls <= MAX_UNFOLDED_CALLS) {
+      return sequence;
+    }
+    Activity last = sequence.getLast().activity();
+    Activity others = new Activity("", Kind.CALL, (calls - 1) + " calls", last.caller);
+    Event summary =
+        new Event(sequence.getFirst().time(), others, Mark.MOMENT, "are folded", () -> "");
+    return Stream.concat(
+            Stream.of(summary), sequence.stream().filter(it -> it.activity().equals(last)))
+        .toList();
+  }
+
+  private static List<String> linesOf(List<Event> shown) {
+    int width = shown.stream().mapToInt(it -> format(it.time()).length()).reduce(10, Math::max);
+    return shown.stream()
         .map(it -> Strings.padStart(format(it.time()), width, ' ') + "  " + sentenceOf(it))
         .toList();
   }
@@ -208,14 +297,7 @@ final class Timeline {
     Activity activity = event.activity();
     String indent = activity.kind == Kind.CALL ? "   " : "";
     return "%-5s %s%s %s"
-        .formatted(activity.actor, indent, activity.title(), event.predicate())
+        .formatted(activity.actor, indent, activity.title(), event.text())
         .stripTrailing();
-  }
-
-  String latestLines() {
-    List<String> lines = lines();
-    int omitted = Math.max(0, lines.size() - REPORTED_EVENTS);
-    String latest = String.join("\n", lines.subList(omitted, lines.size()));
-    return omitted == 0 ? latest : "(%s earlier events)%n%s".formatted(omitted, latest);
   }
 }

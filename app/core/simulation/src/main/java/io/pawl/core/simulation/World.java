@@ -34,6 +34,7 @@ final class World {
   private final RandomGenerator randomForIdling;
   private final Seed seed;
   private final Timeline timeline;
+  private final Commits commits = new Commits();
 
   /// The activity whose code a thread is running, which the timeline shows as the caller of its
   /// calls.
@@ -191,5 +192,9 @@ final class World {
 
   Timeline timeline() {
     return timeline;
+  }
+
+  Commits commits() {
+    return commits;
   }
 }

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -38,7 +39,18 @@ final class ApplicationBugsProperties {
               TokenVault.Bug.CACHE_IGNORES_THE_EXPIRY, Duration.ofMinutes(45), "[Accepted tokens]"),
           Case.of(
               TokenVault.Bug.CACHE_IGNORES_THE_EXPIRY, Duration.ofDays(30), "[Accepted tokens]"),
-          Case.of(TokenVault.Bug.EXPIRY_ROUNDED_UP_TO_A_MINUTE, HOUR, "[Accepted tokens]"));
+          Case.of(TokenVault.Bug.EXPIRY_ROUNDED_UP_TO_A_MINUTE, HOUR, "[Accepted tokens]"),
+          new Case<>(
+              "PriceList",
+              PriceList.scenarios(),
+              it -> PriceList.check(it, true),
+              "[Cached prices]"),
+          new Case<>(
+              "Sessions",
+              Sessions.scenarios(),
+              it -> Sessions.check(it, true),
+              "[Cached sessions]"),
+          new Case<>("Likes", Likes.scenarios(), it -> Likes.check(it, true), "[Shown likes]"));
 
   /// A service with one bug, and its property.
   ///
@@ -117,6 +129,31 @@ final class ApplicationBugsProperties {
   void the_correct_vault_passes_many_more_scenarios(
       @ForAll("vaultScenarios") Scenario<TokenVaultCheck.Action> scenario) {
     new TokenVaultCheck(TokenVault.Bug.NONE, HOUR).run(scenario);
+  }
+
+  @Example
+  void the_correct_caches_pass() {
+    checkCorrectCaches(3);
+  }
+
+  @Example
+  @Tag("long")
+  void the_correct_caches_pass_many_more_scenarios() {
+    checkCorrectCaches(TRIES);
+  }
+
+  /// Takes only the scenarios that pause callers, in which the versions with a bug often fail.
+  private static void checkCorrectCaches(int tries) {
+    withPauses(PriceList.scenarios(), tries).forEach(it -> PriceList.check(it, false));
+    withPauses(Sessions.scenarios(), tries).forEach(it -> Sessions.check(it, false));
+    withPauses(Likes.scenarios(), tries).forEach(it -> Likes.check(it, false));
+  }
+
+  private static <A> Stream<Scenario<A>> withPauses(Arbitrary<Scenario<A>> scenarios, int tries) {
+    return scenarios.generator(TRIES).stream(new Random(1))
+        .map(Shrinkable::value)
+        .filter(it -> new Seed(it.seed()).pausesCallers())
+        .limit(tries);
   }
 
   @Provide

@@ -54,7 +54,8 @@ final class CoreProperties {
     Simulation.of(3)
         .setUpAsync(db -> Ledger.put(db, "key", "value"))
         .drive(
-            new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "remove"))),
+            Scenarios.withoutPauses(
+                new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "remove")))),
             (cluster, action) -> {
               cluster.await(cluster.after(Duration.ofSeconds(1)));
               cluster.inject(new Incident(Incident.Kind.PARTITION, 3, Duration.ofSeconds(20)));

@@ -3,6 +3,7 @@ package io.pawl.core.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.pawl.core.Ledger;
 import io.pawl.core.Transaction;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,40 @@ final class PictureTest {
     }
   }
 
+  @Test
+  void a_long_assertion_keeps_its_beginning_and_its_end_above_the_lanes() throws Exception {
+    String problem = "[Subject]\n" + "an element,\n".repeat(1000) + "but was 2";
+
+    Path file = pictureOf(Simulation.of(1), Scenarios.of("a"), _ -> fail(problem));
+
+    List<Element> labels = elements(file, "text");
+    assertThat(labels.getFirst().getTextContent()).startsWith("[Subject] an element,");
+    assertThat(labels.get(2).getTextContent()).endsWith("an element, but was 2");
+    assertThat(labels)
+        .filteredOn(it -> it.getTextContent().equals("n1"))
+        .singleElement()
+        .matches(it -> Box.of(it).baseline() < 150);
+  }
+
+  @Test
+  void it_names_rows_and_folds_the_calls_that_no_action_caused() throws Exception {
+    Path file =
+        pictureOf(
+            Simulation.of(3),
+            Scenarios.of("a", "b"),
+            cluster -> {
+              IntStream.range(0, 20).forEach(n -> cluster.database().read(_ -> n));
+              fail("A bug.");
+            });
+
+    assertThat(elements(file, "text"))
+        .map(Element::getTextContent)
+        .contains("the check: 20 calls", "the last one returns 19")
+        .doesNotContain("the check: a read")
+        .anyMatch(it -> it.matches("commits \\w+\\[key] = xx"))
+        .anyMatch(it -> it.matches(".* after a conflict on \\w+\\[key] with #. .*"));
+  }
+
   /// The extent of a label, in a monospaced font of twelve pixels.
   private record Box(double left, double right, double baseline) {
     static Box of(Element text) {
@@ -83,15 +119,17 @@ final class PictureTest {
   }
 
   private static Path pictureOf(Scenario<String> scenario, int nodes) {
+    return pictureOf(Simulation.of(nodes), scenario, _ -> fail(HOSTILE));
+  }
+
+  private static Path pictureOf(
+      Simulation simulation, Scenario<String> scenario, Consumer<SimulatedCluster> failingCheck) {
     Throwable failure =
         catchThrowable(() ->
-            Simulation.of(nodes)
-                .runAsync(
-                    scenario,
-                    (db, action) -> db.async().transact(PictureTest::append),
-                    (cluster, attempts) -> {
-                      throw new AssertionError(HOSTILE);
-                    }));
+            simulation.runAsync(
+                scenario,
+                (db, action) -> db.async().transact(PictureTest::append),
+                (cluster, attempts) -> failingCheck.accept(cluster)));
     String message = failure.toString();
     return Path.of(URI.create(message.substring(message.lastIndexOf("file:"))));
   }

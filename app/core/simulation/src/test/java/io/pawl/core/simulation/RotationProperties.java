@@ -73,7 +73,8 @@ final class RotationProperties {
             db -> db.async().run(tx -> writers.forEach(writer -> tx.put(COUNTERS, writer, 0))))
         .drive(
             Scenarios.withoutForcedReruns(
-                new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "increment")))),
+                Scenarios.withoutPauses(
+                    new Scenario<>(seed, List.of(new Scenario.Step<>(List.of(), "increment"))))),
             (cluster, action) -> {
               // A member that had yet to apply the setup would rightly run its function again.
               cluster.await(cluster.after(Duration.ofSeconds(1)));

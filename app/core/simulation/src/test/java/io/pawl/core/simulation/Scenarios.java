@@ -3,6 +3,7 @@ package io.pawl.core.simulation;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Scenarios for example tests.
@@ -17,9 +18,18 @@ final class Scenarios {
 
   /// Has the same run as the given scenario, except that no function is forced to run again.
   static <A> Scenario<A> withoutForcedReruns(Scenario<A> scenario) {
+    return without(Seed::forcesReruns, scenario);
+  }
+
+  /// For a test of Pawl itself, from which a paused caller would hide when its call had ended.
+  static <A> Scenario<A> withoutPauses(Scenario<A> scenario) {
+    return without(Seed::pausesCallers, scenario);
+  }
+
+  private static <A> Scenario<A> without(Predicate<Seed> trait, Scenario<A> scenario) {
     Seed seed = new Seed(scenario.seed());
     return seed.withFewerTraits()
-        .filter(it -> seed.forcesReruns() && !it.forcesReruns())
+        .filter(it -> trait.test(seed) && !trait.test(it))
         .findFirst()
         .map(it -> new Scenario<>(it.value(), scenario.steps()))
         .orElse(scenario);

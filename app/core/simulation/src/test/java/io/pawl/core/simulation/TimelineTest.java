@@ -99,7 +99,7 @@ final class TimelineTest {
     List<String> withForced = timelineOfAppends(forced);
     List<String> without = timelineOfAppends(Scenarios.withoutForcedReruns(forced));
 
-    assertThat(without).anyMatch(it -> it.endsWith("runs its function again, after a conflict"));
+    assertThat(without).anyMatch(it -> it.contains("runs its function again, after a conflict"));
     assertThat(withForced)
         .isNotEqualTo(without)
         .filteredOn(it -> !it.endsWith("runs its function again, as a node may at any time"))
