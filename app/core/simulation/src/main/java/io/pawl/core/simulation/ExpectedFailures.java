@@ -23,10 +23,14 @@ final class ExpectedFailures {
         .anyMatch(fault -> expected(fault).kind().retry() != Kind.Retry.NEVER);
   }
 
+  static boolean isBug(Fault fault) {
+    return Set.of(CORRUPT, BUG).contains(fault.sentinel().kind());
+  }
+
   /// Returns the sentinel of a failure that an incident can cause, and rethrows any other.
   static Sentinel expected(Throwable thrown) {
     Throwable cause = Failures.causeOf(thrown);
-    if (cause instanceof Fault fault && !Set.of(CORRUPT, BUG).contains(fault.sentinel().kind())) {
+    if (cause instanceof Fault fault && !isBug(fault)) {
       if (fault.sentinel() == CoreError.OUTCOME_UNKNOWN && fault.getCause() != null) {
         expected(fault.getCause()); // A retry may have run into a bug.
       }

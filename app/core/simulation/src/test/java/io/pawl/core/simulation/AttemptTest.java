@@ -7,12 +7,16 @@ import static io.pawl.core.simulation.SimulatedCluster.Outcome.REFUSED;
 import static io.pawl.core.simulation.SimulatedCluster.Outcome.SUCCEEDED;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.pawl.core.CheckedConsumer;
+import io.pawl.core.Database;
 import io.pawl.core.Ledger;
 import io.pawl.core.Transaction;
 import io.pawl.core.simulation.Simulation.Attempt;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.LogError;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -81,6 +85,31 @@ final class AttemptTest {
               }
             },
             (cluster, attempts) -> assertThat(attempts.get(0).outcome()).isEqualTo(IN_DOUBT));
+  }
+
+  @Test
+  void an_unexpected_wrapper_of_a_fault_points_to_expecting() {
+    assertThatThrownBy(() ->
+            simulation.run(
+                Scenarios.of("text"),
+                (_, _) -> {
+                  throw new IOException(LogError.NO_LEADER.fault("An outage."));
+                },
+                (_, _) -> {}))
+        .hasMessageContainingAll("An outage.", "add .expecting(IOException.class)");
+  }
+
+  @Test
+  void a_fault_that_fails_the_run_says_why_expecting_does_not_help() {
+    Simulation lenient = simulation.expecting(Fault.class);
+    CheckedConsumer<Database, RuntimeException> unencodable =
+        db -> db.run(tx -> tx.put(ENTRIES, "key", "\ud800"));
+
+    assertThatThrownBy(() -> Scenarios.drive(lenient, cluster -> cluster.start(unencodable)))
+        .hasMessageContainingAll("CODEC_FAILED", ".expecting cannot accept it");
+    assertThatThrownBy(
+            () -> Scenarios.drive(lenient, cluster -> unencodable.accept(cluster.database())))
+        .hasMessageContainingAll("CODEC_FAILED", ".expecting does not apply", "cluster.start");
   }
 
   private static boolean replaceDraft(Transaction tx, String text) {
