@@ -35,7 +35,7 @@ final class OperationControlsTest {
     Patch.of(
             "Calls",
             "CompletableFuture.runAsync(steps, threads);",
-            "CompletableFuture.runAsync(steps, node.threads.callbacks()); slot.release();")
+            "CompletableFuture.runAsync(steps, node.threads.callbacks); slot.release();")
         .assertCaught(Slots.class, "The free slots", directory);
   }
 
