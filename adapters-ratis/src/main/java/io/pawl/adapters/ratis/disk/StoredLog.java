@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.disk;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import com.google.common.io.MoreFiles;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.adapters.ratis.disk.SegmentReader.End;

@@ -45,7 +45,8 @@ final class TestVectorsTest {
 
   @BeforeEach
   void loadVectors() throws IOException {
-    try (Reader in = Files.newBufferedReader(ROOT.resolve("docs/reference/test-vectors.properties"))) {
+    try (Reader in =
+        Files.newBufferedReader(ROOT.resolve("docs/reference/test-vectors.properties"))) {
       vectors.load(in);
     }
   }
@@ -54,7 +55,8 @@ final class TestVectorsTest {
   void pawl_wrote_the_vectors() throws IOException {
     assertThat(GOLDEN.resolve("test-kek")).hasBinaryContent(vector("kek"));
     assertThat(GOLDEN.resolve("backup"))
-        .hasBinaryContent(Bytes.concat(vector("chunk.snapshot_header"), vector("chunk.ciphertext")));
+        .hasBinaryContent(
+            Bytes.concat(vector("chunk.snapshot_header"), vector("chunk.ciphertext")));
     assertThat(Files.readAllBytes(MEMBER.resolve("store-mvstore/2/rows.mv")))
         .containsSequence(vector("page.store_header"))
         .containsSequence(vector("page.ciphertext"));

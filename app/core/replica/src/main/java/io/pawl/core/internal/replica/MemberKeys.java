@@ -42,7 +42,13 @@ public final class MemberKeys {
     this.generator = generator;
     this.raftCipher = raftCipher;
     this.sessions =
-        new WriterSessions(settings.name(), unwrapped.keystore(), consensus.log(), state, entropy, settings.keyCounts());
+        new WriterSessions(
+            settings.name(),
+            unwrapped.keystore(),
+            consensus.log(),
+            state,
+            entropy,
+            settings.keyCounts());
     this.sealers = new Sealers(state, unwrapped, sessions);
     this.maintenance = new KeyMaintenance(state, unwrapped, raftCipher, sessions, consensus);
     this.rotation = new RingRotation(generator);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.member;
 
-import io.pawl.core.internal.replica.keys.KeyCounts;
 import io.pawl.core.internal.node.backup.ScheduledBackups;
 import io.pawl.core.internal.node.capacity.MemberDisk;
 import io.pawl.core.internal.node.directory.DataDirectory;
@@ -27,6 +26,7 @@ import io.pawl.core.internal.replica.StoreApplier;
 import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.core.internal.replica.cluster.DivergenceCheck;
 import io.pawl.core.internal.replica.jobs.Task;
+import io.pawl.core.internal.replica.keys.KeyCounts;
 import io.pawl.core.internal.replica.store.LocalStore;
 import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.fault.Fault;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.resources;
 
-import io.pawl.core.internal.node.keys.KekMeter;
 import io.pawl.core.internal.node.backup.BackupSchedule;
 import io.pawl.core.internal.node.backup.ScheduledBackups;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.directory.StoredIdentity;
 import io.pawl.core.internal.node.keys.CachingKek;
+import io.pawl.core.internal.node.keys.KekMeter;
 import io.pawl.core.internal.node.lifecycle.ExpectedDatabase;
 import io.pawl.core.internal.node.peers.HttpPeerTransport;
 import io.pawl.core.internal.node.peers.InProcessTransport;
@@ -66,7 +66,8 @@ public final class NodeResources implements AutoCloseable {
       CachingKek kek = parts.add(new CachingKek(kekMeter.measure(settings.kek().get())));
       DataDirectory directory = parts.add(lockDirectory(settings, mayJoin));
 
-      NodeResources node = new NodeResources(settings, credentials, entropy, kek, kekMeter, directory, parts);
+      NodeResources node =
+          new NodeResources(settings, credentials, entropy, kek, kekMeter, directory, parts);
       credentials.ifPresent(
           it -> parts.add(node.scheduler.repeat(it::refresh, TLS_CHECK_INTERVAL)));
       node.status.updateWarnings(

@@ -8,7 +8,6 @@ import io.pawl.core.internal.replica.store.PageTree.Merge;
 import io.pawl.core.internal.replica.store.PageTree.PageSource;
 import io.pawl.core.internal.replica.store.TreePage.Cell;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.WriteLimits;
 import io.pawl.domain.wire.Bytes;
