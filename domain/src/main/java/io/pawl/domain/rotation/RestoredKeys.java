@@ -15,7 +15,7 @@ public final class RestoredKeys {
   /// nonce. Nothing in the new cluster needs those keys, because its log and its files are new too.
   ///
   /// @param newKeys wrapped with the same KEK as the backup's keys
-  public static void activate(CommandTransaction tx, KeyChange.Bootstrap newKeys) {
+  public static void retireAllAndActivate(CommandTransaction tx, KeyChange.Bootstrap newKeys) {
     KeyRing inherited = KeyRing.storedIn(tx).orElseThrow();
     inherited.keys().forEach(key -> KeyTable.markRetired(tx, key.id()));
     KeyTable.put(

@@ -194,7 +194,9 @@ class StateMachineTest {
     machine.execute(NOOP);
     StateMachine restored = new StateMachine(machine.view());
 
-    restored.restore(tx -> tx.add(TOTAL, 1));
+    CommandTransaction tx = restored.beginRestore();
+    tx.add(TOTAL, 1);
+    restored.advanceRevisionAfterRestore(tx);
 
     assertThat(restored.state().counter(TOTAL)).isOne();
     assertThat(restored.state().revision()).isEqualTo(machine.view().revision() + (1L << 32));

@@ -356,7 +356,7 @@ final class EngineFailureTest {
     node().backUp(file);
 
     Set<Bytes> keys = new HashSet<>();
-    Backup.open(file, KEK).forEachRow((key, row) -> keys.add(key));
+    Backup.authenticate(file, KEK).forEachRow((key, row) -> keys.add(key));
     assertThat(acknowledged).allMatch(key -> keys.contains(RawLedger.storedKey(key)));
   }
 

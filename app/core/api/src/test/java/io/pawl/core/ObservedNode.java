@@ -39,7 +39,7 @@ final class ObservedNode {
   }
 
   Replica replica() {
-    return running.routeContext().replica();
+    return running.routeContext().requireServing();
   }
 
   /// Returns the status of the member, unless it is not serving.
@@ -52,7 +52,7 @@ final class ObservedNode {
   }
 
   boolean isSuspended() {
-    return running.routeContext().standby().suspendedStatus().isPresent();
+    return running.routeContext().suspendedStatus().isPresent();
   }
 
   /// Checks now, whereas [Node#health] returns the result of an earlier check.

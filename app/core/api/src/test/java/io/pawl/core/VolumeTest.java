@@ -84,10 +84,10 @@ final class VolumeTest {
   private void createMember(String volume) throws IOException {
     try (DataDirectory directory = open(volume)) {
       MemberIdentity member = directory.members().allocate(new ClusterId(1, 2), true);
-      directory.members().adopt(member);
+      directory.members().writeManifest(member);
       var engine = Engines.named("mvstore");
       engine.open(directory.filesOf(member).storeDirectory()).close();
-      directory.members().adopt(member.acceptedAt(member.listen()));
+      directory.members().writeManifest(member.acceptedAt(member.listen()));
     }
   }
 

@@ -28,7 +28,7 @@ final class IdentityTarget implements FuzzTarget {
     data = scratch;
     file = scratch.resolve("pawl.internal/node");
     try (DataDirectory directory = DataDirectories.open(data)) {
-      directory.members().adopt(directory.members().allocate(TestStates.CLUSTER, true));
+      directory.members().writeManifest(directory.members().allocate(TestStates.CLUSTER, true));
     }
     original = Bytes.wrap(Files.readAllBytes(file));
   }

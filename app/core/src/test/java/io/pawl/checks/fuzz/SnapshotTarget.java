@@ -72,7 +72,7 @@ final class SnapshotTarget implements FuzzTarget {
   @Override
   public void test(Bytes input) throws IOException {
     Files.write(file, input.toArray());
-    Errors.unlessRejected(() -> Backup.open(file, KEK)).ifPresent(this::assertOriginal);
+    Errors.unlessRejected(() -> Backup.authenticate(file, KEK)).ifPresent(this::assertOriginal);
   }
 
   private void assertOriginal(Backup snapshot) {

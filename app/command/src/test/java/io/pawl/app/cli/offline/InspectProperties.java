@@ -135,7 +135,7 @@ final class InspectProperties {
     List<byte[]> secrets = new ArrayList<>();
     secrets.add(Files.readAllBytes(disk.kek));
     try (Kek kek = new KekLocation.InFile(disk.kek).open()) {
-      Backup backup = Backup.open(backupOf(disk), kek);
+      Backup backup = Backup.authenticate(backupOf(disk), kek);
       for (RingKey key : backup.ring().keys()) {
         secrets.add(key.wrapped().bytes().toArray());
         try (SecretBytes dek =

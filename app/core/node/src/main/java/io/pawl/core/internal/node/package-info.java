@@ -18,7 +18,7 @@
 ///
 /// ```
 /// RaftMember         its id and addresses, as the cluster's configuration lists them
-/// MemberIdentity     what its own data directory records about it
+/// MemberIdentity     what the manifest of its data directory records about it
 /// MemberStatus       what it reports to its peers, even while it is suspended and must not run
 /// ```
 ///

@@ -23,8 +23,6 @@ import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DatabaseId;
 import io.pawl.domain.machine.ClusterVersion;
-import io.pawl.domain.machine.State;
-import io.pawl.domain.rotation.KeyChange.Bootstrap;
 import io.pawl.domain.seal.Keystore;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.support.ResourceStack;
@@ -61,19 +59,20 @@ public final class NewDatabase {
     try (ResourceStack opened = new ResourceStack()) {
       NewDatabase target = lockEmptyDirectory(settings, opened);
       MemberIdentity member = target.writeEmptyMember();
-      return target.writeManifest(member);
+      return target.commit(member);
     }
   }
 
   /// Creates a database that has the rows of a backup, new keys and a new ID.
+  ///
+  /// The file is read three times: to authenticate it, to find its keys, and to copy its rows.
   public static DatabaseId restore(NodeSettings settings, Path path) {
     Path file = readableFile(path);
     try (ResourceStack opened = new ResourceStack()) {
       NewDatabase target = lockEmptyDirectory(settings, opened);
-      Backup backup = Backup.open(file, target.kek); // Authenticates the whole file.
-      ClusterId cluster = backup.cluster().succeededBy(settings.name().value(), target.random());
-      MemberIdentity member = target.writeRestoredMember(backup, cluster);
-      return target.writeManifest(member);
+      Backup backup = Backup.authenticate(file, target.kek);
+      MemberIdentity member = target.writeRestoredMember(backup, target.newClusterIdFor(backup));
+      return target.commit(member);
     } catch (Fault fault) {
       throw withRemedyForRestore(fault);
     }
@@ -95,9 +94,9 @@ public final class NewDatabase {
   private MemberIdentity writeEmptyMember() {
     KekChoice.requireSingle(kek);
     ClusterId cluster = ClusterId.initializedBy(settings.name().value(), random());
-    MemberIdentity member = directory.members().allocate(cluster, /* bootstrapper= */ true);
+    MemberIdentity member = newDisposableMember(cluster);
     directory.logOf(member).create();
-    try (LocalStore store = openStore(member);
+    try (LocalStore store = createStore(member);
         UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster))) {
       store.createEmpty(keyGenerator(keys).throwawayRing(), keys::find);
     }
@@ -107,16 +106,17 @@ public final class NewDatabase {
   /// Writes a member whose store has the rows of a backup under new keys, and whose log begins
   /// after a snapshot of that store. Both are durable when this method returns.
   MemberIdentity writeRestoredMember(Backup backup, ClusterId cluster) {
-    MemberIdentity member = directory.members().allocate(cluster, /* bootstrapper= */ true);
-    try (LocalStore store = openStore(member);
+    MemberIdentity member = newDisposableMember(cluster);
+    try (LocalStore store = createStore(member);
         UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster))) {
-      // The backup lacks the epochs that were used after it, so its keys could repeat a nonce.
-      State oldKeys = RestoredState.readKeys(backup);
-      Bootstrap newKeys = keyGenerator(keys).bootstrapFromBackup(oldKeys, backup.cluster());
+      KeyGenerator generator = keyGenerator(keys);
+      RestoredState restored =
+          RestoredState.withNewKeys(
+              backup, inherited -> generator.generateForRestore(inherited, backup.cluster()));
 
       StoreApplier applier = new StoreApplier(cluster, store, keys::find);
-      applier.install(new RestoredState(backup, oldKeys, newKeys));
-      directory.logOf(member).createAfter(applier);
+      applier.install(restored);
+      directory.logOf(member).createWithSnapshotOf(applier);
     } catch (RuntimeException e) {
       directory.members().delete(member.id());
       throw e;
@@ -124,16 +124,26 @@ public final class NewDatabase {
     return member;
   }
 
-  /// Commits the database. The version comes first, so that no earlier release can open it.
-  private DatabaseId writeManifest(MemberIdentity member) {
+  /// Makes the database exist. The version comes first, so that no earlier release can open it.
+  private DatabaseId commit(MemberIdentity member) {
     directory.version().raiseTo(ClusterVersion.SUPPORTED);
-    directory.members().adopt(member);
+    directory.members().writeManifest(member); // The commit point: atomic and durable.
     DatabaseId id = member.clusterId().database();
     LOG.info("Wrote database {} to {}.", id, settings.data());
     return id;
   }
 
-  private LocalStore openStore(MemberIdentity member) {
+  /// Returns a random id, whose database ID marks it as a successor of the backup's database.
+  private ClusterId newClusterIdFor(Backup backup) {
+    return backup.cluster().succeededBy(settings.name().value(), random());
+  }
+
+  /// Picks the id of the cluster's first member, which has no log or store yet.
+  private MemberIdentity newDisposableMember(ClusterId cluster) {
+    return directory.members().allocate(cluster, /* bootstrapper= */ true);
+  }
+
+  private LocalStore createStore(MemberIdentity member) {
     return new StoreOpener(settings, directory, kek, entropy).openStopped(member);
   }
 
@@ -152,7 +162,7 @@ public final class NewDatabase {
           "Nothing was changed, because %s already holds database %s.",
           settings.data(), stored.database().get());
     }
-    stored.requireNoUnrecordedMember();
+    stored.requireNoLogWithoutMarker();
   }
 
   /// Resolves links, because backups are opened without following them.

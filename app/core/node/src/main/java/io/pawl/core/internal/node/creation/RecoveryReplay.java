@@ -86,7 +86,7 @@ public final class RecoveryReplay {
     }
 
     try {
-      Backup backup = Backup.open(backups.recovery(), kek);
+      Backup backup = Backup.authenticate(backups.recovery(), kek);
       ClusterId successor = mode.successorOf(backup.cluster(), node.value(), newDatabase.random());
       MemberIdentity first = newDatabase.writeRestoredMember(backup, successor);
       return new Platform.Rebuilt(first, applied, isComplete);

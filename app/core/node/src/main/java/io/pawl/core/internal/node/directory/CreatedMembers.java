@@ -23,14 +23,14 @@ import java.util.Set;
 /// Creates the members of a data directory, and deletes those that are no longer needed.
 ///
 /// A member's files are no proof that they may be deleted, and neither is their absence from the
-/// manifest: an operator may have copied them here. Pawl therefore records each member that it
-/// creates, and deletes only those that it has marked as *disposable*:
+/// manifest: an operator may have copied them here. Pawl therefore writes a *marker file* for each
+/// member that it creates, and deletes only those members that it has made *disposable*:
 ///
 /// ```
-/// allocate           records a new member, which is disposable
-/// adopt              names it in the manifest, and makes the members that it replaces disposable
-/// deleteDisposable   deletes the disposable members, and unmarks those in the manifest instead
-/// disown             erases a member's record, which leaves its files to the operator
+/// allocate           writes the marker file of a new member, which is disposable
+/// writeManifest      names it in the manifest, and makes the members that it replaces disposable
+/// deleteDisposable   deletes the disposable members, but keeps those in the manifest for good
+/// disown             deletes a member's marker file, which leaves its other files to the operator
 /// ```
 public final class CreatedMembers {
   private final NodeSettings settings;
@@ -48,17 +48,17 @@ public final class CreatedMembers {
 
   /// Returns the ids of all members that this directory holds, even damaged or copied ones.
   public List<String> ids() {
-    List<String> recorded = layout.namesIn(layout.created());
-    return List.copyOf(Sets.union(manifest.ids(), Set.copyOf(recorded)));
+    List<String> withMarker = layout.namesIn(layout.created());
+    return List.copyOf(Sets.union(manifest.ids(), Set.copyOf(withMarker)));
   }
 
-  /// Records a new member. Call this before creating its files, so that a crash cannot leave
-  /// unrecorded ones.
+  /// Picks the id of a new member, and writes its marker file. Call this before creating its other
+  /// files, so that a crash cannot leave files without a marker.
   public MemberIdentity allocate(ClusterId cluster, boolean bootstrapper) {
     String id = RaftMember.id(settings.name(), new SecureRandom().nextInt());
     String listen = settings.listen().advertised().toString();
     try {
-      markDisposable(id);
+      makeDisposable(id);
       // The marker uses up some inodes there, so that no copy gets the same fingerprint.
       deleteTree(layout.scratch());
       String fingerprint = layout.marker(id).create(Files.createDirectory(layout.scratch()));
@@ -70,9 +70,9 @@ public final class CreatedMembers {
     }
   }
 
-  /// Durably makes this the directory's current member. Does nothing if it is that already. The
-  /// manifest outranks the member's mark as disposable, which [#deleteDisposable] removes later.
-  public void adopt(MemberIdentity member) {
+  /// Atomically and durably names this member in the manifest, unless it is there already. That
+  /// protects the member from [#deleteDisposable].
+  public void writeManifest(MemberIdentity member) {
     if (manifest.holds(member)) {
       return;
     }
@@ -84,19 +84,19 @@ public final class CreatedMembers {
         layout.root(),
         () -> {
           for (String replaced : Sets.difference(manifest.ids(), NodeManifest.idsOf(member))) {
-            markDisposableUnlessDisowned(replaced);
+            makeDisposableUnlessDisowned(replaced);
           }
           manifest.write(member);
         });
   }
 
-  private void markDisposableUnlessDisowned(String id) throws IOException {
+  private void makeDisposableUnlessDisowned(String id) throws IOException {
     if (Files.exists(layout.marker(id).file())) {
-      markDisposable(id);
+      makeDisposable(id);
     }
   }
 
-  private void markDisposable(String id) throws IOException {
+  private void makeDisposable(String id) throws IOException {
     DurableFile.createDirectories(layout.disposable());
     if (Files.notExists(disposableFile(id), LinkOption.NOFOLLOW_LINKS)) {
       DurableFile.create(disposableFile(id), Bytes.EMPTY);
@@ -107,7 +107,7 @@ public final class CreatedMembers {
     return layout.disposable().resolve(id);
   }
 
-  /// Deletes the members that were replaced, and those that were never adopted.
+  /// Deletes the members that were replaced, and those that the manifest never named.
   public void deleteDisposable() {
     if (Files.notExists(layout.disposable())) {
       return;

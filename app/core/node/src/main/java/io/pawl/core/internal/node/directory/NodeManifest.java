@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /// The file that names a data directory's current member, and is the durable part of the node's
 /// lifecycle. It holds a [MemberIdentity] as one line of JSON, and its CRC-32C in hexadecimal on a
-/// second line. Only [CreatedMembers#adopt] writes it.
+/// second line. Only [CreatedMembers#writeManifest] writes it.
 public final class NodeManifest {
   private static final Logger LOG = LoggerFactory.getLogger(NodeManifest.class);
 

@@ -115,10 +115,10 @@ public final class StoredIdentity {
   }
 
   /// Throws if the directory only seems to be empty, because it contains the log of a member that
-  /// Pawl has no record of, as after a copy that omitted `pawl.internal`.
+  /// has no marker file, as after a copy that omitted `pawl.internal`.
   ///
   /// @throws Fault `NODE_NOT_READY`
-  public void requireNoUnrecordedMember() {
+  public void requireNoLogWithoutMarker() {
     Path root = layout.root();
     try {
       for (Path entry : entriesOf(root)) {

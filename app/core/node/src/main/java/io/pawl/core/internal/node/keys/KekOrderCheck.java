@@ -33,15 +33,13 @@ public final class KekOrderCheck {
 
   /// Call this before the member starts, and so before a new database generates its keys. It also
   /// tests the new KEK, so that a broken one is found before a rewrap.
-  public void beforeStart(Entropy entropy, DataDirectory directory) {
+  public void requireNotSwapped(Entropy entropy, DataDirectory directory, boolean mayBootstrap) {
     if (hasPassed) {
       return;
     }
     KeyGenerator.check(kek, entropy);
     onceRingExists();
-    if (!hasPassed
-        && member.mayBootstrap(stored)
-        && directory.logOf(member).summarize().members().isEmpty()) {
+    if (!hasPassed && mayBootstrap && directory.logOf(member).summarize().members().isEmpty()) {
       KekChoice.requireSingle(kek);
     }
   }

@@ -27,24 +27,23 @@ import java.util.Optional;
 ///    without peers [skips this][#skipSurveyIfNeedless]. A peer that does not respond is no
 ///    obstacle, so that an outage of a minority does not stop writes.
 /// 3. **No member is known to be short of disk space,** which is the [CapacityCheck].
-///
-/// None of this is *readiness*, which says that a member has caught up with a quorum, and can serve
-/// calls. A ready member may still have to retry a write, or be refused it.
 public final class Admission {
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
 
+  private final State state;
   private final CapacityCheck capacity;
   private volatile boolean awaitsSurvey = true;
 
-  Admission(NodeSettings settings, MemberDisk disk) {
-    capacity =
+  Admission(NodeSettings settings, MemberDisk disk, State state) {
+    this.state = state;
+    this.capacity =
         new CapacityCheck(
             settings.name().value(),
             Suppliers.memoizeWithExpiration(disk::headroom, DISK_CHECK_INTERVAL));
   }
 
   /// Returns a result if the proposal must not be appended.
-  Optional<Result> admit(Proposal proposal, State state) {
+  Optional<Result> admit(Proposal proposal) {
     return awaitsSurvey
         ? Optional.of(new Result.Refused(LogError.NO_LEADER, "The leader is still starting."))
         : capacity.admit(proposal, state);

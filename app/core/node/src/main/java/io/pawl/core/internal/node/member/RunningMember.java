@@ -4,6 +4,7 @@ package io.pawl.core.internal.node.member;
 import io.pawl.core.internal.node.backup.ScheduledBackups;
 import io.pawl.core.internal.node.capacity.MemberDisk;
 import io.pawl.core.internal.node.directory.DataDirectory;
+import io.pawl.core.internal.node.directory.MemberFiles;
 import io.pawl.core.internal.node.keys.CachingKek;
 import io.pawl.core.internal.node.keys.DataDirectoryEraser;
 import io.pawl.core.internal.node.keys.KekOrderCheck;
@@ -20,6 +21,7 @@ import io.pawl.core.internal.node.repair.Scrubber;
 import io.pawl.core.internal.node.repair.StoreOpener;
 import io.pawl.core.internal.node.resources.NodeResources;
 import io.pawl.core.internal.node.settings.NodeSettings;
+import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.replica.BackgroundTasks;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.StoreApplier;
@@ -33,7 +35,6 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.State;
-import io.pawl.ports.log.LogCipher;
 import io.pawl.ports.log.LogSettings;
 import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.log.RunningLog;
@@ -53,14 +54,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A member of a cluster in this process: a [Replica] on the real adapters. A node [starts][#start]
-/// one when it starts or joins, and again after each repair. Its parts stop in the reverse order.
+/// one when it starts or joins, and again after each repair.
 public final class RunningMember implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningMember.class);
   private static final Duration TASK_INTERVAL = Duration.ofSeconds(1);
 
-  private final NodeResources node;
-  private final ReplicaHost host;
+  private final NodeResources resources;
+  private final RaftMember self;
   private final Replica replica;
+  private final Admission admission;
+  private final CompletableFuture<Fault> failure;
   private final BackgroundTasks tasks;
   private final SpaceReclaimer reclaimer;
   private final MemberMonitor monitor;
@@ -70,16 +73,16 @@ public final class RunningMember implements AutoCloseable {
   private final ResourceStack parts;
 
   /// Starts the member that is stored in the data directory. Its log is running when this method
-  /// returns, but may not have a leader yet. [Admission] lists what a first write then waits for.
+  /// returns, but may not have a leader yet.
   ///
   /// @param lifecycle returns the node's current lifecycle, which knows whether the cluster has
   ///   confirmed the member
   /// @throws Fault if the member cannot start. Everything that was opened is closed
   public static RunningMember start(
-      NodeResources node, MemberIdentity identity, Supplier<Lifecycle> lifecycle) {
-    KeyCounts counts = node.status().keyCounts();
+      NodeResources resources, MemberIdentity identity, Supplier<Lifecycle> lifecycle) {
+    KeyCounts counts = resources.status().keyCounts();
     try {
-      RunningMember member = startParts(node, identity, lifecycle);
+      RunningMember member = startParts(resources, identity, lifecycle);
       member.failure().thenAccept(counts::countIfNotAuthentic);
       return member;
     } catch (Fault fault) {
@@ -88,25 +91,74 @@ public final class RunningMember implements AutoCloseable {
     }
   }
 
+  /// The steps of a start. What they add to `parts` is closed from the bottom up.
   private static RunningMember startParts(
-      NodeResources node, MemberIdentity identity, Supplier<Lifecycle> lifecycle) {
+      NodeResources resources, MemberIdentity identity, Supplier<Lifecycle> lifecycle) {
+    NodeSettings settings = resources.settings();
+    DataDirectory directory = resources.directory();
+    MemberFiles files = directory.filesOf(identity);
     CompletableFuture<Fault> failure = new CompletableFuture<>();
+    Consumer<Fault> fail = failure::complete;
     return ResourceStack.ownedBy(parts -> {
-      requireLog(node.directory(), identity);
-      LocalStore store = openStore(node, identity, failure, parts);
-      ReplicaHost host = new ReplicaHost(node, identity, store, lifecycle, failure);
-      host.kekOrder.beforeStart(node.entropy(), node.directory());
-      Replica replica = host.startReplica(parts);
-      node.directory().filesOf(identity).deleteOtherStores();
+      // 1. Open the store.
+      requireLog(directory, identity);
+      LocalStore store = parts.add(openStore(resources, identity, fail));
+      parts.add(() -> syncBeforeRepair(store, failure));
+      State stored = new State(store);
+      boolean isResumingJoin = identity.isJoining() && ApplicationRows.count(stored) > 0;
+      boolean mayBootstrap = identity.mayBootstrap(stored);
 
-      RunningMember member = new RunningMember(node, host, replica, parts);
-      member.startPeriodicTasks();
-      member.startScrubber();
+      // 2. If the KEK is being replaced, check that the old and the new one are not swapped.
+      KekOrderCheck kekOrder = new KekOrderCheck(resources.kek(), identity, stored, fail);
+      kekOrder.requireNotSwapped(resources.entropy(), directory, mayBootstrap);
+
+      // 3. Create the helpers that the replica and the log will call. None of them runs by itself.
+      MemberDisk disk = new MemberDisk(settings::diskSpace, store, files::storeDirectory, fail);
+      DataDirectoryEraser eraser =
+          new DataDirectoryEraser(
+              settings, directory, resources.scheduler(), identity, store, fail);
+      Admission admission = new Admission(settings, disk, stored);
+      StatusReporter reporter =
+          new StatusReporter(resources.status(), identity, disk, admission.capacity(), lifecycle);
+
+      // 4. Unwrap the data keys with the KEK. A new database generates its first keys instead.
+      Replica.Settings replicaSettings =
+          replicaSettings(resources, identity, mayBootstrap, disk, eraser, reporter);
+      Replica.Prepared prepared = parts.add(Replica.unwrapKeys(replicaSettings, store));
+
+      // 5. Start the Raft log, which from now on applies its entries to the store.
+      RunningLog log = startRaftLog(resources, identity, mayBootstrap, prepared, admission, fail);
+      Replica replica = prepared.attach(log);
+      disk.attach(log);
+
+      // 6. Admit writes at once, unless the member must first survey its peers.
+      admission.skipSurveyIfNeedless(identity, log.members());
+
+      // 7. Delete leftover stores, and start the background tasks.
+      files.deleteOtherStores();
+      RunningMember member =
+          new RunningMember(
+              resources,
+              identity,
+              replica,
+              kekOrder,
+              disk,
+              eraser,
+              admission,
+              reporter,
+              failure,
+              parts);
+      for (Task task : member.periodicTasks(disk, eraser, isResumingJoin)) {
+        parts.add(resources.scheduler().repeat(() -> member.runOrFail(task), task.interval()));
+      }
+      parts
+          .add(new Scrubber(identity.id(), store, log, fail))
+          .start(resources.threads(), resources.scrubThread(), settings.limits().scrubInterval());
       return member;
     });
   }
 
-  /// Every member gets a log before it is recorded, so a missing log always means data loss.
+  /// Every member gets a log before the manifest names it, so a missing log means data loss.
   private static void requireLog(DataDirectory directory, MemberIdentity identity) {
     if (directory.logOf(identity).isErased()) {
       throw LogError.LOG_DAMAGED.fault(
@@ -115,15 +167,10 @@ public final class RunningMember implements AutoCloseable {
   }
 
   private static LocalStore openStore(
-      NodeResources node,
-      MemberIdentity identity,
-      CompletableFuture<Fault> failure,
-      ResourceStack parts) {
-    StoreOpener opener =
-        new StoreOpener(node.settings(), node.directory(), node.kek(), node.entropy());
-    LocalStore store = parts.add(opener.open(identity, node.scheduler()::nanos, failure::complete));
-    parts.add(() -> syncBeforeRepair(store, failure));
-    return store;
+      NodeResources resources, MemberIdentity identity, Consumer<Fault> fail) {
+    return new StoreOpener(
+            resources.settings(), resources.directory(), resources.kek(), resources.entropy())
+        .open(identity, resources.scheduler()::nanos, fail);
   }
 
   /// Syncs the store if the log or the snapshot is damaged. Closing a store may drop its latest
@@ -139,145 +186,117 @@ public final class RunningMember implements AutoCloseable {
     }
   }
 
-  /// Connects a replica to this node. It has the parts that the replica and its log call, and that
-  /// must therefore exist before them.
-  private static final class ReplicaHost {
-    private final NodeResources node;
-    private final NodeSettings settings;
-    private final MemberIdentity identity;
-    private final RaftMember self;
-    private final LocalStore store;
-    private final State stored;
-    private final CompletableFuture<Fault> failure;
-    private final AtomicBoolean isResumingJoin;
-    private final KekOrderCheck kekOrder;
-    private final MemberDisk disk;
-    private final DataDirectoryEraser eraser;
-    private final Admission admission;
-    private final StatusReporter reporter;
+  private static Replica.Settings replicaSettings(
+      NodeResources resources,
+      MemberIdentity identity,
+      boolean mayBootstrap,
+      MemberDisk disk,
+      DataDirectoryEraser eraser,
+      StatusReporter reporter) {
+    NodeSettings settings = resources.settings();
+    return new Replica.Settings(
+        identity.clusterId(),
+        settings.self(identity.id()).name(),
+        mayBootstrap,
+        new Replica.Ports(
+            resources.kek(), resources.peers(), resources.entropy(), resources.scheduler()),
+        settings.diskSpace().reserve(),
+        resources.directory().version()::raiseTo,
+        reporter::status,
+        eraser,
+        disk::compactStore,
+        /* onJobFailure= */ _ -> {},
+        resources.status().keyCounts());
+  }
 
-    ReplicaHost(
-        NodeResources node,
-        MemberIdentity identity,
-        LocalStore store,
-        Supplier<Lifecycle> lifecycle,
-        CompletableFuture<Fault> failure) {
-      DataDirectory directory = node.directory();
-      Consumer<Fault> fail = failure::complete;
-      this.node = node;
-      this.settings = node.settings();
-      this.identity = identity;
-      this.self = settings.self(identity.id());
-      this.store = store;
-      this.stored = new State(store);
-      this.failure = failure;
-      this.isResumingJoin =
-          new AtomicBoolean(identity.isJoining() && ApplicationRows.count(stored) > 0);
-      this.kekOrder = new KekOrderCheck(node.kek(), identity, stored, fail);
-      this.disk =
-          new MemberDisk(
-              settings::diskSpace, store, directory.filesOf(identity)::storeDirectory, fail);
-      this.eraser =
-          new DataDirectoryEraser(settings, directory, node.scheduler(), identity, store, fail);
-      this.admission = new Admission(settings, disk);
-      this.reporter =
-          new StatusReporter(node.status(), identity, disk, admission.capacity(), lifecycle);
-    }
-
-    Replica startReplica(ResourceStack parts) {
-      Replica replica = parts.add(Replica.start(replicaSettings(), store, this::startLog));
-      RunningLog log = replica.consensus().log();
-      disk.attach(log);
-      admission.skipSurveyIfNeedless(identity, log.members());
-      return replica;
-    }
-
-    private Replica.Settings replicaSettings() {
-      return new Replica.Settings(
-          identity.clusterId(),
-          self.name(),
-          identity.mayBootstrap(stored),
-          new Replica.Ports(node.kek(), node.peers(), node.entropy(), node.scheduler()),
-          settings.diskSpace().reserve(),
-          node.directory().version()::raiseTo,
-          reporter::status,
-          eraser,
-          disk::compactStore,
-          /* onJobFailure= */ _ -> {},
-          node.status().keyCounts());
-    }
-
-    /// Starts Raft. The replica calls this once it has unwrapped its keys.
-    private RunningLog startLog(
-        StoreApplier applier, LogCipher cipher, Supplier<Optional<String>> notReadyReason) {
-      LogSettings.Builder log =
-          LogSettings.builder(self, node.directory().logOf(identity))
-              .initialMembers(identity.mayBootstrap(stored) ? List.of(self) : List.of())
-              .snapshotEvery(settings.limits().snapshotEvery())
-              .clusterVersion(applier::clusterVersion)
-              .notReadyReason(
-                  () -> node.status().shutdown().map(ReadinessProblem::message).or(notReadyReason))
-              .onUnusableSnapshot(node.status().keyCounts()::countIfNotAuthentic)
-              .admission(proposal -> admission.admit(proposal, stored));
-      settings.raftBind().ifPresent(log::bind);
-      node.credentials().ifPresent(it -> log.tls(it.members().context(), settings.wallClock()));
-      return settings
-          .logEngine()
-          .start(log.build(), applier, /* snapshots= */ applier, cipher, failure::complete);
-    }
+  private static RunningLog startRaftLog(
+      NodeResources resources,
+      MemberIdentity identity,
+      boolean mayBootstrap,
+      Replica.Prepared replica,
+      Admission admission,
+      Consumer<Fault> fail) {
+    NodeSettings settings = resources.settings();
+    NodeStatus status = resources.status();
+    RaftMember self = settings.self(identity.id());
+    StoreApplier applier = replica.applier();
+    LogSettings.Builder log =
+        LogSettings.builder(self, resources.directory().logOf(identity))
+            .initialMembers(mayBootstrap ? List.of(self) : List.of())
+            .snapshotEvery(settings.limits().snapshotEvery())
+            .clusterVersion(applier::clusterVersion)
+            .notReadyReason(
+                () -> status.shutdown().map(ReadinessProblem::message).or(replica::whyCannotLead))
+            .onUnusableSnapshot(status.keyCounts()::countIfNotAuthentic)
+            .admission(admission::admit);
+    settings.raftBind().ifPresent(log::bind);
+    resources.credentials().ifPresent(it -> log.tls(it.members().context(), settings.wallClock()));
+    return settings
+        .logEngine()
+        .start(log.build(), applier, /* snapshots= */ applier, replica.cipher(), fail);
   }
 
   private RunningMember(
-      NodeResources node, ReplicaHost host, Replica replica, ResourceStack parts) {
-    this.node = node;
-    this.host = host;
+      NodeResources resources,
+      MemberIdentity identity,
+      Replica replica,
+      KekOrderCheck kekOrder,
+      MemberDisk disk,
+      DataDirectoryEraser eraser,
+      Admission admission,
+      StatusReporter reporter,
+      CompletableFuture<Fault> failure,
+      ResourceStack parts) {
+    NodeSettings settings = resources.settings();
+    this.resources = resources;
+    this.self = settings.self(identity.id());
     this.replica = replica;
+    this.admission = admission;
+    this.failure = failure;
     this.parts = parts;
-    this.tasks =
-        new BackgroundTasks(
-            replica, host.kekOrder::permitsKeys, host.admission.capacity()::observe);
-    this.reclaimer = new SpaceReclaimer(host.eraser, log());
-    this.monitor = newMonitor();
-    this.backups = new MemberBackups(node.settings(), node.kek(), replica, host.disk);
+    this.tasks = new BackgroundTasks(replica, kekOrder::permitsKeys, admission.capacity()::observe);
+    this.reclaimer = new SpaceReclaimer(eraser, log());
+    this.monitor = newMonitor(reporter);
+    this.backups = new MemberBackups(settings, resources.kek(), replica, disk);
     this.spool =
         new BackupSpool(
-            node.directory().backups()::download, replica.applier(), node.settings()::diskSpace);
+            resources.directory().backups()::download, replica.applier(), settings::diskSpace);
     this.divergence = new DivergenceCheck(cluster());
   }
 
-  private MemberMonitor newMonitor() {
+  private MemberMonitor newMonitor(StatusReporter reporter) {
     Readiness readiness =
         new Readiness(
             replica,
-            node.status()::certificateProblem,
-            () -> host.reporter.problem(replica.status()),
-            host.reporter::unconfirmed);
+            resources.status()::certificateProblem,
+            () -> reporter.problem(replica.status()),
+            reporter::unconfirmed);
     return new MemberMonitor(
         replica,
         readiness,
         tasks::latestSurvey,
-        address -> node.peers().lastFailure(address).map(PeerFailure::reason),
+        address -> resources.peers().lastFailure(address).map(PeerFailure::reason),
         reclaimer::pause);
   }
 
-  /// Repeats the replica's tasks on the background threads, and those that need a real disk or KEK.
-  private void startPeriodicTasks() {
+  /// Returns the replica's tasks, and those that need a real disk or KEK.
+  private List<Task> periodicTasks(
+      MemberDisk disk, DataDirectoryEraser eraser, boolean isResumingJoin) {
+    AtomicBoolean mustErase = new AtomicBoolean(isResumingJoin);
     List<Task> periodic = new ArrayList<>(tasks.list());
     periodic.add(new Task(TASK_INTERVAL, this::clearKekCache));
-    periodic.add(new Task(DataDirectoryEraser.INTERVAL, () -> host.eraser.tick(log())));
-    periodic.add(new Task(TASK_INTERVAL, this::eraseOnceJoined));
+    periodic.add(new Task(DataDirectoryEraser.INTERVAL, () -> eraser.tick(log())));
+    periodic.add(new Task(TASK_INTERVAL, () -> eraseOnceJoined(eraser, mustErase)));
     periodic.add(new Task(TASK_INTERVAL, reclaimer::tick));
-    periodic.add(new Task(TASK_INTERVAL, host.disk::tick));
+    periodic.add(new Task(TASK_INTERVAL, disk::tick));
     periodic.add(
         new Task(BackupSpool.CHECK_INTERVAL, () -> spool.discardIfAbandoned(System.nanoTime())));
-    if (node.backups().isPresent()) {
-      ScheduledBackups schedule = node.backups().get();
+    if (resources.backups().isPresent()) {
+      ScheduledBackups schedule = resources.backups().get();
       schedule.recheck();
       periodic.add(new Task(ScheduledBackups.TICK_INTERVAL, () -> schedule.tick(backups)));
     }
-    for (Task task : periodic) {
-      parts.add(node.scheduler().repeat(() -> runOrFail(task), task.interval()));
-    }
+    return periodic;
   }
 
   /// An error fails the member, because the scheduler would silently stop repeating the task.
@@ -291,9 +310,9 @@ public final class RunningMember implements AutoCloseable {
 
   /// Rewrites the files of a member that has resumed an interrupted join, once it is ready. It had
   /// stored rows before it was a member, so a rekey may have missed them.
-  private void eraseOnceJoined() {
-    if (monitor.latest().problems().isEmpty() && host.isResumingJoin.getAndSet(false)) {
-      host.eraser.rewriteSoon(log());
+  private void eraseOnceJoined(DataDirectoryEraser eraser, AtomicBoolean mustErase) {
+    if (monitor.latest().problems().isEmpty() && mustErase.getAndSet(false)) {
+      eraser.rewriteSoon(log());
     }
   }
 
@@ -301,7 +320,7 @@ public final class RunningMember implements AutoCloseable {
   /// is kept while this member lacks a key or is catching up, because the member may have to start
   /// over and unwrap the keys again.
   private void clearKekCache() {
-    CachingKek kek = node.kek();
+    CachingKek kek = resources.kek();
     if (!kek.isEmpty()) {
       log()
           .readBarrier()
@@ -313,14 +332,8 @@ public final class RunningMember implements AutoCloseable {
     }
   }
 
-  private void startScrubber() {
-    Scrubber scrubber =
-        parts.add(new Scrubber(self().id(), replica.store(), log(), failure()::complete));
-    scrubber.start(node.threads(), node.scrubThread(), node.settings().limits().scrubInterval());
-  }
-
   public RaftMember self() {
-    return host.self;
+    return self;
   }
 
   public Replica replica() {
@@ -332,7 +345,7 @@ public final class RunningMember implements AutoCloseable {
   }
 
   public Admission admission() {
-    return host.admission;
+    return admission;
   }
 
   public MemberMonitor monitor() {
@@ -347,7 +360,7 @@ public final class RunningMember implements AutoCloseable {
   /// Completes with the first reason why this member cannot continue. Any thread may complete it,
   /// so callbacks must not block.
   public CompletableFuture<Fault> failure() {
-    return host.failure;
+    return failure;
   }
 
   public RunningLog log() {

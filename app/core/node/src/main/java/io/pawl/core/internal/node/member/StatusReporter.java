@@ -20,19 +20,19 @@ import java.util.function.Supplier;
 
 /// Adds what the node knows about a running member to the status of its replica.
 final class StatusReporter {
-  private final NodeStatus node;
+  private final NodeStatus nodeStatus;
   private final MemberIdentity identity;
   private final MemberDisk disk;
   private final CapacityCheck capacity;
   private final Supplier<Lifecycle> lifecycle;
 
   StatusReporter(
-      NodeStatus node,
+      NodeStatus nodeStatus,
       MemberIdentity identity,
       MemberDisk disk,
       CapacityCheck capacity,
       Supplier<Lifecycle> lifecycle) {
-    this.node = node;
+    this.nodeStatus = nodeStatus;
     this.identity = identity;
     this.disk = disk;
     this.capacity = capacity;
@@ -40,7 +40,7 @@ final class StatusReporter {
   }
 
   MemberStatus status(ReplicaStatus replica) {
-    return node.of(
+    return nodeStatus.of(
         identity,
         replica.log(),
         replica.leader(),
@@ -53,7 +53,8 @@ final class StatusReporter {
 
   /// Returns the most important reason why this member cannot serve.
   Optional<ReadinessProblem> problem(ReplicaStatus replica) {
-    return node.shutdown()
+    return nodeStatus
+        .shutdown()
         .or(() -> replica.keyProblem().map(Fault::getMessage).map(Kind.KEYS::because))
         .or(() -> replica.logProblem().map(Kind.LOG::because))
         .or(() -> removal(replica).or(() -> joining(replica)).map(Kind.MEMBERSHIP::because));

@@ -59,13 +59,13 @@ public final class Membership implements AutoCloseable {
   // Confined to the polling thread.
   private long nextSurveyNanos;
 
-  public Membership(NodeResources node, Supervisor supervisor) {
-    this.settings = node.settings();
-    this.peers = node.peers();
-    this.client = new JoinClient(settings, node.directory(), node.kek(), peers);
+  public Membership(NodeResources resources, Supervisor supervisor) {
+    this.settings = resources.settings();
+    this.peers = resources.peers();
+    this.client = new JoinClient(settings, resources.directory(), resources.kek(), peers);
     this.supervisor = supervisor;
-    this.status = node.status();
-    this.scheduler = node.scheduler();
+    this.status = resources.status();
+    this.scheduler = resources.scheduler();
     this.nextSurveyNanos = scheduler.nanos();
   }
 

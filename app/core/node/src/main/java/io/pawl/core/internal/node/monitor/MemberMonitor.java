@@ -67,7 +67,7 @@ public final class MemberMonitor {
   @CanIgnoreReturnValue
   public NodeObserver.Observation observe() {
     long start = nanos();
-    List<ReadinessProblem> problems = readiness.confirmed().join();
+    List<ReadinessProblem> problems = readiness.afterReadBarrier().join();
     MemberStatus status = replica.consensus().cluster().self().get();
     ClusterObservation cluster =
         new ClusterObservation(

@@ -43,16 +43,17 @@ public final class Frontend implements PeerListener.Handler {
     this.operators = operators;
   }
 
-  /// Starts to accept requests over HTTP.
+  /// Accepts requests over HTTP, until the result is closed.
   ///
   /// @param credentials empty without TLS
-  /// @param resources closed when the node stops, before its member does
-  public void listen(
-      Optional<MemberCredentials> credentials, ThreadOwner threads, ResourceStack resources) {
+  public AutoCloseable listen(Optional<MemberCredentials> credentials, ThreadOwner threads) {
     Executor workers = threads.pool(ThreadRole.PEER, ThreadOwner.UNLIMITED);
     PeerListener listener =
         new PeerListener(credentials.map(MemberCredentials::membersAndOperators), this, workers);
-    resources.add(listener).listen(settings.http());
+    return ResourceStack.ownedBy(opened -> {
+      opened.add(listener).listen(settings.http());
+      return listener;
+    });
   }
 
   @Override

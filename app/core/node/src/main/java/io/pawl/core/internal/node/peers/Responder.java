@@ -18,11 +18,11 @@ final class Responder {
       RouteContext node, PeerRoute route, HttpInput request, Consumer<PeerCall> accessCheck) {
     PeerCall call = route.parse(request, node);
     accessCheck.accept(call);
-    if (node.serving().isEmpty() && !route.isServedInStandby(request)) {
-      throw node.standby().refusal();
+    if (!route.isServedInStandby(request)) {
+      node.requireServing();
     }
     if (route.needs() == PeerRoute.Needs.READ_BARRIER) {
-      node.replica().consensus().catchUp().join();
+      node.requireServing().consensus().catchUp().join();
     }
     return call.work().get().join();
   }

@@ -48,10 +48,10 @@ final class RecoverySurvey implements RollCall.Network {
   private final Stopwatch elapsed = Stopwatch.createStarted();
 
   /// @param morePeers addresses to ask besides those of the members and of the configured peers
-  RecoverySurvey(NodeResources node, Supervisor supervisor, List<String> morePeers) {
-    this.settings = node.settings();
-    this.peers = node.peers();
-    this.nodeStatus = node.status();
+  RecoverySurvey(NodeResources resources, Supervisor supervisor, List<String> morePeers) {
+    this.settings = resources.settings();
+    this.peers = resources.peers();
+    this.nodeStatus = resources.status();
     this.supervisor = supervisor;
     this.morePeers = morePeers;
     this.self = surveyOf(List.of()).self();

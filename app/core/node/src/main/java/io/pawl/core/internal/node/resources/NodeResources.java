@@ -34,76 +34,73 @@ import org.slf4j.LoggerFactory;
 
 /// What a node opens before it can run a member, and closes after its last member has stopped: the
 /// KEK, the locked data directory, the threads and the connections to its peers.
-public final class NodeResources implements AutoCloseable {
+///
+/// @param credentials empty without TLS
+/// @param backups empty if none are scheduled
+public record NodeResources(
+    NodeSettings settings,
+    Optional<MemberCredentials> credentials,
+    Entropy entropy,
+    CachingKek kek,
+    DataDirectory directory,
+    ThreadOwner threads,
+    SystemScheduler scheduler,
+    Executor scrubThread,
+    Transport transport,
+    PeerClient peers,
+    Optional<ScheduledBackups> backups,
+    NodeStatus status) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeResources.class);
   private static final Duration TLS_CHECK_INTERVAL = Duration.ofSeconds(1);
 
-  private final NodeSettings settings;
-  private final Optional<MemberCredentials> credentials;
-  private final Entropy entropy;
-  private final CachingKek kek;
-  private final DataDirectory directory;
-  private final ThreadOwner threads;
-  private final SystemScheduler scheduler;
-  private final Executor scrubThread;
-  private final Transport transport;
-  private final PeerClient peers;
-  private final Optional<ScheduledBackups> backups;
-  private final NodeStatus status;
-  private final ResourceStack parts;
-
-  /// Opens the directory last, so that invalid settings do not create one.
+  /// Opens the resources, and adds those that must be closed to the node's `parts`.
   ///
   /// @param mayJoin whether the data directory may be empty
-  /// @throws Fault if something cannot be opened. Everything that was opened is closed
-  public static NodeResources open(NodeSettings settings, boolean mayJoin) {
-    return ResourceStack.ownedBy(parts -> {
-      settings.checkEngines();
-      Optional<MemberCredentials> credentials = loadCredentials(settings);
-      parts.add(Timers.retain());
-      Entropy entropy = new SystemEntropy();
-      KekMeter kekMeter = new KekMeter();
-      CachingKek kek = parts.add(new CachingKek(kekMeter.measure(settings.kek().get())));
-      DataDirectory directory = parts.add(lockDirectory(settings, mayJoin));
+  /// @throws Fault if something cannot be opened
+  public static NodeResources open(NodeSettings settings, boolean mayJoin, ResourceStack parts) {
+    // The engines, the certificates and the KEK come first, so that bad ones create no directory.
+    settings.checkEngines();
+    Optional<MemberCredentials> credentials = loadCredentials(settings);
+    parts.add(Timers.retain());
+    Entropy entropy = new SystemEntropy();
+    KekMeter kekMeter = new KekMeter();
+    CachingKek kek = parts.add(new CachingKek(kekMeter.measure(settings.kek().get())));
+    DataDirectory directory = parts.add(lockDirectory(settings, mayJoin));
 
-      NodeResources node =
-          new NodeResources(settings, credentials, entropy, kek, kekMeter, directory, parts);
-      credentials.ifPresent(
-          it -> parts.add(node.scheduler.repeat(it::refresh, TLS_CHECK_INTERVAL)));
-      node.status.updateWarnings(
-          /* cluster= */ Optional.empty(),
-          /* foreignPeer= */ Optional.empty(),
-          /* watchFailures= */ List.of());
-      return node;
-    });
-  }
+    ThreadOwner threads = parts.add(new ThreadOwner());
+    SystemScheduler scheduler =
+        new SystemScheduler(settings.wallClock(), threads, ThreadRole.BACKGROUND);
+    Executor scrubThread = threads.pool(ThreadRole.SCRUB, 1);
 
-  private NodeResources(
-      NodeSettings settings,
-      Optional<MemberCredentials> credentials,
-      Entropy entropy,
-      CachingKek kek,
-      KekMeter kekMeter,
-      DataDirectory directory,
-      ResourceStack parts) {
-    this.settings = settings;
-    this.credentials = credentials;
-    this.entropy = entropy;
-    this.kek = kek;
-    this.directory = directory;
-    this.parts = parts;
-    this.threads = parts.add(new ThreadOwner());
-    this.scheduler = new SystemScheduler(settings.wallClock(), threads, ThreadRole.BACKGROUND);
-    this.scrubThread = threads.pool(ThreadRole.SCRUB, 1);
     // A member also sends requests to itself, which a standalone node delivers without a socket.
-    this.transport =
+    Transport transport =
         settings.isStandalone()
             ? new InProcessTransport(threads)
             : parts.add(
                 new HttpPeerTransport(credentials.map(it -> it.members().context()).orElse(null)));
-    this.peers = new PeerClient(transport);
-    this.backups = Optional.ofNullable(settings.backups()).map(this::scheduledBackups);
-    this.status = new NodeStatus(settings, directory, kek, kekMeter, credentials, peers, backups);
+    PeerClient peers = new PeerClient(transport);
+
+    Optional<ScheduledBackups> backups = scheduledBackups(settings, directory, scheduler, threads);
+    NodeStatus status =
+        new NodeStatus(settings, directory, kek, kekMeter, credentials, peers, backups);
+    credentials.ifPresent(it -> parts.add(scheduler.repeat(it::refresh, TLS_CHECK_INTERVAL)));
+    status.updateWarnings(
+        /* cluster= */ Optional.empty(),
+        /* foreignPeer= */ Optional.empty(),
+        /* watchFailures= */ List.of());
+    return new NodeResources(
+        settings,
+        credentials,
+        entropy,
+        kek,
+        directory,
+        threads,
+        scheduler,
+        scrubThread,
+        transport,
+        peers,
+        backups,
+        status);
   }
 
   private static Optional<MemberCredentials> loadCredentials(NodeSettings settings) {
@@ -138,7 +135,7 @@ public final class NodeResources implements AutoCloseable {
   private static void requireExpected(
       NodeSettings settings, StoredIdentity stored, boolean mayJoin) {
     if (stored.member().isEmpty() && !mayJoin) {
-      stored.requireNoUnrecordedMember();
+      stored.requireNoLogWithoutMarker();
     }
     String directory = settings.data().toAbsolutePath().toString();
     Fault.throwIfPresent(
@@ -146,68 +143,22 @@ public final class NodeResources implements AutoCloseable {
             .refusalToOpen(directory, stored.member(), mayJoin));
   }
 
-  private ScheduledBackups scheduledBackups(BackupSchedule schedule) {
-    return new ScheduledBackups(
-        schedule,
-        settings.name(),
-        directory.backups()::scheduled,
-        directory.backups()::ledger,
-        scheduler,
-        threads.pool(ThreadRole.BACKUP, 1));
-  }
-
-  public NodeSettings settings() {
-    return settings;
-  }
-
-  /// Empty without TLS.
-  public Optional<MemberCredentials> credentials() {
-    return credentials;
-  }
-
-  public Entropy entropy() {
-    return entropy;
-  }
-
-  public CachingKek kek() {
-    return kek;
-  }
-
-  public DataDirectory directory() {
-    return directory;
-  }
-
-  public ThreadOwner threads() {
-    return threads;
-  }
-
-  public SystemScheduler scheduler() {
-    return scheduler;
-  }
-
-  public Executor scrubThread() {
-    return scrubThread;
-  }
-
-  public Transport transport() {
-    return transport;
-  }
-
-  public PeerClient peers() {
-    return peers;
-  }
-
-  /// Empty if none are scheduled.
-  public Optional<ScheduledBackups> backups() {
-    return backups;
-  }
-
-  public NodeStatus status() {
-    return status;
-  }
-
-  @Override
-  public void close() {
-    parts.close();
+  private static Optional<ScheduledBackups> scheduledBackups(
+      NodeSettings settings,
+      DataDirectory directory,
+      SystemScheduler scheduler,
+      ThreadOwner threads) {
+    BackupSchedule schedule = settings.backups();
+    if (schedule == null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new ScheduledBackups(
+            schedule,
+            settings.name(),
+            directory.backups()::scheduled,
+            directory.backups()::ledger,
+            scheduler,
+            threads.pool(ThreadRole.BACKUP, 1)));
   }
 }

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.routes;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.domain.key.ClusterId;
+import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Promise;
 import io.pawl.ports.peers.Report;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +31,8 @@ public final class RouteContext {
   }
 
   /// Returns the replica that is [#serving], or throws why there is none.
-  public Replica replica() {
+  @CanIgnoreReturnValue
+  public Replica requireServing() {
     return serving.orElseThrow(standby::refusal);
   }
 
@@ -42,15 +47,22 @@ public final class RouteContext {
   MemberStatus status() {
     return serving
         .map(member -> member.consensus().cluster().self().get())
-        .or(standby::suspendedStatus)
+        .or(this::suspendedStatus)
         .orElseThrow(standby::refusal);
   }
 
-  public Standby standby() {
-    return standby;
+  /// The status of this node's member, if it is suspended.
+  public Optional<MemberStatus> suspendedStatus() {
+    return standby.suspendedStatus();
   }
 
-  RecoveryRequests recovery() {
-    return recovery;
+  /// Whether the manifest still has the running member's previous Raft address.
+  boolean isMoving() {
+    return standby.isMoving();
+  }
+
+  /// Fences this node's member, for the member that is recovering their cluster.
+  Promise leave(ClusterId cluster, NodeName recoverer) {
+    return recovery.leave(cluster, recoverer);
   }
 }

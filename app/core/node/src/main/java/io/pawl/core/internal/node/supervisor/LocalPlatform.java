@@ -21,14 +21,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Performs the lifecycle's effects on the data directory and the network. It leaves the start and
-/// the stop of a member to the [Supervisor].
-final class LocalPlatform implements Platform {
+/// Performs the lifecycle's effects on the data directory and the network. The [Supervisor] adds
+/// the other two: the start and the stop of a member.
+abstract class LocalPlatform implements Platform {
   /// The lifecycle's messages are the supervisor's.
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
@@ -36,19 +35,15 @@ final class LocalPlatform implements Platform {
   private final DataDirectory directory;
   private final PeerClient peers;
   private final RecoveryReplay replay;
-  private final Consumer<MemberIdentity> startMember;
-  private final Runnable stopMember;
 
-  LocalPlatform(NodeResources node, Consumer<MemberIdentity> startMember, Runnable stopMember) {
-    this.settings = node.settings();
-    this.directory = node.directory();
-    this.peers = node.peers();
-    this.replay = new RecoveryReplay(settings, directory, node.kek(), node.entropy());
-    this.startMember = startMember;
-    this.stopMember = stopMember;
+  LocalPlatform(NodeResources resources) {
+    this.settings = resources.settings();
+    this.directory = resources.directory();
+    this.peers = resources.peers();
+    this.replay = new RecoveryReplay(settings, directory, resources.kek(), resources.entropy());
   }
 
-  /// Creates the log before the member is recorded, so that a missing log always means data loss.
+  /// Creates the log before the manifest names the member, so that a missing log means data loss.
   @Override
   public MemberIdentity allocate(ClusterId cluster) {
     MemberIdentity member = directory.members().allocate(cluster, /* bootstrapper= */ false);
@@ -77,23 +72,13 @@ final class LocalPlatform implements Platform {
 
   @Override
   public void writeManifest(Optional<MemberIdentity> member) {
-    member.ifPresentOrElse(directory.members()::adopt, directory.manifest()::delete);
+    member.ifPresentOrElse(directory.members()::writeManifest, directory.manifest()::delete);
   }
 
   @Override
   public void cleanUp() {
     directory.members().deleteDisposable();
     directory.backups().deleteRecovery();
-  }
-
-  @Override
-  public void start(MemberIdentity member) {
-    startMember.accept(member);
-  }
-
-  @Override
-  public void stop() {
-    stopMember.run();
   }
 
   @Override

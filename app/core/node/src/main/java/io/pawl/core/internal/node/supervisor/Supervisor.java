@@ -47,8 +47,9 @@ import org.slf4j.LoggerFactory;
 public final class Supervisor implements Standby, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
-  private final NodeResources node;
+  private final NodeResources resources;
   private final Executor lifecycleThread;
+  private final MemberRunner runner;
   private final Interpreter interpreter;
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
 
@@ -58,73 +59,78 @@ public final class Supervisor implements Standby, AutoCloseable {
   private volatile Optional<RunningMember> runningMember = Optional.empty();
   private volatile boolean isClosed;
 
-  public Supervisor(NodeResources node, Executor lifecycleThread) {
-    this.node = node;
+  public Supervisor(NodeResources resources, Executor lifecycleThread) {
+    this.resources = resources;
     this.lifecycleThread = lifecycleThread;
-    this.interpreter =
-        new Interpreter(
-            initialLifecycle(node.settings()),
-            new LocalPlatform(node, this::startMember, this::stopMember));
-  }
-
-  private static Lifecycle initialLifecycle(NodeSettings settings) {
-    return Lifecycle.of(
+    NodeSettings settings = resources.settings();
+    Lifecycle.Settings lifecycleSettings =
         new Lifecycle.Settings(
             settings.listen().advertised().toString(),
             new ExpectedDatabase(settings.database()),
             !settings.otherNodes().isEmpty(),
-            settings.limits().probation()));
+            settings.limits().probation());
+    this.runner = new MemberRunner(resources);
+    this.interpreter = new Interpreter(Lifecycle.of(lifecycleSettings), runner);
   }
 
-  /// Hands the member in the data directory, if there is one, to the lifecycle, and waits.
+  /// Starts the member that the manifest names, if there is one, and waits for that.
   ///
-  /// Normally, the lifecycle only calls [#startMember], and the member is then [#serving]. It
-  /// suspends a member that must not run, such as a copy, and repairs one that proves damaged.
+  /// For an intact member, the lifecycle does only one thing: it calls [MemberRunner#start], below,
+  /// on the lifecycle thread. The member is then [#serving]. The lifecycle suspends a member that
+  /// must not run, such as a copy, and repairs one whose start finds damage.
   ///
   /// @throws Fault if the node cannot continue
   public void startStoredMember() {
-    DataDirectory directory = node.directory();
+    DataDirectory directory = resources.directory();
     Optional<MemberIdentity> stored = directory.manifest().member();
     stored.ifPresent(member -> request(new Event.DirectoryOpened(member, directory.isCopy())));
   }
 
-  /// Starts a member, and arranges for its failure to become an event of the lifecycle.
-  private void startMember(MemberIdentity identity) {
-    RunningMember member = RunningMember.start(node, identity, this::lifecycle);
-    runningMember = Optional.of(member);
-    member.failure().thenApply(fault -> submit(() -> onFailure(member, fault)));
-  }
+  /// Starts and stops members for the lifecycle. Confined to the lifecycle thread.
+  private final class MemberRunner extends LocalPlatform {
+    MemberRunner(NodeResources resources) {
+      super(resources);
+    }
 
-  private Lifecycle onFailure(RunningMember failed, Fault fault) {
-    return runningMember().equals(Optional.of(failed))
-        ? handle(new Event.Failed(fault))
-        : lifecycle();
-  }
+    @Override
+    public void start(MemberIdentity identity) {
+      RunningMember member = RunningMember.start(resources, identity, Supervisor.this::lifecycle);
+      runningMember = Optional.of(member);
+      member.failure().thenApply(fault -> submit(() -> onFailure(member, fault)));
+    }
 
-  private void stopMember() {
-    Optional<RunningMember> running = runningMember;
-    runningMember = Optional.empty();
-    running.ifPresent(Supervisor::stop);
-  }
+    private Lifecycle onFailure(RunningMember failed, Fault fault) {
+      return runningMember().equals(Optional.of(failed))
+          ? handle(new Event.Failed(fault))
+          : lifecycle();
+    }
 
-  private static void stop(RunningMember running) {
-    boolean hasFailed = running.failure().isDone();
-    try {
-      running.close();
-    } catch (Fault fault) {
-      if (Damage.isDamage(fault)) {
-        LOG.warn("Found damage while stopping, which the next start repairs. {}", fault.detail());
-      } else if (hasFailed) {
-        LOG.warn("The failed member did not stop cleanly.", fault);
-      } else {
-        throw fault;
+    @Override
+    public void stop() {
+      Optional<RunningMember> running = runningMember;
+      runningMember = Optional.empty();
+      running.ifPresent(MemberRunner::closeMember);
+    }
+
+    private static void closeMember(RunningMember running) {
+      boolean hasFailed = running.failure().isDone();
+      try {
+        running.close();
+      } catch (Fault fault) {
+        if (Damage.isDamage(fault)) {
+          LOG.warn("Found damage while stopping, which the next start repairs. {}", fault.detail());
+        } else if (hasFailed) {
+          LOG.warn("The failed member did not stop cleanly.", fault);
+        } else {
+          throw fault;
+        }
       }
     }
   }
 
   /// Calls back at most once, on a thread that may close this object, if the node must exit.
   public void onHalt(Consumer<Fault> halt) {
-    Halts.listen(node.threads(), haltNotice, halt);
+    Halts.listen(resources.threads(), haltNotice, halt);
   }
 
   /// Halts the node, because one of its threads has failed in a way that nothing handles.
@@ -136,12 +142,12 @@ public final class Supervisor implements Standby, AutoCloseable {
 
   /// Halts the node if its data directory has been replaced. Must be called periodically.
   public void checkDirectory() {
-    node.directory().faultIfReplaced().ifPresent(this::crash);
+    resources.directory().faultIfReplaced().ifPresent(this::crash);
   }
 
   /// A replaced directory makes other operations fail too, and is then the real cause.
   private void halt(Fault reason) {
-    halted.complete(node.directory().faultIfReplaced().orElse(reason));
+    halted.complete(resources.directory().faultIfReplaced().orElse(reason));
   }
 
   /// Why the node cannot continue. It stays empty if the node is closed first.
@@ -203,17 +209,18 @@ public final class Supervisor implements Standby, AutoCloseable {
 
   @Override
   public Optional<MemberStatus> suspendedStatus() {
-    return lifecycle().state().suspended().map(node.status()::ofSuspended);
+    return lifecycle().state().suspended().map(resources.status()::ofSuspended);
   }
 
   /// Asks the members, and also the configured peers in case members have moved.
   @Override
   public CompletableFuture<List<Report>> surveyWhileSuspended() {
     Suspension member = lifecycle().state().suspended().orElseThrow(this::refusal);
-    MemberStatus self = node.status().ofSuspended(member);
+    MemberStatus self = resources.status().ofSuspended(member);
     List<RaftMember> known = member.log().members();
-    return node.peers()
-        .statuses(node.settings().addressesOf(known))
+    return resources
+        .peers()
+        .statuses(resources.settings().addressesOf(known))
         .thenApply(responses -> Survey.of(self, known, responses).requireNotRecovered().reports());
   }
 
@@ -287,6 +294,6 @@ public final class Supervisor implements Standby, AutoCloseable {
   public void close() {
     isClosed = true;
     haltNotice.cancel(false);
-    await(CompletableFuture.runAsync(this::stopMember, lifecycleThread).thenApply(_ -> true));
+    await(CompletableFuture.runAsync(runner::stop, lifecycleThread).thenApply(_ -> true));
   }
 }

@@ -142,7 +142,7 @@ final class DataDirectoryTest {
                   directory.manifest()::delete,
                   directory.backups()::deleteRecovery,
                   directory.backups()::ledger,
-                  () -> directory.members().adopt(replaced),
+                  () -> directory.members().writeManifest(replaced),
                   () -> directory.members().delete(replaced.id()),
                   () -> directory.members().disown(replaced.id()),
                   () -> directory.members().allocate(CLUSTER, false),
@@ -318,7 +318,7 @@ final class DataDirectoryTest {
   /// Creates a member with a store and a log, which the cluster has not accepted yet.
   private static MemberIdentity createMember(DataDirectory directory) throws IOException {
     MemberIdentity member = directory.members().allocate(CLUSTER, false);
-    directory.members().adopt(member);
+    directory.members().writeManifest(member);
     ENGINE.open(directory.filesOf(member).storeDirectory()).close();
     Files.createFile(Files.createDirectory(directory.filesOf(member).log()).resolve("segment"));
     return member;

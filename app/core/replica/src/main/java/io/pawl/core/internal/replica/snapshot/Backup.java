@@ -16,9 +16,9 @@ import java.util.function.LongConsumer;
 /// release restores every backup since Pawl 5.1, and presents its rows in the current formats.
 public sealed interface Backup permits SnapshotFile, Release5Backup {
 
-  /// Like [#open(Path, Kek, LongConsumer)], without reports of its progress.
-  static Backup open(Path file, Kek kek) {
-    return open(file, kek, _ -> {});
+  /// Like [#authenticate(Path, Kek, LongConsumer)], without reports of its progress.
+  static Backup authenticate(Path file, Kek kek) {
+    return authenticate(file, kek, _ -> {});
   }
 
   /// Authenticates a backup of this release or of an earlier one.
@@ -28,7 +28,7 @@ public sealed interface Backup permits SnapshotFile, Release5Backup {
   /// @throws Fault `SNAPSHOT_MALFORMED`, `SNAPSHOT_VERSION_UNKNOWN`, `KEK_MISMATCH`,
   ///   `RELEASE_TOO_OLD`, `CLUSTER_TOO_OLD`, or `TABLE_UNKNOWN` if it has a table that this release
   ///   lacks
-  static Backup open(Path file, Kek kek, LongConsumer progress) {
+  static Backup authenticate(Path file, Kek kek, LongConsumer progress) {
     Bytes start = SnapshotHeader.readStart(file);
     return Release5Backup.startsWithHeader(start)
         ? Release5Backup.verify(file, start, kek, progress)

@@ -4,10 +4,11 @@ package io.pawl.core.internal.replica.snapshot;
 import io.pawl.domain.dispatch.StateTable;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.machine.CommandTransaction;
 import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.machine.StateMachine;
-import io.pawl.domain.rotation.KeyChange;
+import io.pawl.domain.rotation.KeyChange.Bootstrap;
 import io.pawl.domain.rotation.RestoredKeys;
 import io.pawl.domain.wire.Bytes;
 import java.util.EnumSet;
@@ -18,13 +19,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /// The initial state of a restored cluster: the rows of a backup, with new keys and a later
 /// revision.
 ///
-/// The backup is read twice. [#readKeys] finds the few rows that must change, and [#forEachRow]
-/// yields all rows with those changes. The backup's keys are thus replaced before any row is
-/// stored, and the store's files never hold them.
+/// Only the few rows that change are held in memory. The keys are replaced before any row is
+/// stored, so the store's files never hold the backup's keys.
 public final class RestoredState {
   private static final Set<StateTable> CHANGED_TABLES =
       EnumSet.of(StateTable.KEY_RING, StateTable.RETIRED_KEYS, StateTable.REVISION);
@@ -33,10 +34,32 @@ public final class RestoredState {
   private final KeyRing ring;
   private final Map<Bytes, Optional<Bytes>> changes;
 
-  /// Returns a backup's keys and revision, without any other row.
+  private RestoredState(Backup backup, KeyRing ring, Map<Bytes, Optional<Bytes>> changes) {
+    this.backup = backup;
+    this.ring = ring;
+    this.changes = changes;
+  }
+
+  /// Replaces the keys of a backup, in memory. The old cluster may have used later epochs and
+  /// revisions than the backup records, so reusing its keys could repeat a nonce, and reusing its
+  /// revision could give one revision two meanings.
   ///
+  /// @param generateKeys returns keys whose ids differ from those in the given state
   /// @throws Fault `TABLE_UNKNOWN` if any row of the backup cannot be restored
-  public static State readKeys(Backup backup) {
+  public static RestoredState withNewKeys(Backup backup, Function<State, Bootstrap> generateKeys) {
+    State inherited = readKeysAndRevision(backup);
+    Bootstrap generated = generateKeys.apply(inherited);
+
+    StateMachine machine = new StateMachine(inherited);
+    CommandTransaction tx = machine.beginRestore();
+    RestoredKeys.retireAllAndActivate(tx, generated);
+    machine.advanceRevisionAfterRestore(tx);
+
+    KeyRing ring = KeyRing.storedIn(machine.state()).orElseThrow();
+    return new RestoredState(backup, ring, machine.pendingWrites());
+  }
+
+  private static State readKeysAndRevision(Backup backup) {
     NavigableMap<Bytes, Bytes> rows = new TreeMap<>();
     backup.forEachRow((key, row) -> {
       if (CHANGED_TABLES.contains(StateTable.of(key))) {
@@ -44,18 +67,6 @@ public final class RestoredState {
       }
     });
     return new State(new InMemoryRows(rows));
-  }
-
-  /// Retires the old keys, activates the new ones, and advances the revision, all in memory.
-  ///
-  /// @param oldKeys the result of [#readKeys]
-  /// @param newKeys must have other ids than the old ones
-  public RestoredState(Backup backup, State oldKeys, KeyChange.Bootstrap newKeys) {
-    StateMachine machine = new StateMachine(oldKeys);
-    machine.restore(tx -> RestoredKeys.activate(tx, newKeys));
-    this.backup = backup;
-    this.ring = KeyRing.storedIn(machine.state()).orElseThrow();
-    this.changes = machine.pendingWrites();
   }
 
   public KeyRing ring() {

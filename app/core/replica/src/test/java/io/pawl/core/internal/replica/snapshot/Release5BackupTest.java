@@ -87,7 +87,7 @@ final class Release5BackupTest {
     stored.put(Bytes.utf8("!writers|1"), Bytes.utf8("kept"));
     stored.put(Bytes.utf8("!result|1"), Bytes.utf8("dropped"));
 
-    Backup backup = Backup.open(write(namesKek), KEK);
+    Backup backup = Backup.authenticate(write(namesKek), KEK);
 
     assertThat(backup.cluster()).isEqualTo(CLUSTER);
     assertThat(rowsOf(backup))
@@ -103,12 +103,12 @@ final class Release5BackupTest {
 
   @Test
   void a_backup_without_values_has_no_row_count() throws Exception {
-    assertThat(rowsOf(Backup.open(write(), KEK))).doesNotContainKey(ApplicationRows.COUNT);
+    assertThat(rowsOf(Backup.authenticate(write(), KEK))).doesNotContainKey(ApplicationRows.COUNT);
   }
 
   @Test
   void the_ring_keeps_its_keys_and_its_history() throws Exception {
-    Backup backup = Backup.open(write(), KEK);
+    Backup backup = Backup.authenticate(write(), KEK);
 
     assertThat(backup.ring().keys()).map(RingKey::id).map(DekId::value).containsExactly(1L, 2L, 3L);
     assertThat(backup.ring().activeStorage()).isEqualTo(storage.binding().id());
@@ -120,10 +120,10 @@ final class Release5BackupTest {
   void a_ring_without_a_history_needs_each_kek_that_wraps_one_of_its_keys() throws Exception {
     Kek both = new KekReplacement(OTHER_KEK, KEK);
     stored.put(KeyRingCodec.KEY, ring(KEK, Optional.empty()));
-    assertThat(Backup.open(write(), both).neededKeks(both)).containsExactly(KEK);
+    assertThat(Backup.authenticate(write(), both).neededKeks(both)).containsExactly(KEK);
 
     stored.put(KeyRingCodec.KEY, ring(OTHER_KEK, Optional.empty()));
-    Backup mixed = Backup.open(write(), both);
+    Backup mixed = Backup.authenticate(write(), both);
 
     assertThat(mixed.neededKeks(both)).containsExactly(OTHER_KEK, KEK);
     assertThat(mixed.ring().currentKek()).isEqualTo(idOf(KEK));
@@ -131,9 +131,9 @@ final class Release5BackupTest {
 
   @Test
   void a_wrong_kek_is_refused_and_the_right_one_is_named_if_the_header_has_it() {
-    assertThatThrownBy(() -> Backup.open(write(/* namesKek= */ true), OTHER_KEK))
+    assertThatThrownBy(() -> Backup.authenticate(write(/* namesKek= */ true), OTHER_KEK))
         .hasMessageContainingAll("KEK_MISMATCH", "needs KEK " + KEK.id());
-    assertThatThrownBy(() -> Backup.open(write(/* namesKek= */ false), OTHER_KEK))
+    assertThatThrownBy(() -> Backup.authenticate(write(/* namesKek= */ false), OTHER_KEK))
         .hasMessageContainingAll("KEK_MISMATCH", "needs another KEK");
   }
 
@@ -141,20 +141,22 @@ final class Release5BackupTest {
   void an_unknown_table_is_refused() {
     stored.put(Bytes.utf8("!secret|password"), Bytes.utf8("row"));
 
-    assertThatThrownBy(() -> Backup.open(write(), KEK)).hasMessageStartingWith("TABLE_UNKNOWN");
+    assertThatThrownBy(() -> Backup.authenticate(write(), KEK))
+        .hasMessageStartingWith("TABLE_UNKNOWN");
   }
 
   @Test
   void an_older_cluster_version_is_refused() {
     stored.put(State.CLUSTER_VERSION, new ByteWriter().u16(5).toBytes());
 
-    assertThatThrownBy(() -> Backup.open(write(), KEK)).hasMessageStartingWith("CLUSTER_TOO_OLD");
+    assertThatThrownBy(() -> Backup.authenticate(write(), KEK))
+        .hasMessageStartingWith("CLUSTER_TOO_OLD");
   }
 
   @Test
   void a_value_that_was_moved_to_another_row_does_not_decrypt() throws Exception {
     stored.put(Bytes.utf8("!sealed:card|b"), seal(Bytes.utf8("!sealed:card|a"), "moved", storage));
-    Backup backup = Backup.open(write(), KEK);
+    Backup backup = Backup.authenticate(write(), KEK);
 
     assertThatThrownBy(() -> rowsOf(backup))
         .hasMessageContainingAll("SNAPSHOT_MALFORMED", "A value of table card");
