@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import io.pawl.adapters.ratis.disk.LogReader;
 import io.pawl.adapters.ratis.disk.LogVisitor;
 import io.pawl.adapters.ratis.disk.StoredEntry;
 import io.pawl.adapters.ratis.disk.StoredLog;
@@ -41,7 +42,7 @@ record PrintCommits(UUID group, RaftCipher cipher, Set<RequestId> printed) imple
     try (Kek kek = KekLocation.parse(args[0]).open();
         UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(cluster))) {
       RaftCipher cipher = new RaftCipher(keys, Optional::empty, id -> false);
-      log.read(new PrintCommits(group, cipher, new HashSet<>()));
+      LogReader.read(log, new PrintCommits(group, cipher, new HashSet<>()));
     }
   }
 

@@ -97,7 +97,7 @@ final class DurableMetadataTest {
       throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       cluster.stop("n1");
-      Path configuration = storedLog(cluster).configurationFile();
+      Path configuration = storedLog(cluster).configuration().file();
       Path obstacle = obstruct(configuration.resolveSibling("raft-meta.conf.tmp"));
 
       cluster.start("n1");
@@ -162,12 +162,13 @@ final class DurableMetadataTest {
       cluster.awaitSameState();
       cluster.stop("n1");
       cluster.stop("n2");
-      long index = cluster.stored("n2").readConfiguration().orElseThrow().index();
-      Files.delete(cluster.stored("n2").configurationFile());
+      long index = cluster.stored("n2").configuration().read().orElseThrow().index();
+      Files.delete(cluster.stored("n2").configuration().file());
 
       cluster.start("n2");
 
-      assertThat(cluster.stored("n2").readConfiguration().map(StoredEntry::index)).contains(index);
+      assertThat(cluster.stored("n2").configuration().read().map(StoredEntry::index))
+          .contains(index);
     }
   }
 
@@ -231,10 +232,10 @@ final class DurableMetadataTest {
           new StoredLog(follower.division().getRaftStorage().getStorageDir().getRoot().toPath());
 
       leader.install(chunkWithConfiguration(/* isLast= */ false));
-      assertThat(log.readConfiguration()).isEmpty();
+      assertThat(log.configuration().read()).isEmpty();
 
       leader.install(chunkWithConfiguration(/* isLast= */ true));
-      assertThat(log.readConfiguration()).isPresent();
+      assertThat(log.configuration().read()).isPresent();
       assertThat(follower.division().getRaftConf().getCurrentPeers()).hasSize(3);
     }
   }

@@ -271,7 +271,7 @@ final class LogChainTest {
     StoredLog files = StoredLog.of(cluster.log("n2").division());
     cluster.stop("n2");
 
-    files.writeConfiguration(GENUINE.elect(103, "a", "b").entries().get(7));
+    files.configuration().write(GENUINE.elect(103, "a", "b").entries().get(7));
     cluster.start("n2");
 
     assertThat(notReadyReason()).isPresent();

@@ -19,7 +19,8 @@ final class OfflineLogTest {
     OfflineLog log = new OfflineLog(directory, TestCluster.CLUSTER);
     log.create();
     StoredLog.of(new OfflineLog(directory, TestCluster.CLUSTER))
-        .writeConfiguration(RaftRequests.jointConfiguration().getEntries(0));
+        .configuration()
+        .write(RaftRequests.jointConfiguration().getEntries(0));
 
     LogSummary summary = log.summarize();
 

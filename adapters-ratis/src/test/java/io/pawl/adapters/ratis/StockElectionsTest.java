@@ -103,7 +103,7 @@ final class StockElectionsTest {
 
   /// Ratis writes terms, votes and configurations like this. A full disk fails the same call.
   @Test
-  @Justifies("LostVotePatch and StoredLog.syncConfiguration")
+  @Justifies("LostVotePatch and ConfigurationFile.sync")
   void a_failed_write_replaces_the_file_with_an_empty_one() throws Exception {
     Path file = Files.writeString(directory.resolve("raft-meta"), "term=1");
 

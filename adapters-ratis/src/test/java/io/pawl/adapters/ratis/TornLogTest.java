@@ -4,6 +4,7 @@ package io.pawl.adapters.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.adapters.ratis.disk.LogReader;
 import io.pawl.adapters.ratis.disk.LogVisitor;
 import io.pawl.adapters.ratis.disk.StoredEntry;
 import io.pawl.adapters.ratis.disk.StoredLog;
@@ -129,22 +130,22 @@ final class TornLogTest {
     Path closed = open.resolveSibling("log_0-" + (ends.size() - 1));
     List<Long> indexes = new ArrayList<>();
 
-    log()
-        .read(
-            new LogVisitor() {
-              @Override
-              public void entry(StoredEntry entry) {
-                indexes.add(entry.index());
-                if (indexes.size() == ends.size() - 2) {
-                  close(open, closed);
-                }
-              }
+    LogReader.read(
+        log(),
+        new LogVisitor() {
+          @Override
+          public void entry(StoredEntry entry) {
+            indexes.add(entry.index());
+            if (indexes.size() == ends.size() - 2) {
+              close(open, closed);
+            }
+          }
 
-              @Override
-              public void damaged(long offset, String reason) {
-                throw new AssertionError(reason);
-              }
-            });
+          @Override
+          public void damaged(long offset, String reason) {
+            throw new AssertionError(reason);
+          }
+        });
 
     assertThat(indexes).isEqualTo(LongStream.range(0, ends.size()).boxed().toList());
   }

@@ -53,20 +53,21 @@ public final class LogAuthenticator {
   /// configuration in its log, and must rejoin if there is none. This does not help an attacker,
   /// who could just as well delete the file.
   public AuthenticatedHistory finish() throws IOException {
+    ConfigurationFile configuration = log.configuration();
     try {
-      Optional<StoredEntry> entry = log.readConfiguration();
+      Optional<StoredEntry> entry = configuration.read();
       if (entry.flatMap(StoredEntry::requiredKey).filter(key -> !cipher.accepts(key)).isPresent()) {
-        LOG.warn("Discarding {}, whose key this member does not have.", log.configurationFile());
-        Files.delete(log.configurationFile());
+        LOG.warn("Discarding {}, whose key this member does not have.", configuration.file());
+        Files.delete(configuration.file());
       } else if (entry.isPresent()) {
         entry.get().verify(log.group(), cipher);
         history.addConfiguration(entry.get());
       } else {
-        Files.deleteIfExists(log.configurationFile());
+        Files.deleteIfExists(configuration.file());
       }
       return history;
     } catch (InvalidProtocolBufferException e) {
-      throw LogError.LOG_DAMAGED.fault(e, "%s is corrupt.", log.configurationFile());
+      throw LogError.LOG_DAMAGED.fault(e, "%s is corrupt.", configuration.file());
     }
   }
 }

@@ -51,7 +51,7 @@ public final class LogScrub implements LogVisitor {
   private void verifyEntries() throws IOException {
     long synced = readMark();
     lastIndex = RaftLog.INVALID_LOG_INDEX;
-    log.read(this);
+    LogReader.read(log, this);
     long covered = snapshotIndex.getAsLong();
     // A truncation during the pass lowers the mark.
     long needed = Math.min(synced, readMark());
@@ -72,11 +72,12 @@ public final class LogScrub implements LogVisitor {
   private void verifyConfiguration() throws IOException {
     try {
       var _ =
-          log.readConfiguration()
+          log.configuration()
+              .read()
               .filter(entry -> entry.requiredKey().map(cipher::accepts).orElse(true))
               .flatMap(entry -> entry.verify(log.group(), cipher));
     } catch (InvalidProtocolBufferException _) {
-      throw LogError.LOG_DAMAGED.fault("%s is corrupt.", log.configurationFile());
+      throw LogError.LOG_DAMAGED.fault("%s is corrupt.", log.configuration().file());
     }
   }
 

@@ -36,7 +36,7 @@ public final class LogSummarizer {
 
   private LogSummary summarize(StoredLog log, long snapshotIndex) throws IOException {
     try {
-      log.readConfiguration().ifPresent(this::adoptIfConfiguration);
+      log.configuration().read().ifPresent(this::adoptIfConfiguration);
     } catch (InvalidProtocolBufferException _) {
       isIntact = false;
     }

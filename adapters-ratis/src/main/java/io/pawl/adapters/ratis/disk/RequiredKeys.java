@@ -16,8 +16,8 @@ public final class RequiredKeys implements LogVisitor {
   public static Set<DekId> of(StoredLog log) {
     RequiredKeys required = new RequiredKeys();
     try {
-      log.read(required);
-      log.readConfiguration().ifPresent(required::entry);
+      LogReader.read(log, required);
+      log.configuration().read().ifPresent(required::entry);
       return required.keys;
     } catch (IOException e) {
       throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", log.directory());

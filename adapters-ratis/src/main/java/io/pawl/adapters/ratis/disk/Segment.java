@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /// A segment file. An open segment is still being written; a closed one is named after its index
 /// range, and was synced before it got that name.
-record Segment(Path file, long first, long last) {
+public record Segment(Path file, long first, long last) {
   static final Comparator<Segment> ORDER =
       Comparator.comparingLong(Segment::first).thenComparing(Segment::file);
 
@@ -17,7 +17,8 @@ record Segment(Path file, long first, long last) {
   private static final Pattern NAME =
       Pattern.compile("log_(?:inprogress_(\\d{1,18})(?:\\..*)?|(\\d{1,18})-(\\d{1,18}))");
 
-  static Optional<Segment> of(Path file) {
+  /// Parses a file's name, which supplies the first index. Returns empty if it is not a segment's.
+  public static Optional<Segment> of(Path file) {
     Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
     if (!name.matches()) {
       return Optional.empty();

@@ -225,7 +225,8 @@ final class LogInspectionProperties {
   /// Reads the log as strictly as Ratis does.
   private List<Long> indexes() throws IOException {
     List<Long> indexes = new ArrayList<>();
-    log.read(
+    LogReader.read(
+        log,
         new LogVisitor() {
           @Override
           public void entry(StoredEntry entry) {

@@ -3,9 +3,10 @@ package io.pawl.campaign.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.adapters.ratis.disk.LogReader;
 import io.pawl.adapters.ratis.disk.LogVisitor;
+import io.pawl.adapters.ratis.disk.Segment;
 import io.pawl.adapters.ratis.disk.StoredEntry;
-import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.campaign.cluster.Machine;
 import io.pawl.domain.commit.SealedCommand;
 import io.pawl.domain.dispatch.Commands;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Checks that no two commands in the members' logs share a key and a nonce. It remembers what it
 /// has read, because compaction soon removes those commands, and no other file has their nonces.
@@ -43,7 +45,10 @@ public final class LoggedNonces implements LogVisitor {
 
   private void readIfSegment(Path file) {
     try {
-      StoredLog.readSegment(file, this);
+      Optional<Segment> segment = Segment.of(file);
+      if (segment.isPresent()) {
+        LogReader.read(segment.get(), this);
+      }
     } catch (NoSuchFileException e) {
       // The member has just purged the segment, or closed and thereby renamed it.
     } catch (IOException e) {

@@ -54,7 +54,7 @@ public final class EarlyConfigurationPatch {
       chain.ifPresent(it -> it.addConfiguration(configuration));
       // Store the configuration first. After a crash, it may be newer than the snapshot, but it
       // must never be older.
-      StoredLog.of(division).writeConfiguration(configuration);
+      StoredLog.of(division).configuration().write(configuration);
       synchronized (division) {
         new RaftState(division).configure(List.of(configuration));
       }

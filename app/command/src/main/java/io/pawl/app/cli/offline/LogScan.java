@@ -72,7 +72,7 @@ final class LogScan {
           };
       problems.check(segment, () -> SegmentFile.read(segment, visitor, problems::add));
     }
-    problems.check(log.configurationFile(), this::readConfiguration);
+    problems.check(log.configuration().file(), this::readConfiguration);
     problems.check(log.directory(), () -> requireComplete(snapshotIndex, appliedIndex));
     problems.check(log.directory(), this::requireVoteAndSyncMark);
     return new LogOutline(
@@ -166,8 +166,8 @@ final class LogScan {
   }
 
   private void readConfiguration() throws IOException {
-    Path file = log.configurationFile();
-    Optional<DecodedEntry> entry = log.readConfiguration().map(it -> DecodedEntry.of(file, it));
+    Path file = log.configuration().file();
+    Optional<DecodedEntry> entry = log.configuration().read().map(it -> DecodedEntry.of(file, it));
     entry.ifPresent(it -> examine(it, commandsOf(it)));
     if (members.isEmpty() && lastIndex >= 0) {
       throw LogError.LOG_DAMAGED.fault("Neither %s nor the log names any member.", file);

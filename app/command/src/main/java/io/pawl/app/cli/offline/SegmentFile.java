@@ -2,7 +2,9 @@
 package io.pawl.app.cli.offline;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.adapters.ratis.disk.LogReader;
 import io.pawl.adapters.ratis.disk.LogVisitor;
+import io.pawl.adapters.ratis.disk.Segment;
 import io.pawl.adapters.ratis.disk.StoredEntry;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.domain.fault.Fault;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Reads a log segment for `pawl inspect` and `pawl check-nonces`, with the node's own codecs.
@@ -39,7 +42,9 @@ final class SegmentFile {
                 LogError.LOG_DAMAGED.fault("%s, at offset %s: %s", file, offset, reason));
           }
         };
-    if (StoredLog.salvageSegment(file, visitor)) {
+    Optional<Segment> segment = Segment.of(file);
+    if (segment.isPresent()) {
+      LogReader.salvage(segment.get(), visitor);
       return true;
     }
     if (startsWith(file, StoredLog.SEGMENT_HEADER)) {

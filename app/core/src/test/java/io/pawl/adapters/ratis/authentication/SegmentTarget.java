@@ -3,7 +3,9 @@ package io.pawl.adapters.ratis.authentication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pawl.adapters.ratis.disk.LogReader;
 import io.pawl.adapters.ratis.disk.LogVisitor;
+import io.pawl.adapters.ratis.disk.Segment;
 import io.pawl.adapters.ratis.disk.StoredEntry;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.checks.fuzz.Errors;
@@ -140,6 +142,6 @@ public final class SegmentTarget implements FuzzTarget {
           }
         };
     Path file = Files.write(scratch.resolve(name), segment.toArray());
-    assertThat(StoredLog.readSegment(file, visitor)).isTrue();
+    LogReader.read(Segment.of(file).orElseThrow(), visitor);
   }
 }
