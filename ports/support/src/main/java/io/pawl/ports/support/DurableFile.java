@@ -17,6 +17,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.UUID;
 
@@ -81,12 +82,14 @@ public final class DurableFile {
   /// Writes through the channel that created the file, so that it cannot be swapped in between.
   private static void writeAndClose(FileChannel channel, Bytes content) throws IOException {
     Uninterrupted.run(() -> {
+      ByteBuffer buffer = ByteBuffer.wrap(content.toArray());
       try (channel) {
-        ByteBuffer buffer = ByteBuffer.wrap(content.toArray());
         while (buffer.hasRemaining()) {
           channel.write(buffer);
         }
         channel.force(true);
+      } finally {
+        Arrays.fill(buffer.array(), (byte) 0); // The content may be a key.
       }
       return channel;
     });

@@ -19,8 +19,6 @@ import java.util.Optional;
 
 /// A KEK read from a file. The key stays in memory until [#close] zeroes it.
 final class FileKek implements Kek {
-  private static final SecureRandom RANDOM = new SecureRandom();
-
   private final SecretBytes kek;
 
   private FileKek(SecretBytes kek) {
@@ -34,23 +32,22 @@ final class FileKek implements Kek {
   }
 
   private static SecretBytes secret(Path file, byte[] bytes) {
-    if (bytes.length == SecretBytes.LENGTH) {
-      return SecretBytes.copyOf(bytes, SecretAccess.granted());
+    if (bytes.length < SecretBytes.LENGTH) {
+      throw KekError.KEK_MALFORMED.fault("%s has %s bytes.", file, bytes.length);
     }
-    String problem =
-        bytes.length < SecretBytes.LENGTH
-            ? "%s bytes".formatted(bytes.length)
-            : bytes[SecretBytes.LENGTH] == '\n'
-                ? "a newline after the 32-byte key"
-                : "more than 32 bytes";
-    throw KekError.KEK_MALFORMED.fault("%s has %s.", file, problem);
+    if (bytes.length > SecretBytes.LENGTH) {
+      boolean isNewline = bytes[SecretBytes.LENGTH] == '\n';
+      throw KekError.KEK_MALFORMED.fault(
+          "%s has %s.", file, isNewline ? "a newline after the 32-byte key" : "more than 32 bytes");
+    }
+    return SecretBytes.copyOf(bytes, SecretAccess.granted());
   }
 
   static void generate(Path file) {
     byte[] key = new byte[SecretBytes.LENGTH];
-    RANDOM.nextBytes(key);
+    new SecureRandom().nextBytes(key);
     try {
-      DurableFile.create(file, Bytes.copyOf(key));
+      DurableFile.create(file, Bytes.wrap(key)); // Shares the array that is zeroed below.
     } catch (FileAlreadyExistsException e) {
       throw KekError.KEK_EXISTS.fault(e, "Refusing to overwrite %s.", file);
     } catch (IOException e) {
@@ -60,13 +57,6 @@ final class FileKek implements Kek {
     }
   }
 
-  /// Generates a random nonce, which is safe for 2^32 wraps. A cluster has a few thousand keys.
-  static Bytes newNonce() {
-    byte[] nonce = new byte[KeyWrap.NONCE_LENGTH];
-    RANDOM.nextBytes(nonce);
-    return Bytes.wrap(nonce);
-  }
-
   @Override
   public String kind() {
     return "file";
@@ -74,7 +64,7 @@ final class FileKek implements Kek {
 
   @Override
   public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
-    return KeyWrap.wrap(kek, binding, dek, newNonce());
+    return KeyWrap.wrap(kek, binding, dek, WrapNonce.generate());
   }
 
   @Override

@@ -36,7 +36,7 @@ final class Pkcs11Kek implements Kek {
 
   @Override
   public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
-    return execute(key -> KeyWrap.wrap(gcm(), key, binding, dek, FileKek.newNonce()));
+    return execute(key -> KeyWrap.wrap(gcm(), key, binding, dek, WrapNonce.generate()));
   }
 
   @Override

@@ -57,7 +57,7 @@ final class PrivateFile {
   /// afterwards.
   ///
   /// @throws Fault `KEK_UNAVAILABLE` if the file is missing or unreadable, or `KEK_INSECURE` if
-  ///   other users could read or replace it
+  ///   it is not a private, regular file, or changes while it is being read
   <T> T read(int maxBytes, Function<byte[], T> reader) {
     byte[] bytes = new byte[0];
     try {

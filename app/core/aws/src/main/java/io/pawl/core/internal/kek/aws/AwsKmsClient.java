@@ -90,19 +90,19 @@ final class AwsKmsClient implements AutoCloseable {
     }
   }
 
-  Bytes encrypt(Bytes plaintext, Map<String, String> context) {
+  Bytes encrypt(byte[] plaintext, Map<String, String> context) {
     EncryptRequest request =
         EncryptRequest.builder()
             .keyId(arn)
-            .plaintext(SdkBytes.fromByteArray(plaintext.toArray()))
+            .plaintext(SdkBytes.fromByteArray(plaintext))
             .encryptionContext(context)
             .build();
     EncryptResponse response = call(() -> kms.encrypt(request));
-    return payload(response.keyId(), response.ciphertextBlob());
+    return Bytes.wrap(payload(response.keyId(), response.ciphertextBlob()));
   }
 
   /// Returns empty only if KMS has examined the ciphertext and rejected it.
-  Optional<Bytes> decrypt(Bytes ciphertext, Map<String, String> context) {
+  Optional<byte[]> decrypt(Bytes ciphertext, Map<String, String> context) {
     // Pin the ARN, or KMS would use whichever key the ciphertext names, even an attacker's.
     DecryptRequest request =
         DecryptRequest.builder()
@@ -125,11 +125,11 @@ final class AwsKmsClient implements AutoCloseable {
     }
   }
 
-  private Bytes payload(@Nullable String usedKey, @Nullable SdkBytes payload) {
+  private byte[] payload(@Nullable String usedKey, @Nullable SdkBytes payload) {
     if (!arn.equals(usedKey) || payload == null) {
       throw unavailable("KMS sent an unexpected response");
     }
-    return Bytes.wrap(payload.asByteArray());
+    return payload.asByteArray();
   }
 
   /// Uses another thread, because the SDK's own timeout cannot abort a credential lookup.

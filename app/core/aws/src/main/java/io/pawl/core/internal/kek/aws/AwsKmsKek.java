@@ -11,6 +11,7 @@ import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
@@ -23,8 +24,11 @@ import java.util.Optional;
 /// A KMS ciphertext names its own key, so KMS may deny access to a foreign or damaged one, which
 /// looks like an outage. The checksum detects those without a request. It does not authenticate the
 /// ciphertext: KMS does.
+///
+/// This class zeroes its own copies of a DEK. It cannot reach the copies that the AWS SDK makes.
 final class AwsKmsKek implements Kek {
   private static final int CHECKSUM_BYTES = 8;
+  private static final int ID_HEX_DIGITS = 8;
 
   /// Unlike the ARN, this is the same for all replicas of a multi-Region key.
   private final String keyId;
@@ -45,21 +49,37 @@ final class AwsKmsKek implements Kek {
   @Override
   public WrappedDek wrap(OpaqueBinding binding, SecretBytes dek) {
     requireOpen();
-    Bytes plaintext = Bytes.wrap(dek.toArray(SecretAccess.granted()));
-    Bytes ciphertext = kms.encrypt(plaintext, encryptionContext(binding));
-    return new WrappedDek(checksum(ciphertext).concat(ciphertext));
+    byte[] plaintext = dek.toArray(SecretAccess.granted());
+    try {
+      Bytes ciphertext = kms.encrypt(plaintext, encryptionContext(binding));
+      return new WrappedDek(checksum(ciphertext).concat(ciphertext));
+    } finally {
+      Arrays.fill(plaintext, (byte) 0);
+    }
   }
 
   @Override
   public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
     requireOpen();
-    return Optional.of(wrapped.bytes())
-        .filter(bytes -> bytes.length() > CHECKSUM_BYTES)
-        .map(bytes -> bytes.suffix(CHECKSUM_BYTES))
-        .filter(ciphertext -> wrapped.bytes().startsWith(checksum(ciphertext)))
-        .flatMap(ciphertext -> kms.decrypt(ciphertext, encryptionContext(binding)))
-        .filter(dek -> dek.length() == SecretBytes.LENGTH)
-        .map(dek -> SecretBytes.copyOf(dek.toArray(), SecretAccess.granted()));
+    if (wrapped.bytes().length() <= CHECKSUM_BYTES) {
+      return Optional.empty();
+    }
+    Bytes ciphertext = wrapped.bytes().suffix(CHECKSUM_BYTES);
+    if (!wrapped.bytes().startsWith(checksum(ciphertext))) {
+      return Optional.empty();
+    }
+    return kms.decrypt(ciphertext, encryptionContext(binding)).flatMap(AwsKmsKek::takeDek);
+  }
+
+  /// Zeroes the plaintext, and returns it as a DEK unless it has the wrong length.
+  private static Optional<SecretBytes> takeDek(byte[] plaintext) {
+    try {
+      return plaintext.length == SecretBytes.LENGTH
+          ? Optional.of(SecretBytes.copyOf(plaintext, SecretAccess.granted()))
+          : Optional.empty();
+    } finally {
+      Arrays.fill(plaintext, (byte) 0);
+    }
   }
 
   private static Map<String, String> encryptionContext(OpaqueBinding binding) {
@@ -74,7 +94,7 @@ final class AwsKmsKek implements Kek {
   @Override
   public String id() {
     requireOpen();
-    return Hashing.sha256().hashString(keyId, UTF_8).toString().substring(0, 8);
+    return Hashing.sha256().hashString(keyId, UTF_8).toString().substring(0, ID_HEX_DIGITS);
   }
 
   private void requireOpen() {
