@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
@@ -26,6 +27,9 @@ import java.util.zip.CheckedInputStream;
 public record ShutdownMarker(Path directory, String glob) {
   private static final String MARKER_FILE = "pawl.closed";
 
+  /// The content of the marker of a corrupted store. No checksum equals it.
+  private static final String CORRUPTED = "damaged";
+
   /// The result of verifying the files against the marker.
   public enum Verdict {
     UNCHANGED,
@@ -36,13 +40,11 @@ public record ShutdownMarker(Path directory, String glob) {
 
   /// Verifies the files against the marker. This reads them in full.
   public Verdict verify() throws IOException {
-    Path marker = directory.resolve(MARKER_FILE);
-    if (Files.notExists(marker)) {
+    Optional<String> marker = readMarker();
+    if (marker.isEmpty()) {
       return Verdict.NOT_CLOSED;
     }
-    return Files.readString(marker, StandardCharsets.ISO_8859_1).equals(checksum())
-        ? Verdict.UNCHANGED
-        : Verdict.CHANGED;
+    return marker.get().equals(checksum()) ? Verdict.UNCHANGED : Verdict.CHANGED;
   }
 
   /// Deletes the marker. Call this before modifying the files.
@@ -51,14 +53,24 @@ public record ShutdownMarker(Path directory, String glob) {
     DurableFile.sync(directory);
   }
 
-  /// Records the checksum. Call this after closing the files and before releasing their lock.
+  /// Records the checksum, unless the files were [marked as corrupted][#markCorrupted]. Call this
+  /// after closing the files and before releasing their lock.
   public void markClosed() throws IOException {
-    writeMarker(checksum());
+    if (!readMarker().equals(Optional.of(CORRUPTED))) {
+      writeMarker(checksum());
+    }
   }
 
   /// Makes the next verification fail. Call this on finding corruption while the files are open.
   public void markCorrupted() throws IOException {
-    writeMarker("damaged");
+    writeMarker(CORRUPTED);
+  }
+
+  private Optional<String> readMarker() throws IOException {
+    Path marker = directory.resolve(MARKER_FILE);
+    return Files.notExists(marker)
+        ? Optional.empty()
+        : Optional.of(Files.readString(marker, StandardCharsets.ISO_8859_1));
   }
 
   private void writeMarker(String content) throws IOException {

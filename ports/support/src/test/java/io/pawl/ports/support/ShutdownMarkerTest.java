@@ -31,6 +31,8 @@ final class ShutdownMarkerTest {
     assertThat(marker.verify()).isEqualTo(Verdict.NOT_CLOSED);
     marker.markCorrupted();
     assertThat(marker.verify()).isEqualTo(Verdict.CHANGED);
+    marker.markClosed();
+    assertThat(marker.verify()).isEqualTo(Verdict.CHANGED);
   }
 
   @Test
