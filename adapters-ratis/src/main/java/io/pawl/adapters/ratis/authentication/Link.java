@@ -23,7 +23,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 /// @param lineage a random number that identifies a history. It changes whenever a member leads
 ///   alone, and therefore at the start of every fork. It is 0 for an entry without a link
 public record Link(long lineage, Parent parent) {
-  public static final Link NONE = new Link(0, new Parent(0, 0, 0, 0));
+  static final long NO_LINEAGE = 0;
+
+  public static final Link NONE = new Link(NO_LINEAGE, new Parent(NO_LINEAGE, 0, 0, 0));
 
   private static final int FIELD = 20_547;
   private static final int LENGTH = 5 * Long.BYTES;
@@ -39,8 +41,8 @@ public record Link(long lineage, Parent parent) {
     ByteBuffer in =
         ByteString.copyFrom(entry.getUnknownFields().getField(FIELD).getLengthDelimitedList())
             .asReadOnlyByteBuffer();
-    long lineage = in.remaining() == LENGTH ? in.getLong() : 0;
-    return lineage == 0
+    long lineage = in.remaining() == LENGTH ? in.getLong() : NO_LINEAGE;
+    return lineage == NO_LINEAGE
         ? NONE
         : new Link(lineage, new Parent(in.getLong(), in.getLong(), in.getLong(), in.getLong()));
   }
@@ -57,7 +59,7 @@ public record Link(long lineage, Parent parent) {
   /// absent][#isAbsent], but still names its parent.
   static Link after(AppliedEntry state) {
     LogPosition position = state.position();
-    long digest = state.lineage() == 0 ? state.digest() : 0;
+    long digest = state.lineage() == NO_LINEAGE ? state.digest() : 0;
     return new Link(
         state.lineage(), new Parent(state.lineage(), digest, position.term(), position.index()));
   }
@@ -77,14 +79,14 @@ public record Link(long lineage, Parent parent) {
     if (inherited.isAbsent()) {
       // The previous entry has no link, so the parent must have no lineage. The parent's digest can
       // only be checked against the state, when the entry is applied.
-      return link.parent.lineage() == 0;
+      return link.parent.lineage() == NO_LINEAGE;
     }
     return startsLineage(entry) ? link.parent.equals(inherited.parent) : link.equals(inherited);
   }
 
   /// Returns whether this link's entry was written on top of a state.
   public boolean continues(AppliedEntry state) {
-    return isAbsent() ? state.lineage() == 0 : parent.equals(after(state).parent);
+    return isAbsent() ? state.lineage() == NO_LINEAGE : parent.equals(after(state).parent);
   }
 
   /// Throws `LOG_ENTRY_ALTERED` if the entry has yet to be applied, and was not written on top of
@@ -97,7 +99,7 @@ public record Link(long lineage, Parent parent) {
   }
 
   boolean isAbsent() {
-    return lineage == 0;
+    return lineage == NO_LINEAGE;
   }
 
   /// Returns the entry with this link.

@@ -24,9 +24,15 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.function.CheckedRunnable;
 
-/// Keeps the state and the log of a running member in one history (ADR 0087). It chooses each
-/// [Link] on the leader, and checks them on a follower. Thread-safe.
+/// Keeps a running member from mixing two histories (ADR 0087). Thread-safe.
+///
+/// If a member's disk is rolled back to a time when it was the only member, it can elect itself and
+/// write different entries at terms and indexes that were already used. That second history is a
+/// *fork*. Raft compares only terms and indexes, so it cannot tell the two apart. Each entry
+/// therefore has a [Link] that names its history, or *lineage*. The leader chooses the links, a
+/// follower checks them, and a candidate checks that its configuration belongs to its log.
 public final class LogChain {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final String FORK_REMEDY =
@@ -58,6 +64,8 @@ public final class LogChain {
     this.clusterVersion = clusterVersion;
     this.division = division;
   }
+
+  // The leader chooses the links.
 
   /// Returns the link that the next entry inherits.
   public Link tip() throws IOException {
@@ -94,12 +102,14 @@ public final class LogChain {
   }
 
   private static Link withNewLineage(Link link) {
-    // The low bit keeps the lineage from being 0, which means that there is none.
+    // The low bit keeps the lineage from being NO_LINEAGE.
     return new Link(RANDOM.nextLong() | 1, link.parent());
   }
 
-  /// Refuses a leader's entries if they would join two histories. Ratis compares only terms and
-  /// indexes, which a fork can repeat. No other request may change the log meanwhile.
+  // A follower checks what the leader sends.
+
+  /// Refuses a leader's entries if they would join two histories. No other request may change the
+  /// log meanwhile.
   public void checkAppend(AppendEntriesRequestProto request) throws IOException {
     if (request.getEntriesCount() == 0 || isDeclinedByRatis(request)) {
       return;
@@ -108,11 +118,15 @@ public final class LogChain {
     // match, Ratis keeps the existing entry instead of the leader's.
     LogEntryProto previous = log().get(request.getEntries(0).getIndex() - 1);
     for (LogEntryProto entry : request.getEntriesList()) {
-      if (previous == null ? contradictsState(entry) : !Link.follows(entry, previous)) {
+      if (previous == null ? followsOtherState(entry) : !Link.follows(entry, previous)) {
         throw refuse(entry.getIndex());
       }
-      LogEntryProto own = overwrites(TermIndex.valueOf(entry)) ? null : log().get(entry.getIndex());
-      previous = requireNonNullElse(own, entry);
+      if (hasOtherTermAt(TermIndex.valueOf(entry))) {
+        refuseIfApplied(entry.getIndex());
+        previous = entry;
+      } else {
+        previous = requireNonNullElse(log().get(entry.getIndex()), entry);
+      }
     }
     request.getEntriesList().stream()
         .filter(LogEntryProto::hasConfigurationEntry)
@@ -124,45 +138,48 @@ public final class LogChain {
   private boolean isDeclinedByRatis(AppendEntriesRequestProto request) {
     return request.getLeaderTerm() < division.get().getInfo().getCurrentTerm()
         || request.getEntries(0).getIndex() <= log().getLastCommittedIndex()
-        || (request.hasPreviousLog() && isMismatch(TermIndex.valueOf(request.getPreviousLog())));
+        || (request.hasPreviousLog() && ratisRejects(TermIndex.valueOf(request.getPreviousLog())));
   }
 
-  /// Returns whether the log conflicts with a request's previous entry. Ratis always accepts the
-  /// position of the latest snapshot, whatever the log has at that index.
-  private boolean isMismatch(TermIndex previous) {
+  /// Returns whether Ratis rejects a request because of the term of its previous entry. Ratis
+  /// always accepts the position of the latest snapshot, whatever the log has at that index.
+  private boolean ratisRejects(TermIndex previous) {
     SnapshotInfo snapshot = division.get().getStateMachine().getLatestSnapshot();
-    return conflicts(previous) && (snapshot == null || !snapshot.getTermIndex().equals(previous));
+    return hasOtherTermAt(previous)
+        && (snapshot == null || !snapshot.getTermIndex().equals(previous));
   }
 
   /// Returns whether an entry was written on top of another state than this member's. Returns false
   /// if the state is not at the preceding index, as while a snapshot is being loaded.
-  private boolean contradictsState(LogEntryProto entry) {
+  private boolean followsOtherState(LogEntryProto entry) {
     AppliedEntry state = applier.lastApplied();
     return state.position().index() == entry.getIndex() - 1 && !Link.of(entry).continues(state);
   }
 
-  /// Refuses a leader's snapshot if it contradicts an applied entry.
+  /// Prepares for a leader's snapshot that ends at `last`, or refuses the snapshot if it would
+  /// replace an applied entry.
   ///
-  /// @return whether it contradicts an uncommitted one
-  public boolean checkSnapshot(TermIndex last) throws IOException {
+  /// @param truncateLog runs if the log has an entry of another term at that index
+  public void admitSnapshot(TermIndex last, CheckedRunnable<IOException> truncateLog)
+      throws IOException {
     problem = Optional.empty();
-    return overwrites(last);
+    if (hasOtherTermAt(last)) {
+      refuseIfApplied(last.getIndex());
+      truncateLog.run();
+    }
   }
 
-  /// Returns whether the log has an entry of another term at this index. Throws if that entry has
-  /// been applied. Ratis would overwrite it after a restart, having forgotten that it was
-  /// committed.
-  private boolean overwrites(TermIndex position) throws IOException {
-    boolean conflicts = conflicts(position);
+  /// Refuses to replace an entry that was applied. Ratis would replace it after a restart, having
+  /// forgotten that it was committed.
+  private void refuseIfApplied(long index) throws IOException {
     long applied = applier.lastApplied().position().index();
     // An empty state reports index 0, but has not applied the entry at that index.
-    if (conflicts && applied > 0 && position.getIndex() <= applied) {
-      throw refuse(position.getIndex());
+    if (applied > 0 && index <= applied) {
+      throw refuse(index);
     }
-    return conflicts;
   }
 
-  private boolean conflicts(TermIndex position) {
+  private boolean hasOtherTermAt(TermIndex position) {
     TermIndex own = log().getTermIndex(position.getIndex());
     return own != null && !own.equals(position);
   }
@@ -188,6 +205,8 @@ public final class LogChain {
     return problem;
   }
 
+  // A candidate checks its own configuration.
+
   /// Records a configuration that this member may adopt.
   public void addConfiguration(LogEntryProto entry) {
     lineages.put(
@@ -198,9 +217,10 @@ public final class LogChain {
   /// different lineages. This member would otherwise ask the members of one history to elect the
   /// log of another.
   public Optional<String> notReadyReason() {
-    long lineage = lineages.getOrDefault(ConfigurationId.of(division.get().getRaftConf()), 0L);
+    ConfigurationId configuration = ConfigurationId.of(division.get().getRaftConf());
+    long lineage = lineages.getOrDefault(configuration, Link.NO_LINEAGE);
     try {
-      return lineage == 0 || lineage == tip().lineage()
+      return lineage == Link.NO_LINEAGE || lineage == tip().lineage()
           ? Optional.empty()
           : Optional.of("Its configuration and its last entry are from different lineages.");
     } catch (IOException e) {

@@ -47,8 +47,9 @@ public final class EarlyConfigurationPatch {
         isCurrent
             && chunk.getDone()
             && last.getIndex() > division.getRaftLog().getLastCommittedIndex();
-    if (installs && chain.isPresent() && chain.get().checkSnapshot(last)) {
-      truncate(division, request.getLeaderTerm(), last.getIndex());
+    if (installs && chain.isPresent()) {
+      long term = request.getLeaderTerm();
+      chain.get().admitSnapshot(last, () -> truncate(division, term, last.getIndex()));
     }
     if (installs && request.hasLastRaftConfigurationLogEntryProto()) {
       chain.ifPresent(it -> it.addConfiguration(configuration));
