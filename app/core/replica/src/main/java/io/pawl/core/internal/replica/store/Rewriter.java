@@ -8,7 +8,8 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.ports.support.ResourceStack;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,8 +18,13 @@ import org.slf4j.LoggerFactory;
 /// deleted page in its files for any length of time, so only deleting those files is sure to
 /// destroy the page, and to free its space.
 ///
-/// A rewrite holds the lock of the [Generations] for only one step at a time. A snapshot can
-/// therefore be installed between two steps. That cancels the copy, and the rewrite starts over.
+/// A rewrite can take long, and must block neither commits nor a snapshot from the leader. It uses
+/// three locks, and takes them in this order:
+///
+/// 1. This object's monitor, throughout, so that only one rewrite runs at a time.
+/// 2. The lock of the [Generations], for one step at a time. A snapshot can be installed between
+///    two steps. That cancels the copy, and the rewrite starts over.
+/// 3. The commit lock, while a batch is copied, so that batches and commits take turns.
 final class Rewriter {
   private static final Logger LOG = LoggerFactory.getLogger(Rewriter.class);
 
@@ -28,29 +34,44 @@ final class Rewriter {
   private final Generations generations;
   private final StoreEncryption encryption;
   private final StoreSettings settings;
+  private final Supplier<Optional<KeyRing>> storedRing;
 
-  Rewriter(Generations generations, StoreEncryption encryption, StoreSettings settings) {
+  Rewriter(
+      Generations generations,
+      StoreEncryption encryption,
+      StoreSettings settings,
+      Supplier<Optional<KeyRing>> storedRing) {
     this.generations = generations;
     this.encryption = encryption;
     this.settings = settings;
+    this.storedRing = storedRing;
+  }
+
+  /// An installed snapshot has replaced the generation that was being copied.
+  private static final class CanceledException extends Exception {
+    private static final long serialVersionUID = 1;
   }
 
   /// Rewrites the current generation if that is due, after any rewrite that is in progress.
-  ///
-  /// @param ringIfDue returns the current key ring if a generation must be rewritten
-  synchronized void rewrite(Function<Generation, Optional<KeyRing>> ringIfDue, RewritePacer pacer) {
+  synchronized void rewrite(BiPredicate<Generation, KeyRing> isDue, RewritePacer pacer) {
     while (true) {
       deletePrevious(pacer); // An earlier rewrite may have failed before it could do this.
       Optional<Generation> source = generations.current();
-      Optional<KeyRing> ring = source.flatMap(ringIfDue);
-      if (ring.isEmpty() || tryRewrite(source.orElseThrow(), ring.get(), pacer)) {
+      Optional<KeyRing> ring = source.flatMap(_ -> storedRing.get());
+      if (ring.isEmpty() || !isDue.test(source.orElseThrow(), ring.get())) {
         return;
+      }
+      try {
+        rewriteOnce(source.orElseThrow(), ring.get(), pacer);
+        return;
+      } catch (CanceledException _) {
+        // Start over, because the snapshot may have brought another key ring.
       }
     }
   }
 
-  /// Returns false if an installation has replaced the source, whose ring may then be stale.
-  private boolean tryRewrite(Generation source, KeyRing ring, RewritePacer pacer) {
+  private void rewriteOnce(Generation source, KeyRing ring, RewritePacer pacer)
+      throws CanceledException {
     StoreHeader header = StoreHeader.generate(ring, encryption.entropy());
     PageCipher cipher = header.cipher(encryption.cluster(), encryption.kek()::unwrap);
     pacer.beforeBatch();
@@ -61,34 +82,35 @@ final class Rewriter {
             generations.isCurrent(source)
                 ? Optional.of(generations.startCopy(header, cipher))
                 : Optional.empty());
-    if (copy.isEmpty() || !copyAndSwitch(copy.get(), pacer)) {
-      return false;
-    }
+    copyAndSwitch(copy.orElseThrow(CanceledException::new), pacer);
     deletePrevious(pacer);
     LOG.info("Rewrote the store in {}.", elapsed);
-    return true;
   }
 
-  /// Returns false if the copy was canceled. Deletes its target if it fails.
-  private boolean copyAndSwitch(StoreCopy copy, RewritePacer pacer) {
+  /// Deletes the copy's target if the copy fails.
+  private void copyAndSwitch(StoreCopy copy, RewritePacer pacer) throws CanceledException {
     try {
       for (int batch = 1; !copy.hasCopiedAll(); batch++) {
         boolean flushes = batch % StoreSizes.BATCHES_PER_FLUSH == 0;
-        if (!unlessCanceled(copy, () -> copyBatch(copy, flushes))) {
-          return false;
-        }
+        runStep(copy, () -> copyBatch(copy, flushes));
         pacer.beforeBatch();
       }
-      return unlessCanceled(copy, () -> switchToTarget(copy));
+      runStep(copy, () -> switchToTarget(copy));
     } catch (RuntimeException | Error e) {
-      ResourceStack.closeAfter(e, () -> unlessCanceled(copy, this::deleteOthers));
+      ResourceStack.closeAfter(e, () -> runIfInProgress(copy, this::deleteOthers));
       throw e;
     }
   }
 
-  /// Runs a step under the lock. Returns false instead if the copy is no longer in progress.
+  private void runStep(StoreCopy copy, Runnable step) throws CanceledException {
+    if (!runIfInProgress(copy, step)) {
+      throw new CanceledException();
+    }
+  }
+
+  /// Runs a step under the lock of the generations. Returns false instead if the copy has ended.
   @CanIgnoreReturnValue
-  private boolean unlessCanceled(StoreCopy copy, Runnable step) {
+  private boolean runIfInProgress(StoreCopy copy, Runnable step) {
     return generations.withLock(() -> {
       boolean isInProgress = generations.copy().equals(Optional.of(copy));
       if (isInProgress) {
