@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.keys;
 
-import com.google.common.collect.Range;
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.core.internal.replica.keys.DiskBudget;
 import io.pawl.domain.fault.Fault;
@@ -12,8 +11,9 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Acts when an erasure waits for this member's disk. It first compacts the log. If that is not
-/// enough, it reports the pause.
+/// Frees disk space for the erasure of old keys. An erasure copies the store, so it pauses while
+/// this member's disk has no room for the copy. This class then compacts the log. If that does not
+/// free enough, it reports the shortage to the operator.
 public final class SpaceReclaimer {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);
 
@@ -21,11 +21,10 @@ public final class SpaceReclaimer {
 
   private final DataDirectoryEraser eraser;
   private final LogMaintenance log;
-  private volatile Optional<String> pause = Optional.empty();
+  private volatile Optional<String> pauseReason = Optional.empty();
 
-  /// Present from a compaction until the log has grown enough to be worth another, or the data has
-  /// shrunk. Compacting for every small gain would keep the disk busy, and hide that the work
-  /// hardly advances.
+  /// The estimated size of the next snapshot just after the latest compaction. Present for as long
+  /// as another compaction would gain too little.
   private OptionalLong snapshotBytesWhenCompacted = OptionalLong.empty();
 
   private int ticksUntilRetry;
@@ -39,19 +38,26 @@ public final class SpaceReclaimer {
   public void tick() {
     ticksUntilRetry = Math.max(0, ticksUntilRetry - 1);
     DiskBudget budget = eraser.budget(log);
-    if (snapshotBytesWhenCompacted.stream()
-        .anyMatch(then -> !Range.closed(then, then * 3 / 2).contains(budget.nextSnapshotBytes()))) {
+    if (snapshotBytesWhenCompacted.isPresent()
+        && isWorthCompacting(snapshotBytesWhenCompacted.getAsLong(), budget.nextSnapshotBytes())) {
       snapshotBytesWhenCompacted = OptionalLong.empty();
     }
     if (budget.spareBytes() >= 0 || !eraser.hasPendingWork()) {
-      pause = Optional.empty();
+      pauseReason = Optional.empty();
     } else if (ticksUntilRetry == 0
         && budget.fitsSnapshot()
         && snapshotBytesWhenCompacted.isEmpty()) {
       compact();
     } else {
-      pause = Optional.of(budget.describeShortage());
+      pauseReason = Optional.of(budget.describeShortage());
     }
+  }
+
+  /// Another compaction is worthwhile once the data has shrunk, or the log has added half to the
+  /// estimate. Compacting for every small gain would keep the disk busy, and hide that the erasure
+  /// hardly advances.
+  private static boolean isWorthCompacting(long bytesWhenCompacted, long bytesNow) {
+    return bytesNow < bytesWhenCompacted || bytesNow > bytesWhenCompacted + bytesWhenCompacted / 2;
   }
 
   private void compact() {
@@ -67,8 +73,8 @@ public final class SpaceReclaimer {
     }
   }
 
-  /// Names this member and the missing space, while the work is paused. Never blocks.
+  /// Returns why the erasure is paused, if it is: which member lacks how much space. Never blocks.
   public Optional<String> pause() {
-    return pause;
+    return pauseReason;
   }
 }
