@@ -21,16 +21,18 @@ public final class Succession {
     return running.self().isJoining() ? Optional.empty() : find(survey).map(Event.Superseded::new);
   }
 
-  /// Tells the operator of a superseded member which side is running now.
-  public static String describe(Survey survey) {
+  /// Tells the operator of a superseded member which cluster is running now, if either is.
+  public static Optional<String> describe(Survey survey) {
     Optional<MemberStatus> successor = find(survey);
     if (successor.isPresent()) {
-      return "%s runs the successor, database %s."
-          .formatted(successor.get().member().node(), successor.get().cluster().database());
+      return Optional.of(
+          "%s runs the successor, database %s."
+              .formatted(successor.get().member().node(), successor.get().cluster().database()));
     }
     return survey.reachable().anyMatch(it -> it.leader().isPresent())
-        ? "The old cluster has a leader. If the successor is stopped for good, remove this member, start this node with an empty data directory, and keep the old one."
-        : "";
+        ? Optional.of(
+            "The old cluster has a leader. If the successor is stopped for good, remove this member, start this node with an empty data directory, and keep the old one.")
+        : Optional.empty();
   }
 
   /// Returns a peer that runs the cluster's successor, with the name and the address of a member.
@@ -42,12 +44,14 @@ public final class Succession {
         .findFirst();
   }
 
+  /// A restore or a forced recovery derives a new database ID from the old one. A lossless recovery
+  /// keeps the database ID, so only the peer's origin shows which cluster it was recovered from.
   private static boolean runsSuccessor(MemberStatus peer, ClusterId cluster) {
-    return !peer.isSuspended()
-        && (peer.cluster().database().succeeds(cluster.database())
-            || peer.origin()
-                .filter(origin -> origin.cluster().equals(cluster.toString()))
-                .isPresent());
+    boolean hasDerivedId = peer.cluster().database().succeeds(cluster.database());
+    // The origin is text from a peer, which parsing could reject.
+    boolean isRecovered =
+        peer.origin().filter(origin -> origin.cluster().equals(cluster.toString())).isPresent();
+    return !peer.isSuspended() && (hasDerivedId || isRecovered);
   }
 
   private static boolean isSameNode(RaftMember one, RaftMember other) {

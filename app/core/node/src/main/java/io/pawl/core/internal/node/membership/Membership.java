@@ -147,10 +147,9 @@ public final class Membership implements AutoCloseable {
     if (suspended.isPresent()) {
       Survey survey = Survey.of(status.ofSuspended(suspended.get()), formerPeers, responses);
       noteForeignPeers(survey);
-      return new Event.NotFound(
-          suspended.get().isSuperseded()
-              ? Succession.describe(survey)
-              : survey.advice().orElse(""));
+      Optional<String> advice =
+          suspended.get().isSuperseded() ? Succession.describe(survey) : survey.advice();
+      return new Event.NotFound(advice.orElse(""));
     }
     // A node without data belongs to no cluster, so no peer is foreign to it.
     foreignPeerAdvice = Optional.empty();
