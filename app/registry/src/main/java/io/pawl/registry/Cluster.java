@@ -17,12 +17,14 @@ import io.pawl.ports.log.LogFiles;
 import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.SystemEntropy;
+import io.pawl.ports.system.Entropy;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /// What the members agree on before they start: the cluster's id, its key, and who they are. None
 /// of that ever changes. All members run on one machine, and have their files in one directory:
@@ -49,13 +51,16 @@ public record Cluster(Path home, ClusterId id, ClusterKey key, List<RaftMember> 
     if (Files.exists(home)) {
       throw INPUT_MALFORMED.fault("%s already exists. A new cluster needs a new directory.", home);
     }
-    byte[] idAndKey = new SystemEntropy().nextBytes(2 * Long.BYTES + SecretBytes.LENGTH).array();
-    ByteWriter content = new ByteWriter().bytes(Bytes.wrap(idAndKey));
+    Entropy entropy = new SystemEntropy();
+    ByteBuffer random = entropy.nextBytes(2 * Long.BYTES);
+    ClusterId id = new ClusterId(random.getLong(), random.getLong());
+    byte[] key = entropy.nextBytes(SecretBytes.LENGTH).array();
+    Cluster cluster = new Cluster(home, id, new ClusterKey(id, key), membersAt(ports));
+    cluster.members.forEach(member -> cluster.logOf(member).create());
+
+    ByteWriter content = id.writeTo(new ByteWriter()).bytes(Bytes.wrap(key));
     ports.forEach(content::u16);
     content.u32(content.toBytes().crc32c());
-
-    Cluster cluster = decode(home, content.toBytes());
-    cluster.members.forEach(member -> cluster.logOf(member).create());
     // This file is written last, so that a cluster that was only partly created cannot be opened.
     DurableFile.replacePrivately(home.resolve(FILE), content.toBytes());
     return cluster;
@@ -81,13 +86,16 @@ public record Cluster(Path home, ClusterId id, ClusterKey key, List<RaftMember> 
   private static Cluster read(Path home, Bytes content, ByteReader in) {
     ClusterId id = ClusterId.read(in);
     ClusterKey key = new ClusterKey(id, in.bytes(SecretBytes.LENGTH, "key").toArray());
-    List<RaftMember> members = new ArrayList<>();
-    for (int number = 1; number <= SIZE; number++) {
-      members.add(new RaftMember("member-" + number, "127.0.0.1:" + in.u16("port")));
-    }
+    List<Integer> ports = IntStream.range(0, SIZE).mapToObj(_ -> in.u16("port")).toList();
     long checksum = content.prefix(content.length() - in.remaining()).crc32c();
     in.require(in.u32("checksum") == checksum, "Checksum mismatch.");
-    return new Cluster(home, id, key, List.copyOf(members));
+    return new Cluster(home, id, key, membersAt(ports));
+  }
+
+  private static List<RaftMember> membersAt(List<Integer> ports) {
+    return IntStream.range(0, SIZE)
+        .mapToObj(i -> new RaftMember("member-" + (i + 1), "127.0.0.1:" + ports.get(i)))
+        .toList();
   }
 
   Path directoryOf(RaftMember member) {

@@ -108,7 +108,9 @@ public final class Writer {
 
   private static LocalEpoch after(LocalEpoch last) {
     if (last.remaining() == 0) {
-      throw Faults.withRemedy(EPOCH_EXHAUSTED.fault(""), "Give this writer another name.");
+      throw Faults.withRemedy(
+          EPOCH_EXHAUSTED.fault("Epoch %s was the last.", last.value()),
+          "Give this writer another name.");
     }
     return new LocalEpoch(last.value() + 1);
   }
