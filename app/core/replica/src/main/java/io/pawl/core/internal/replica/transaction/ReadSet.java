@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// The record of a run that cannot write. No commit has to list its reads, so it may read any
 /// number of rows, and needs to remember them only roughly.
-final class ReadSet implements RunRecord {
+final class ReadSet implements AccessTracker {
   /// Beyond this, the ranges are widened, which leaves far fewer.
   private static final int MAX_RANGES = 64;
 

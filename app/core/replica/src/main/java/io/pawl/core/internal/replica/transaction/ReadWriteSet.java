@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// [#addWrite] throws, the recorded reads and writes are unchanged.
 ///
 /// Scans that touch or overlap are merged, so each row counts once, however often it is read.
-final class ReadWriteSet implements RunRecord {
+final class ReadWriteSet implements AccessTracker {
   private final Map<Bytes, Read> lookups = new TreeMap<>();
   private final RangeSet<Bytes> scanned = TreeRangeSet.create();
 

@@ -48,7 +48,7 @@ public final class Run {
   private static final int OPERATIONS_PER_YIELD = 32;
 
   private final Context context;
-  private final RunRecord recorded;
+  private final AccessTracker recorded;
 
   /// Opened at the first read, so that the state is as recent as possible.
   private Readers.@Nullable Reader reader;
@@ -336,8 +336,8 @@ public final class Run {
     return first.stream().findFirst();
   }
 
-  private void visit(Range<Bytes> range, Direction direction, RunRecord.Visitor visitor) {
-    RunRecord.Visitor whileInProgress =
+  private void visit(Range<Bytes> range, Direction direction, AccessTracker.Visitor visitor) {
+    AccessTracker.Visitor whileInProgress =
         (key, value) -> {
           requireCallInProgress();
           return visitor.visit(key, value);

@@ -9,9 +9,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// What one run of a function has read and written so far. Not thread-safe.
-sealed interface RunRecord permits ReadSet, ReadWriteSet {
+/// Tracks what a [Run], which is one execution of a transaction's function, has read and written. A
+/// commit needs the reads to detect conflicts, and a watch needs them to know when to run again.
+///
+/// The tracker also performs the scans, because only a scan knows how far it got. Not thread-safe.
+sealed interface AccessTracker permits ReadSet, ReadWriteSet {
 
+  /// Records that the run read a single key, and the value that it found, if any.
   void addLookup(Bytes key, Optional<Bytes> row);
 
   /// Visits the rows of a range until the visitor returns false, and records the part of the range
