@@ -9,6 +9,7 @@ import io.pawl.ports.support.ThreadRole;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,13 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.function.CheckedRunnable;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the [SyncMark] of a running log current.
+/// Tracks how far a running log is synced. After a crash, damage in synced entries means data loss,
+/// while damage after them is only a torn write. The [SyncMark] tells the two apart: it is the
+/// index of the last synced entry, in a file of its own.
+///
+/// Ratis truncates the log asynchronously, and counts the old entries as synced until it has done
+/// so. While a truncation is queued, the last index that it keeps is therefore a *limit*, both for
+/// the mark and for [commits][#commitLimit].
 ///
 /// The mark is written after each sync of the log and before the entries are acknowledged, so it is
 /// exact after a process crash. It is itself synced in the background, which spares every commit a
@@ -48,10 +55,9 @@ public final class SyncMarkWriter implements Closeable {
   @GuardedBy("this")
   private @Nullable Future<?> nextSync;
 
-  /// For each queued truncation, the last index that it keeps. The mark must not exceed any of
-  /// them.
+  /// For each queued truncation, the last index that it keeps.
   @GuardedBy("this")
-  private final List<Long> ceilings = new ArrayList<>();
+  private final List<Long> limits = new ArrayList<>();
 
   private volatile long commitLimit = Long.MAX_VALUE;
 
@@ -74,18 +80,18 @@ public final class SyncMarkWriter implements Closeable {
   }
 
   /// Durably lowers the mark, when the removal of the entries from `index` on is queued. The mark
-  /// stays capped until [#afterTruncation], because writes that were queued earlier would raise it
+  /// stays limited until [#afterTruncation], because writes that were queued earlier would raise it
   /// again.
   public void beforeTruncation(long index) {
     attempt(() -> {
-      addCeiling(index - 1);
+      addLimit(index - 1);
       file().getFD().sync();
     });
   }
 
-  /// Lifts the cap, once the entries from `index` on are gone.
+  /// Removes a truncation's limit, once the entries from `index` on are gone.
   public synchronized void afterTruncation(long index) {
-    ceilings.remove(Long.valueOf(index - 1));
+    limits.remove(Long.valueOf(index - 1));
   }
 
   /// Records a snapshot from the leader, which replaces the log.
@@ -93,21 +99,21 @@ public final class SyncMarkWriter implements Closeable {
     updateLimitAndMark(Math.max(mark, index));
   }
 
-  /// Returns the last index that may be committed. While a truncation is queued, Ratis' flush index
-  /// still counts the old entries, so Ratis would treat their replacements as already synced. The
-  /// first sync after the truncation lifts the limit. Never blocks.
+  /// Returns the last index that may be committed. Without this limit, Ratis would treat the
+  /// replacements of truncated entries as already synced. The first sync after the truncation lifts
+  /// the limit. Never blocks.
   public long commitLimit() {
     return commitLimit;
   }
 
-  private synchronized void addCeiling(long index) throws IOException {
-    ceilings.add(index);
+  private synchronized void addLimit(long index) throws IOException {
+    limits.add(index);
     updateLimitAndMark(mark);
   }
 
-  /// Sets the commit limit to the lowest ceiling, and writes the mark, capped at that limit.
+  /// Sets the commit limit to the lowest of the limits, and writes a mark that does not exceed it.
   private synchronized void updateLimitAndMark(long index) throws IOException {
-    commitLimit = ceilings.stream().reduce(Long.MAX_VALUE, Math::min);
+    commitLimit = limits.stream().reduce(Long.MAX_VALUE, Math::min);
     mark = Math.min(index, commitLimit);
     file().seek(0);
     file().write(SyncMark.encode(mark).toArray());
@@ -125,8 +131,12 @@ public final class SyncMarkWriter implements Closeable {
     synchronized (this) {
       nextSync = null;
     }
-    // Skipping the metadata avoids a commit of the file system's journal.
-    file().getChannel().force(/* metaData= */ false);
+    try {
+      // Skipping the metadata avoids a commit of the file system's journal.
+      file().getChannel().force(/* metaData= */ false);
+    } catch (ClosedChannelException _) {
+      // The writer was closed meanwhile, which has synced the file.
+    }
   }
 
   private synchronized void cancelNextSync() {
