@@ -17,7 +17,7 @@ import org.h2.store.fs.FilePathWrapper;
 /// default, MVStore uses a [FileChannel], which one interrupted reader would close for all threads.
 /// This class is public because H2 instantiates it reflectively.
 public final class MvFilePath extends FilePathWrapper {
-  private static final String SCHEME = "steady";
+  private static final String SCHEME = "checksummed";
 
   static {
     FilePath.register(new MvFilePath());
