@@ -10,7 +10,8 @@ final class LostAckPatch {
   private final FollowerInfo follower;
   private final long timeoutMillis;
 
-  /// The lowest index to resend if no reply arrives.
+  /// The lowest index that this appender has sent, or that the follower has reported missing. It
+  /// never rises, because the match index already excludes what has been acknowledged.
   private volatile long resendFrom = Long.MAX_VALUE;
 
   private volatile Timestamp waitingSince = Timestamp.currentTime();
@@ -30,9 +31,9 @@ final class LostAckPatch {
     resendFrom = Math.min(resendFrom, nextIndex);
   }
 
-  /// Rewinds to the first unacknowledged entry. Call this only when no more replies can arrive. It
-  /// never rewinds past what this appender has sent: a new leader assumes that the follower has the
-  /// earlier entries.
+  /// Rewinds to the first unacknowledged entry, but not below [#resendFrom], because a new leader
+  /// assumes that the follower has the earlier entries. Call this only when no more replies can
+  /// arrive.
   void rewindIfOverdue() {
     long next = Math.max(follower.getMatchIndex() + 1, resendFrom);
     if (next < follower.getNextIndex() && waitingSince.elapsedTimeMs() > timeoutMillis) {

@@ -15,9 +15,8 @@ import io.pawl.core.internal.replica.keys.WriterSessions;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.system.Entropy;
 
-/// The part of a replica that encrypts, decrypts and manages the keys. To the keys with which the
-/// log has started, it adds what needs that log: the registration of this writer, and the changes
-/// to the key ring.
+/// Creates and holds a replica's key services. `unwrapped`, `generator` and `raftCipher` are passed
+/// in, because they exist before the log starts. The others need the running log.
 public final class MemberKeys {
   private final UnwrappedKeys unwrapped;
   private final KeyGenerator generator;

@@ -78,7 +78,7 @@ final class BlockedCaller {
   /// Makes an interrupt fail a call, which is about to start.
   void cancelOnInterrupt(Call<?> call) {
     checkInterrupt();
-    cancellation.thenAccept(call::fail);
+    cancellation.thenAccept(call.outcome()::fail);
   }
 
   /// Cancels the operation if this is the caller's thread, and its flag is set.

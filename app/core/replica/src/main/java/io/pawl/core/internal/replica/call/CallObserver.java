@@ -7,7 +7,8 @@ import io.pawl.domain.machine.RequestId;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// Lets a simulation follow what an application does. A node has no observer.
+/// Lets a simulation observe an application's calls, and disturb them by forcing reruns or delaying
+/// results. A real node uses [#NONE].
 public interface CallObserver {
   CallObserver NONE = new CallObserver() {};
 
@@ -18,7 +19,7 @@ public interface CallObserver {
     return callbacks;
   }
 
-  /// Follows [#onStart] if the call is a transaction or a read.
+  /// Called after [#onStart], for transactions and reads only.
   ///
   /// @param outcome completes before the application learns of it
   default Runs onCall(CallMode mode, CompletableFuture<?> outcome) {
@@ -37,6 +38,7 @@ public interface CallObserver {
   interface Runs extends Run.Observer {
     Runs UNOBSERVED = new Runs() {};
 
+    /// Called before each run of the function.
     default void onRun() {}
 
     /// Whether to discard the run that has just ended for no reason, and run again at once.
@@ -61,9 +63,13 @@ public interface CallObserver {
 
   /// Why a run is discarded.
   enum Discard {
+    /// Another transaction has written a row that the run read, or is about to.
     CONFLICT,
+    /// It is another transaction's turn on the run's rows.
     ROWS_CLAIMED,
+    /// The run skipped the read barrier, and no commit has confirmed its reads.
     ROWS_MAY_BE_STALE,
+    /// The observer has [asked for it][Runs#forcesRerun].
     FORCED
   }
 }

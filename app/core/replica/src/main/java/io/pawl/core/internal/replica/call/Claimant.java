@@ -83,13 +83,13 @@ final class Claimant {
                 call.latestStartNanos(turn),
                 () -> OpenClaim.propose(keys, turn, replica, scheduler)));
     place.set(granted);
-    if (call.hasEnded()) {
+    if (call.outcome().hasEnded()) {
       release(); // The release at the end of the call may have missed this place.
     }
     return granted
         .whenComplete((_, thrown) -> {
           if (thrown instanceof Fault lineIsFull) {
-            call.fail(lineIsFull); // Retrying would only add to the overload.
+            call.outcome().fail(lineIsFull); // Retrying would only add to the overload.
           }
         })
         .thenCompose(claim -> {

@@ -23,15 +23,15 @@ final class RunningCalls {
   /// @param callbackThreads completes the future
   <T> CompletableFuture<T> add(Call<T> call, Executor callbackThreads) {
     // The empty callback moves the completion, and so the caller's callbacks, to those threads.
-    CompletableFuture<T> result = call.outcome().whenCompleteAsync((_, _) -> {}, callbackThreads);
+    CompletableFuture<T> result = call.outcome().future().whenCompleteAsync((_, _) -> {}, callbackThreads);
     // Canceling a future does not affect the one that it depends on, so pass that back.
-    result.whenComplete((_, thrown) -> Optional.ofNullable(thrown).ifPresent(call::fail));
+    result.whenComplete((_, thrown) -> Optional.ofNullable(thrown).ifPresent(call.outcome()::fail));
 
     // This adds the call before it reads the reason, and abort sets the reason before it reads the
     // calls. If the two race, at least one of them therefore fails the call.
     calls.add(call);
-    call.onEnd(() -> calls.remove(call));
-    abortReason.ifPresent(call::fail);
+    call.outcome().onEnd(() -> calls.remove(call));
+    abortReason.ifPresent(call.outcome()::fail);
     return result;
   }
 
@@ -42,6 +42,6 @@ final class RunningCalls {
   /// Fails all current and future calls.
   void abort(Fault reason) {
     abortReason = Optional.of(reason);
-    List.copyOf(calls).forEach(call -> call.fail(reason));
+    List.copyOf(calls).forEach(call -> call.outcome().fail(reason));
   }
 }

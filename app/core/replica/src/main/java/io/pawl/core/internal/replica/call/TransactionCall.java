@@ -64,8 +64,8 @@ import org.jspecify.annotations.Nullable;
 ///   barrier, so its run is *unconfirmed*. A commit confirms it, because the members check every
 ///   read. Any other outcome must wait for a barrier after all.
 ///
-/// The [Call] has the deadline and the backoff, and it alone knows whether a proposal may have
-/// taken effect. A first reading can skip [#claimant] and [#pendingWrites], which let the
+/// The [Call] has the deadline and the backoff. Its [CallOutcome] alone knows whether a proposal may
+/// have taken effect. A first reading can skip [#claimant] and [#pendingWrites], which let the
 /// transactions of a contended row take turns, [#memory], which limits the heap that they hold, and
 /// [#observer], which only a simulation uses.
 ///
@@ -157,7 +157,7 @@ final class TransactionCall<T> {
   }
 
   void start() {
-    call.onEnd(this::releaseAll);
+    call.outcome().onEnd(this::releaseAll);
     call.attemptUntilDone(this::attempt);
   }
 
@@ -204,7 +204,7 @@ final class TransactionCall<T> {
   /// Examines the run's outcome on the function's thread too. If the function has thrown, a future
   /// calls the exception's `toString`, which is application code and may block.
   private CompletableFuture<T> run(Replica replica) {
-    call.requireNotEnded();
+    call.outcome().requireNotEnded();
     call.describeWait("The function is still running.");
     CompletableFuture<Void> readRowsChanged = new CompletableFuture<>();
     return CompletableFuture.supplyAsync(
@@ -274,7 +274,7 @@ final class TransactionCall<T> {
 
   private boolean hasEnded() {
     checkInterrupt.run();
-    return call.hasEnded();
+    return call.outcome().hasEnded();
   }
 
   /// Delivers the result of an unconfirmed run without writes, unless it has read a stale row.
@@ -282,7 +282,7 @@ final class TransactionCall<T> {
       Replica replica, CompletableFuture<T> result, CompletableFuture<Void> readRowsChanged) {
     memory.startWait();
     // A blocked caller that has left runs no further task, so the trigger would stay for good.
-    call.onEnd(() -> readRowsChanged.complete(null));
+    call.outcome().onEnd(() -> readRowsChanged.complete(null));
     Executor threads = result.isCompletedExceptionally() ? functionThreads : Runnable::run;
     return barrier(replica)
         .thenApply(_ -> readRowsChanged.isDone())
@@ -337,7 +337,7 @@ final class TransactionCall<T> {
 
   /// The function's own exception is final, even if it looks like one that Pawl retries.
   private CompletableFuture<T> outcomeOf(CompletableFuture<T> result) {
-    return result.whenComplete((_, thrown) -> Optional.ofNullable(thrown).ifPresent(call::fail));
+    return result.whenComplete((_, thrown) -> Optional.ofNullable(thrown).ifPresent(call.outcome()::fail));
   }
 
   // What follows a run that has not committed.
@@ -378,7 +378,7 @@ final class TransactionCall<T> {
   /// Handles any failure of a run or its commit, other than a conflict. The run stays pending if
   /// the loop will retry, or if an earlier attempt may have committed it.
   private CompletableFuture<T> afterRefusal(Replica replica, Fault refusal, boolean isConfirmed) {
-    if (isConfirmed || call.isRetryable(refusal) || call.isInDoubt()) {
+    if (isConfirmed || call.isRetryable(refusal) || call.outcome().isInDoubt()) {
       return failedFuture(refusal);
     }
     // On current rows, the function might stay within a limit, or not write to a full store.
@@ -387,7 +387,7 @@ final class TransactionCall<T> {
 
   /// Runs the function again in a recovered cluster, unless it may have committed in the old one.
   private CompletableFuture<T> afterRecovery(Replica replica) {
-    if (call.isInDoubt()) {
+    if (call.outcome().isInDoubt()) {
       throw CoreError.REQUEST_FORGOTTEN.fault("The cluster was recovered during the commit.");
     }
     return afterConflict(replica, new Conflict.RowsChanged(pendingRun().changes));

@@ -71,9 +71,9 @@ final class CallProperties {
     assertThat(delayAfter(noLeader, failing)).isEmpty();
     assertThat(failureOf(failing)).isSameAs(noLeader);
     assertThat(delayAfter(noLeader, restarted)).isPresent();
-    time.runUntil(stuck::hasEnded);
+    time.runUntil(stuck.outcome()::hasEnded);
     assertThat(failureOf(stuck)).hasMessageContaining("Gave up after 2000 ms.");
-    assertThat(restarted.hasEnded()).isFalse();
+    assertThat(restarted.outcome().hasEnded()).isFalse();
   }
 
   /// Returns the time until the next attempt, or empty if the call ends instead.
@@ -81,14 +81,14 @@ final class CallProperties {
     long start = time.nanos();
     AtomicBoolean isRetryable = new AtomicBoolean();
     call.retryOrFail(failure, () -> isRetryable.set(true));
-    time.runUntil(() -> isRetryable.get() || call.hasEnded());
+    time.runUntil(() -> isRetryable.get() || call.outcome().hasEnded());
     return isRetryable.get()
         ? Optional.of(Duration.ofNanos(time.nanos() - start))
         : Optional.empty();
   }
 
   private static Throwable failureOf(Call<?> call) {
-    return call.outcome().handle((value, thrown) -> thrown).join();
+    return call.outcome().future().handle((value, thrown) -> thrown).join();
   }
 
   /// Returns a call that always draws the longest possible delay.

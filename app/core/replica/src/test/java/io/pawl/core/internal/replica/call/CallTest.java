@@ -68,9 +68,9 @@ final class CallTest {
           started.add("step");
           return completedFuture(null);
         };
-    call.fail(LogError.NO_LEADER.fault("No quorum."));
+    call.outcome().fail(LogError.NO_LEADER.fault("No quorum."));
 
-    call.attemptUntilDone(_ -> step.get().thenCompose(_ -> call.outcome()));
+    call.attemptUntilDone(_ -> step.get().thenCompose(_ -> call.outcome().future()));
     List<Supplier<CompletableFuture<?>>> starts =
         List.of(
             () -> call.inBackground(step),
@@ -82,7 +82,7 @@ final class CallTest {
             assertThatThrownBy(() -> member.await(start.get()))
                 .hasMessageContaining("already ended"));
     assertThat(started).isEmpty();
-    assertThat(call.isInDoubt()).isFalse();
+    assertThat(call.outcome().isInDoubt()).isFalse();
   }
 
   private CompletableFuture<Proposal> newProposal() {
@@ -91,6 +91,6 @@ final class CallTest {
 
   private Throwable timeout() {
     call.enforceDeadline();
-    return catchThrowable(() -> member.await(call.outcome()));
+    return catchThrowable(() -> member.await(call.outcome().future()));
   }
 }
