@@ -17,13 +17,13 @@ import java.util.Optional;
 
 /// Decides which proposals a member appends while it is the leader. Thread-safe.
 ///
-/// A member that has just started must pass three conditions before a write succeeds. Calls retry
-/// while they wait for the first two, and while the leader slows down writes.
+/// A write succeeds only once all of the following hold. Calls retry while they wait for the first
+/// two, and while the leader slows down writes.
 ///
 /// 1. **The cluster has a leader with an active raft key.** In a new cluster, the leader's
 ///    `KeyMaintenance` first commits the keys.
-/// 2. **That leader has surveyed its peers once,** because they may have moved on to a recovered
-///    cluster while it was down. `Membership` does that, and then calls [#admitWrites]. A member
+/// 2. **That leader admits writes.** It first surveys its peers, because they may have moved on to
+///    a recovered cluster while it was down. `Membership` does that, and then calls [#admitWrites]. A member
 ///    without peers [skips this][#skipSurveyIfNeedless]. A peer that does not respond is no
 ///    obstacle, so that an outage of a minority does not stop writes.
 /// 3. **No member is known to be short of disk space,** which is the [CapacityCheck].

@@ -134,8 +134,10 @@ public final class RunningMember implements AutoCloseable {
       // 6. Admit writes at once, unless the member must first survey its peers.
       admission.skipSurveyIfNeedless(identity, log.members());
 
-      // 7. Delete leftover stores, and start the background tasks.
+      // 7. Delete the stores that an earlier choice of engine has left.
       files.deleteOtherStores();
+
+      // 8. Create the member, with the monitor of its readiness and the writer of its backups.
       RunningMember member =
           new RunningMember(
               resources,
@@ -148,6 +150,8 @@ public final class RunningMember implements AutoCloseable {
               reporter,
               failure,
               parts);
+
+      // 9. Start its periodic tasks, and the scrubber that checks its files.
       for (Task task : member.periodicTasks(disk, eraser, isResumingJoin)) {
         parts.add(resources.scheduler().repeat(() -> member.runOrFail(task), task.interval()));
       }

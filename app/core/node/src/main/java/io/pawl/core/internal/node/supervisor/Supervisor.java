@@ -75,9 +75,16 @@ public final class Supervisor implements Standby, AutoCloseable {
 
   /// Starts the member that the manifest names, if there is one, and waits for that.
   ///
-  /// For an intact member, the lifecycle does only one thing: it calls [MemberRunner#start], below,
-  /// on the lifecycle thread. The member is then [#serving]. The lifecycle suspends a member that
-  /// must not run, such as a copy, and repairs one whose start finds damage.
+  /// For an intact member, the lifecycle only calls [MemberRunner#start], below:
+  ///
+  /// ```
+  /// Event             Lifecycle's response
+  /// DirectoryOpened   Effect.Start, which runs MemberRunner.start and so RunningMember.start
+  /// Started           the state Running, in which the member is serving
+  /// ```
+  ///
+  /// It suspends a member that must not run, such as a copy, and repairs one whose start finds
+  /// damage.
   ///
   /// @throws Fault if the node cannot continue
   public void startStoredMember() {
