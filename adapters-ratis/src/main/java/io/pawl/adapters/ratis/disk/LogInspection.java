@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,8 @@ public final class LogInspection {
   private final Map<Segment, String> flaws = new HashMap<>();
 
   private final Set<Segment> withBadSector = new HashSet<>();
+
+  private final Set<Path> torn = new TreeSet<>();
 
   private String latestFlaw = "";
 
@@ -117,6 +120,9 @@ public final class LogInspection {
         if (isUsable && (end.finding() != Finding.COMPLETE || isMisnamed(segment, last))) {
           recordFlaw(segment, end, last + 1);
         }
+        if (end.finding() == Finding.INCOMPLETE) {
+          torn.add(segment.file());
+        }
       } while (end.finding() != Finding.COMPLETE && skipFlaw(segment, reader, end));
     }
   }
@@ -159,6 +165,11 @@ public final class LogInspection {
     if (end.finding().isUnreadable()) {
       withBadSector.add(segment);
     }
+  }
+
+  /// Returns the segments in which a partially written entry or header follows the intact entries.
+  public List<Path> tornSegments() {
+    return List.copyOf(torn);
   }
 
   /// Returns the first index in the log once it is repaired, even if there is no such entry yet.

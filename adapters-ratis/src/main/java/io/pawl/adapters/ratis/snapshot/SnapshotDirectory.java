@@ -301,17 +301,18 @@ public final class SnapshotDirectory implements StateMachineStorage {
     try {
       reader.accept(file);
     } catch (Fault fault) {
-      if (HEADER_FAULTS.contains(fault.sentinel()) && hasChanged(file)) {
+      if (HEADER_FAULTS.contains(fault.sentinel()) && hasChanged(file, /* pace= */ _ -> {})) {
         throw LogError.SNAPSHOT_MALFORMED.fault(fault, "%s does not match its digest.", file);
       }
       throw fault;
     }
   }
 
-  static boolean hasChanged(Path file) {
+  static boolean hasChanged(Path file, IntConsumer pace) {
     try {
       ByteSource recorded = MoreFiles.asByteSource(digestFileOf(file));
-      return !recorded.contentEquals(ByteSource.wrap(digestOf(file).toString().getBytes(UTF_8)));
+      byte[] actual = digestOf(file, pace).toString().getBytes(UTF_8);
+      return !recorded.contentEquals(ByteSource.wrap(actual));
     } catch (IOException _) {
       return false;
     }

@@ -6,6 +6,8 @@ import io.pawl.domain.machine.LogPosition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
 /// A snapshot of a member that is not running. Other modules use this instead of
 /// [SnapshotDirectory], which implements one of Ratis' interfaces.
@@ -23,8 +25,11 @@ public record StoredSnapshot(Path file) {
   }
 
   /// Throws `SNAPSHOT_MALFORMED` if the file has a recorded digest, and does not match it.
-  public void requireUnchanged() {
-    if (SnapshotDirectory.hasChanged(file)) {
+  ///
+  /// @param progress receives the number of bytes that have been read
+  public void requireUnchanged(LongConsumer progress) {
+    AtomicLong done = new AtomicLong();
+    if (SnapshotDirectory.hasChanged(file, length -> progress.accept(done.addAndGet(length)))) {
       throw LogError.SNAPSHOT_MALFORMED.fault("%s does not match its digest.", file);
     }
   }

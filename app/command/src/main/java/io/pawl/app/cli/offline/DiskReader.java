@@ -8,12 +8,13 @@ import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.adapters.ratis.RatisEngine;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.app.cli.command.Progress;
+import io.pawl.app.cli.offline.FileListing.Listing;
 import io.pawl.app.cli.offline.report.Bounded;
 import io.pawl.app.cli.offline.report.DiskReport;
 import io.pawl.app.cli.offline.report.DiskReport.Decrypted;
 import io.pawl.app.cli.offline.report.DiskReport.Exposed;
 import io.pawl.app.cli.offline.report.DiskReport.Member;
-import io.pawl.app.cli.offline.report.LogOutline;
+import io.pawl.app.cli.offline.report.Unexamined;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.directory.NodeManifest;
@@ -48,6 +49,7 @@ import java.util.stream.Stream;
 /// [Problems]. The store and the snapshots come first, because their key ring decrypts the log.
 public final class DiskReader {
   private static final String INTERNAL = "pawl.internal";
+  private static final int MAX_UNEXAMINED_PATHS = 20;
 
   private final Path root;
   private final OfflineKeys keys;
@@ -117,7 +119,8 @@ public final class DiskReader {
     }
   }
 
-  /// Checks the version, and returns the member that the manifest names.
+  /// Checks the version, and returns the member that the manifest names. During a repair, that is
+  /// the predecessor, because its successor may have no data yet.
   private Optional<Home> readInternal(Path internal) {
     Path version = internal.resolve("version");
     if (Files.isRegularFile(version) || Files.notExists(version)) {
@@ -142,27 +145,36 @@ public final class DiskReader {
 
   /// Without a manifest, settles for the first member that has a log.
   private Optional<Home> findHome() throws IOException {
-    for (Path directory : MoreFiles.listFiles(root).stream().sorted().toList()) {
-      if (MemberIdentity.isValidId(String.valueOf(directory.getFileName()))) {
-        Optional<OfflineLog> log = new RatisEngine().findIn(directory.resolve("log"));
-        if (log.isPresent()) {
-          return Optional.of(new Home(directory, log.get().cluster()));
-        }
+    for (Path directory : members()) {
+      Optional<OfflineLog> log = new RatisEngine().findIn(directory.resolve("log"));
+      if (log.isPresent()) {
+        return Optional.of(new Home(directory, log.get().cluster()));
       }
     }
     return Optional.empty();
   }
 
+  private List<Path> members() throws IOException {
+    return MoreFiles.listFiles(root).stream()
+        .filter(path -> MemberIdentity.isValidId(String.valueOf(path.getFileName())))
+        .sorted()
+        .toList();
+  }
+
   private DiskReport withoutMember() throws IOException {
+    Listing listing = files.list(Optional.empty(), Optional.empty(), _ -> Optional.empty());
     Exposed exposed =
         new Exposed(
             /* member= */ Optional.empty(),
-            files.list(Optional.empty(), Optional.empty(), _ -> List.of()),
+            listing.files(),
             /* log= */ Optional.empty(),
             /* nonces= */ List.of(),
             /* snapshots= */ new Bounded<>(List.of(), 0),
             /* store= */ Optional.empty());
-    return new DiskReport(Printable.of(root), exposed, Optional.empty(), problems.toBounded());
+    Unexamined unexamined =
+        new Unexamined(namesOf(members()), namesOf(List.of()), listing.otherFiles());
+    return new DiskReport(
+        Printable.of(root), exposed, Optional.empty(), unexamined, problems.toBounded());
   }
 
   private DiskReport readMember(Home home) throws IOException {
@@ -181,30 +193,32 @@ public final class DiskReader {
         location.flatMap(it -> problems.attempt(it.directory(), it::read));
 
     StoredLog log = StoredLog.of(new OfflineLog(home.log(), home.cluster()));
-    boolean hasLog = problems.check(home.log(), () -> requireLog(home, log));
+    boolean isLogSafe = problems.check(home.log(), () -> requireLog(home, log));
     SnapshotScan snapshots = new SnapshotScan(inspection);
-    if (hasLog) {
+    if (isLogSafe) {
       problems.check(log.directory(), () -> snapshots.read(log));
     }
 
-    Optional<StateTally> state =
-        bestOf(store.flatMap(StoreScan.Findings::state), snapshots.state());
+    Optional<StateTally> stored = store.flatMap(StoreScan.Findings::state);
+    Optional<StateTally> state = bestOf(stored, snapshots.state());
     Optional<KeyRing> ring = state.flatMap(StateTally::ring);
     LogScan entries =
         new LogScan(inspection, log, kek.map(it -> keys.logOf(home.cluster(), ring, it)), names);
-    long applied = state.map(StateTally::appliedIndex).orElse(0L);
-    Optional<LogOutline> outline =
-        hasLog
-            ? problems.attempt(
-                log.directory(), () -> entries.read(snapshots.latestIndex(), applied))
-            : Optional.empty();
+    boolean hasEntries = log.exists() && problems.check(log.directory(), entries::readSegments);
+    if (isLogSafe && hasEntries) {
+      entries.checkFiles(snapshots.latestIndex(), state.map(StateTally::appliedIndex).orElse(0L));
+    }
+    stored.ifPresent(entries::checkSameHistory);
+    snapshots.state().ifPresent(entries::checkSameHistory);
+    stored.ifPresent(one -> snapshots.state().ifPresent(other -> checkSameState(one, other)));
 
+    Optional<Path> generation = location.map(StoreScan::directory);
+    Listing listing = files.list(Optional.of(directory), generation, inspection::keysOf);
     Exposed exposed =
         new Exposed(
             Optional.of(member),
-            files.list(
-                Optional.of(directory), location.map(StoreScan::directory), inspection::keysOf),
-            outline,
+            listing.files(),
+            hasEntries ? Optional.of(entries.outline()) : Optional.empty(),
             entries.lanes(),
             snapshots.snapshots(),
             store.map(StoreScan.Findings::outline));
@@ -216,7 +230,27 @@ public final class DiskReader {
                     store.flatMap(StoreScan.Findings::tree),
                     entries.contents()))
             .filter(DiskReader::hasFindings);
-    return new DiskReport(Printable.of(root), exposed, decrypted, problems.toBounded());
+    List<Path> alternatives =
+        problems.attempt(directory, () -> alternativesTo(directory, generation)).orElse(List.of());
+    Unexamined unexamined =
+        new Unexamined(
+            namesOf(alternatives), namesOf(entries.tornSegments()), listing.otherFiles());
+    return new DiskReport(Printable.of(root), exposed, decrypted, unexamined, problems.toBounded());
+  }
+
+  /// Returns the members and the stores other than those that were read. They are only named,
+  /// because a sound directory can have one that is incomplete, or too old for the KEK.
+  private List<Path> alternativesTo(Path member, Optional<Path> generation) throws IOException {
+    Stream<Path> stores =
+        MoreFiles.listFiles(member).stream()
+            .filter(StoreScan::isStore)
+            .filter(store -> generation.filter(it -> it.startsWith(store)).isEmpty());
+    return Stream.concat(members().stream().filter(it -> !it.equals(member)), stores.sorted())
+        .toList();
+  }
+
+  private Bounded<String> namesOf(List<Path> paths) {
+    return Bounded.of(paths, MAX_UNEXAMINED_PATHS).map(files::nameOf);
   }
 
   private static void requireDirectory(Path directory) {
@@ -232,6 +266,17 @@ public final class DiskReader {
     FileListing.requireOrdinary(home.directory(), home.log());
     if (!log.exists()) {
       throw LogError.LOG_DAMAGED.fault("The log in %s is missing.", log.directory());
+    }
+  }
+
+  /// The log may have no entry that links a store to a snapshot at the same index.
+  private void checkSameState(StateTally store, StateTally snapshot) {
+    if (store.appliedIndex() == snapshot.appliedIndex()
+        && !store.lastApplied().equals(snapshot.lastApplied())) {
+      problems.add(
+          LogError.SNAPSHOT_MALFORMED.fault(
+              "%s and %s end at the same entry, but are from different histories.",
+              snapshot.source(), store.source()));
     }
   }
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -35,7 +36,8 @@ final class FileListing {
   /// Limits the files that a reader may load at once. Pawl writes much smaller ones.
   private static final long MAX_BYTES = 128 << 20;
 
-  /// Patterns for a path in the data directory, or else in the member's. The first match counts.
+  /// Patterns for a path in the data directory, or else in the member's. The first match counts. A
+  /// name alone proves nothing, so [#list] also asks whether a reader has opened the file.
   private static final ImmutableMap<String, Kind> KINDS =
       ImmutableMap.of(
           "pawl\\.internal/(node|version|lock|published|(created|disposable)/[^/]+)", Kind.METADATA,
@@ -44,8 +46,10 @@ final class FileListing {
           "log/[^/]+/sm/snapshot\\.\\d+_\\d+", Kind.SNAPSHOT,
           "log/[^/]+/(in_use\\.lock|current/(raft-meta|sync-mark)|sm/[^/]+\\.md5)", Kind.METADATA,
           "store-[^/]+/(current|\\d+/pawl\\.(lock|closed))", Kind.METADATA,
-          "store-rocksdb/\\d+/[A-Z][^/]*", Kind.METADATA,
-          "store-[^/]+/\\d+/.+", Kind.STORE);
+          "store-rocksdb/\\d+/(CURRENT|IDENTITY|LOCK|LOG|(LOG\\.old\\.|MANIFEST-|OPTIONS-)\\d+)",
+              Kind.METADATA,
+          "store-rocksdb/\\d+/\\d+\\.(sst|log|blob)|store-mvstore/\\d+/rows\\.mv", Kind.STORE,
+          "store-(?!(rocksdb|mvstore)/)[^/]+/\\d+/.+", Kind.STORE);
 
   private final Path root;
 
@@ -71,6 +75,18 @@ final class FileListing {
         Path path = rest.next();
         requireOrdinary(path, kindOf(base.relativize(path)));
       }
+    }
+  }
+
+  /// Like [#requireOrdinary], for a single path in a member's directory and for each directory on
+  /// the way to it.
+  void requireOrdinaryPath(Path path) throws IOException {
+    Path names = root.relativize(path);
+    Path home = root.resolve(names.getName(0));
+    Path step = root;
+    for (Path name : names) {
+      step = step.resolve(name);
+      requireOrdinary(step, kindOf(home.relativize(step)));
     }
   }
 
@@ -103,19 +119,25 @@ final class FileListing {
         .orElse(Kind.OTHER);
   }
 
+  /// The files in a data directory.
+  ///
+  /// @param otherFiles how many are of the kind [Kind#OTHER], whether or not they are listed
+  record Listing(Bounded<DiskFile> files, long otherFiles) {}
+
   /// Lists the files. If there are too many, it prefers those that Pawl uses.
   ///
   /// @param home the member's directory
   /// @param store the directory of the store's current generation
-  /// @param keysOf returns the keys that a file or a store names
-  Bounded<DiskFile> list(
-      Optional<Path> home, Optional<Path> store, Function<Path, List<Long>> keysOf)
+  /// @param keysOf returns the keys that a file or a store names, or empty if it was not read
+  Listing list(
+      Optional<Path> home, Optional<Path> store, Function<Path, Optional<List<Long>>> keysOf)
       throws IOException {
     Comparator<DiskFile> byPath = Comparator.comparing(DiskFile::path);
     Top<DiskFile> files =
         new Top<>(
             MAX_FILES,
             Comparator.comparing((DiskFile it) -> it.kind() == Kind.OTHER).thenComparing(byPath));
+    AtomicLong otherFiles = new AtomicLong();
     Files.walkFileTree(
         root,
         Set.of(),
@@ -124,25 +146,35 @@ final class FileListing {
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
             Kind kind = kindOf(home.filter(file::startsWith).orElse(root).relativize(file));
-            Optional<Path> owner =
-                kind == Kind.STORE ? store.filter(file::startsWith) : Optional.of(file);
-            files.add(
-                new DiskFile(
-                    nameOf(file),
-                    owner.isPresent() ? kind : Kind.OTHER,
-                    attributes.size(),
-                    owner.map(keysOf).orElse(List.of())));
+            Optional<List<Long>> keys =
+                switch (kind) {
+                  case LOG_SEGMENT, CONFIGURATION, SNAPSHOT -> keysOf.apply(file);
+                  case STORE -> store.filter(file::startsWith).flatMap(keysOf);
+                  case METADATA -> Optional.of(List.of());
+                  case OTHER -> Optional.empty();
+                };
+            if (keys.isPresent()) {
+              files.add(new DiskFile(nameOf(file), kind, attributes.size(), keys.get()));
+            } else {
+              addOther(file, attributes.size());
+            }
             return FileVisitResult.CONTINUE;
           }
 
           // A volume's `lost+found` is closed to most users. The readers report Pawl's own files.
           @Override
           public FileVisitResult visitFileFailed(Path file, IOException failure) {
-            files.add(new DiskFile(nameOf(file), Kind.OTHER, 0, List.of()));
+            addOther(file, 0);
             return FileVisitResult.CONTINUE;
+          }
+
+          private void addOther(Path file, long bytes) {
+            files.add(new DiskFile(nameOf(file), Kind.OTHER, bytes, List.of()));
+            otherFiles.incrementAndGet();
           }
         });
     Bounded<DiskFile> kept = files.toBounded();
-    return new Bounded<>(kept.items().stream().sorted(byPath).toList(), kept.omitted());
+    List<DiskFile> sorted = kept.items().stream().sorted(byPath).toList();
+    return new Listing(new Bounded<>(sorted, kept.omitted()), otherFiles.get());
   }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// What the readers of one data directory share.
 ///
 /// @param kek empty for the view of a thief
-/// @param keysByPath the keys that each file or store names, as its reader finds them
+/// @param keysByPath each file or store that a reader has opened, with the keys that it names
 record Inspection(
     ClusterId cluster,
     Optional<Kek> kek,
@@ -21,13 +21,19 @@ record Inspection(
     Progress progress,
     Map<Path, List<Long>> keysByPath) {
 
+  /// Records that a reader has opened a file, or the directory of a store.
+  void markRead(Path path) {
+    keysByPath.putIfAbsent(path, List.of());
+  }
+
   /// Records that a file, or the directory of a store, names some keys as its protection.
   void addKeys(Path path, List<Long> keys) {
     keysByPath.put(
         path, Buckets.union(keysByPath.getOrDefault(path, List.of()), keys, LogStrip.MAX_KEYS));
   }
 
-  List<Long> keysOf(Path path) {
-    return keysByPath.getOrDefault(path, List.of()).stream().sorted().toList();
+  /// Returns the keys that a file or a store names, or empty if no reader has opened it.
+  Optional<List<Long>> keysOf(Path path) {
+    return Optional.ofNullable(keysByPath.get(path)).map(keys -> keys.stream().sorted().toList());
   }
 }

@@ -4,6 +4,7 @@ package io.pawl.app.cli.offline;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.primitives.Longs;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.pawl.adapters.ratis.disk.LogAuthenticator;
 import io.pawl.adapters.ratis.disk.LogInspection;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.app.cli.offline.report.Bounded;
@@ -25,7 +26,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Reads a member's log in one pass. It outlines every entry, and with a KEK, decrypts it too.
+/// Reads a member's log. It outlines every entry. With a KEK, it also decrypts the entry, and
+/// checks that it continues the history of the previous one, as a member does when it starts.
 final class LogScan {
   private static final int MAX_EVENTS = 100;
   private static final int MAX_MEMBERS = 64;
@@ -36,6 +38,9 @@ final class LogScan {
   private final Optional<OfflineKeys.Log> keys;
   private final WriterNames names;
 
+  /// [LogAuthenticator#finish] must not be called, because it can delete a file.
+  private final Optional<LogAuthenticator> history;
+
   private final LogStrip strip = new LogStrip();
   private final NonceTally nonces = new NonceTally();
   private final Queue<Event> latestEvents = EvictingQueue.create(MAX_EVENTS);
@@ -44,6 +49,7 @@ final class LogScan {
   private long membersIndex = -1;
   private long lastIndex = -1;
   private long bytesRead;
+  private List<Path> tornSegments = List.of();
 
   /// The keys that the KEK could not unwrap. Asking it again for each entry could take hours.
   private final Set<DekId> foreignKeys = new HashSet<>();
@@ -55,31 +61,60 @@ final class LogScan {
     this.log = log;
     this.keys = keys;
     this.names = names;
+    this.history = keys.map(it -> it.authenticatorOf(log));
   }
 
-  /// Reads the log.
-  ///
-  /// @param snapshotIndex the last index in the latest snapshot, or -1
-  /// @param appliedIndex the last index that the member is known to have applied, or 0
-  LogOutline read(long snapshotIndex, long appliedIndex) throws IOException {
+  /// Reads the entries of each segment that is safe to open.
+  void readSegments() throws IOException {
+    inspection.files().requireOrdinaryPath(log.directory().resolve(StoredLog.SEGMENT_DIRECTORY));
     List<Path> segments = log.segmentFiles();
     long totalBytes = segments.stream().mapToLong(file -> file.toFile().length()).sum();
     for (Path segment : segments) {
-      Consumer<DecodedEntry> visitor =
-          entry -> {
-            add(entry);
-            inspection.progress().show("Reading the log", bytesRead, totalBytes);
-          };
-      problems.check(segment, () -> SegmentFile.read(segment, visitor, problems::add));
+      problems.check(segment, () -> readSegment(segment, totalBytes));
     }
+  }
+
+  private void readSegment(Path segment, long totalBytes) throws IOException {
+    inspection.files().requireOrdinaryPath(segment);
+    inspection.markRead(segment);
+    Consumer<DecodedEntry> visitor =
+        entry -> {
+          add(entry);
+          inspection.progress().show("Reading the log", bytesRead, totalBytes);
+        };
+    SegmentFile.read(segment, visitor, problems::add);
+  }
+
+  /// Reads the files beside the segments, and checks that no entry is missing. Call this after
+  /// [#readSegments], and only if all files of the log are safe to open.
+  ///
+  /// @param snapshotIndex the last index in the latest snapshot, or -1
+  /// @param appliedIndex the last index that the member is known to have applied, or 0
+  void checkFiles(long snapshotIndex, long appliedIndex) {
     problems.check(log.configuration().file(), this::readConfiguration);
     problems.check(log.directory(), () -> requireComplete(snapshotIndex, appliedIndex));
     problems.check(log.directory(), this::requireVoteAndSyncMark);
+  }
+
+  /// Reports a state that is from another history than the entries that were read.
+  void checkSameHistory(StateTally state) {
+    try {
+      history.ifPresent(entries -> state.lastApplied().ifPresent(entries::requireSameHistory));
+    } catch (Fault fault) {
+      problems.add(fault.sentinel().fault(fault, "%s: %s", state.source(), fault.detail()));
+    }
+  }
+
+  LogOutline outline() {
     return new LogOutline(
         strip.entryCount(),
         Bounded.of(members, MAX_MEMBERS),
         strip.spans(names),
         new Bounded<>(List.copyOf(latestEvents), eventCount - latestEvents.size()));
+  }
+
+  List<Path> tornSegments() {
+    return tornSegments;
   }
 
   List<NonceLane> lanes() {
@@ -92,13 +127,23 @@ final class LogScan {
 
   private void add(DecodedEntry entry) {
     long index = entry.stored().index();
+    if (index <= lastIndex) {
+      problems.add(
+          LogError.LOG_DAMAGED.fault(
+              "%s overlaps an earlier segment. If it is from another history, nonces may repeat, which `pawl check-nonces` can tell.",
+              entry.file()));
+    }
     List<VisibleCommand> commands = commandsOf(entry);
     for (VisibleCommand command : commands) {
       command.writers().forEach(writer -> nonces.add(index, writer));
       command.description().ifPresent(text -> addEvent(new Event(index, command.kind(), text)));
     }
     entry.envelopes().forEach(envelope -> nonces.add(index, envelope));
-    strip.add(entry, commands, examine(entry, commands));
+    Optional<List<Command>> decrypted = examine(entry, commands);
+    if (decrypted.isPresent()) {
+      problems.check(entry.file(), () -> history.orElseThrow().verify(entry.stored()));
+    }
+    strip.add(entry, commands, decrypted);
     lastIndex = Math.max(lastIndex, index);
     bytesRead += entry.stored().size();
   }
@@ -167,6 +212,7 @@ final class LogScan {
 
   private void readConfiguration() throws IOException {
     Path file = log.configuration().file();
+    inspection.markRead(file);
     Optional<DecodedEntry> entry = log.configuration().read().map(it -> DecodedEntry.of(file, it));
     entry.ifPresent(it -> examine(it, commandsOf(it)));
     if (members.isEmpty() && lastIndex >= 0) {
@@ -176,7 +222,9 @@ final class LogScan {
 
   /// Applies the member's own rule for a log from which it could rebuild its store.
   private void requireComplete(long snapshotIndex, long appliedIndex) throws IOException {
-    LogInspection.of(log, snapshotIndex, _ -> {}).requireComplete(snapshotIndex);
+    LogInspection found = LogInspection.of(log, snapshotIndex, _ -> {});
+    tornSegments = found.tornSegments();
+    found.requireComplete(snapshotIndex);
     if (appliedIndex > Longs.max(0, snapshotIndex, lastIndex)) {
       throw LogError.LOG_DAMAGED.fault(
           "The log ends before entry %s, which was already applied.", appliedIndex);

@@ -36,8 +36,8 @@ final class SnapshotScan {
       Path file = snapshot.file();
       Problems problems = inspection.problems();
       latestIndex = Math.max(latestIndex, snapshot.index());
-      inspection.progress().show("Checking " + file.getFileName());
-      problems.check(file, snapshot::requireUnchanged);
+      inspection.markRead(file);
+      problems.check(file, () -> snapshot.requireUnchanged(progressOf("Checking", file)));
       if (problems.check(file, () -> readHeader(snapshot))) {
         inspection.kek().ifPresent(kek -> problems.check(file, () -> decrypt(snapshot, kek)));
       }

@@ -15,6 +15,7 @@ import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.key.KeyState;
 import io.pawl.domain.key.RingKey;
+import io.pawl.domain.machine.AppliedEntry;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.registry.StoredRow;
@@ -38,7 +39,7 @@ final class StateTally {
 
   private final String source;
   private boolean isComplete = true;
-  private long appliedIndex;
+  private Optional<AppliedEntry> lastApplied = Optional.empty();
   private long revision;
   private Optional<KeyRing> ring = Optional.empty();
 
@@ -73,7 +74,7 @@ final class StateTally {
   void add(Bytes key, Bytes row) {
     count(tableOf(key), (long) key.length() + row.length());
     switch (StateTable.of(key)) {
-      case APPLIED -> appliedIndex = State.readApplied(row).index();
+      case APPLIED -> lastApplied = Optional.of(State.readLastApplied(row));
       case REVISION -> revision = Rows.number(row);
       case KEY_RING -> ring = Optional.of(KeyRingCodec.decode(row).orElseThrow());
       case WRITERS -> writers.add(StoredRowCodec.decode(key, row).orElseThrow());
@@ -114,7 +115,16 @@ final class StateTally {
   }
 
   long appliedIndex() {
-    return appliedIndex;
+    return lastApplied.map(entry -> entry.position().index()).orElse(0L);
+  }
+
+  /// Empty if the state has applied nothing, or if damage hides that row.
+  Optional<AppliedEntry> lastApplied() {
+    return lastApplied;
+  }
+
+  String source() {
+    return source;
   }
 
   Optional<KeyRing> ring() {
@@ -126,7 +136,7 @@ final class StateTally {
     return new StateOutline(
         source,
         isComplete,
-        appliedIndex,
+        appliedIndex(),
         revision,
         ring.map(it -> it.currentKek().toString()),
         ring.stream().flatMap(it -> it.kek().former().stream()).map(KekId::toString).toList(),

@@ -11,6 +11,7 @@ import io.pawl.core.internal.node.directory.Engines;
 import io.pawl.core.internal.replica.store.DiskLocation;
 import io.pawl.core.internal.replica.store.OfflineStore;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.store.WriterRegistryStore.Engine;
@@ -64,9 +65,8 @@ final class StoreScan {
     List<String> installed = Engines.names();
     List<String> engines =
         MoreFiles.listFiles(home).stream()
-            .map(path -> String.valueOf(path.getFileName()))
-            .filter(name -> name.startsWith(DIRECTORY_PREFIX))
-            .map(name -> name.substring(DIRECTORY_PREFIX.length()))
+            .filter(StoreScan::isStore)
+            .map(path -> String.valueOf(path.getFileName()).substring(DIRECTORY_PREFIX.length()))
             .sorted()
             .sorted(Comparator.comparing(name -> !installed.contains(name)))
             .toList();
@@ -82,11 +82,17 @@ final class StoreScan {
     throw StoreError.STORE_CORRUPTED.fault("%s has no complete store.", home);
   }
 
+  /// Whether a path in a member's directory is named like the store of some engine.
+  static boolean isStore(Path path) {
+    return String.valueOf(path.getFileName()).startsWith(DIRECTORY_PREFIX);
+  }
+
   Path directory() {
     return directory;
   }
 
   Findings read() {
+    inspection.markRead(directory);
     inspection.progress().show("Verifying the store's files");
     try (ReadOnly rows = engine.openReadOnly(directory)) {
       problems.check(directory, rows::verify);
@@ -139,12 +145,22 @@ final class StoreScan {
             state,
             this::addProblem,
             done -> inspection.progress().show("Decrypting the store", done, bytes));
-    return problems.attempt(
-        directory,
-        () -> {
-          store.walkTree(inspection.cluster(), kek::unwrap, tree);
-          return tree.shape();
-        });
+    return problems.attempt(directory, () -> shapeOf(store, kek, tree));
+  }
+
+  private TreeShape shapeOf(OfflineStore store, Kek kek, TreeTally tree) {
+    try {
+      store.walkTree(inspection.cluster(), kek::unwrap, tree);
+      return tree.shape();
+    } catch (Fault fault) {
+      // A wrapped key is bound to its cluster, so unwrapping cannot tell the two causes apart.
+      throw fault.sentinel() == KekError.KEK_MISMATCH
+          ? KekError.KEK_MISMATCH.fault(
+              fault,
+              "%s Either the KEK is wrong, or the store is from another database.",
+              fault.detail())
+          : fault;
+    }
   }
 
   private void addProblem(Fault fault) {

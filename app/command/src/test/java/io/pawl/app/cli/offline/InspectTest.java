@@ -239,7 +239,7 @@ final class InspectTest {
   }
 
   @Test
-  void a_named_pipe_is_not_opened() throws Exception {
+  void a_named_pipe_is_not_opened_and_hides_no_entry() throws Exception {
     Path copy = copyOf(mvstore);
     Path vote = TestDirectories.largestFile(copy, "raft-meta");
     Files.delete(vote);
@@ -248,7 +248,8 @@ final class InspectTest {
     Output output = PlantedDisk.inspect(copy);
 
     assertThat(output.code()).isNotZero();
-    assertThat(output.out()).contains("is not an ordinary file", "The engine mvstore holds");
+    assertThat(output.out())
+        .contains("is not an ordinary file", "The engine mvstore holds", "n1 epoch 1 #1");
   }
 
   @Test
@@ -270,6 +271,19 @@ final class InspectTest {
     assertThat(List.of(file.code(), parent.code())).containsOnly(2);
     assertThat(file.err()).contains("pawl backup check");
     assertThat(parent.err()).contains("is not a data directory");
+  }
+
+  @Test
+  void a_terminal_shows_the_progress_through_a_snapshot() throws IOException {
+    try (PlantedDisk disk = new PlantedDisk("mvstore")) {
+      try (Node node = disk.start()) {
+        PlantedDisk.put(node, 0, 1, 20);
+        PlantedDisk.databaseOf(node).compact();
+      }
+
+      assertThat(Output.onTerminal("inspect", disk.data.toString()).err())
+          .containsPattern("Checking snapshot\\S+: 0 MiB \\(100%\\)");
+    }
   }
 
   @Test

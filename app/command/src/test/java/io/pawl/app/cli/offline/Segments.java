@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline;
 
+import com.google.common.primitives.Bytes;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.zip.CRC32C;
@@ -13,7 +15,11 @@ final class Segments {
   private Segments() {}
 
   /// The offsets of an entry's length, its message and its checksum.
-  record Entry(int start, int message, int checksum) {}
+  record Entry(int start, int message, int checksum) {
+    int end() {
+      return checksum + Integer.BYTES;
+    }
+  }
 
   /// Returns the entries up to the first one that does not fit.
   static List<Entry> entriesOf(byte[] segment) {
@@ -43,6 +49,16 @@ final class Segments {
       segment[entry.message() + offset] ^= (byte) random.nextInt(1, 256);
       repairChecksum(segment, entry);
     }
+  }
+
+  /// Returns a segment in which one entry is replaced by its counterpart in another segment.
+  static byte[] splice(byte[] segment, byte[] other, int position) {
+    Entry removed = entriesOf(segment).get(position);
+    Entry inserted = entriesOf(other).get(position);
+    return Bytes.concat(
+        Arrays.copyOf(segment, removed.start()),
+        Arrays.copyOfRange(other, inserted.start(), inserted.end()),
+        Arrays.copyOfRange(segment, removed.end(), segment.length));
   }
 
   static void repairChecksum(byte[] segment, Entry entry) {

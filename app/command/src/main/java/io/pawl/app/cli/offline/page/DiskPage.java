@@ -56,7 +56,7 @@ final class DiskPage {
     }
     main.add(section("What does a thief learn?", ThiefSummary.draw(report.exposed())))
         .add(section("Which process wrote which commit?", LogFigure.draw(report)))
-        .add(section("Why does no nonce repeat?", NonceSpace.draw(report)))
+        .add(section("What keeps a nonce from repeating?", NonceSpace.draw(report)))
         .add(
             section(
                 "Where are the rows?",
@@ -69,6 +69,10 @@ final class DiskPage {
                 KeyHierarchy.draw(report),
                 FileList.draw(report.exposed().files())))
         .add(section("What does a rekey change?", RekeyEvidence.draw(report)));
+    List<Element> verdict = report.verdict().stream().map(P::with).toList();
+    if (!verdict.isEmpty()) {
+      main.add(section("What was checked?").addAll(verdict));
+    }
 
     String style = readStyleSheet();
     return TEMPLATE.formatted(hashOf(style), TITLE.with(title).markup(), style, main.markup());

@@ -42,7 +42,7 @@ final class NonceSpace {
     return FIGURE.with(
         FIGCAPTION.with(
             "AES-GCM is broken if a nonce is used twice under one key. A nonce has three parts, and"
-                + " any two commits under a key differ in at least one of them."),
+                + " any two commits under a key must differ in at least one of them."),
         DIV.styled("anatomy")
             .add(
                 part(
@@ -81,7 +81,8 @@ final class NonceSpace {
             FIGCAPTION.with(
                 "The nonces in this log, with a lane for each slot and a box for each epoch, even an unused one. The"
                     + " epochs start again under a new key, because the same nonce under another key"
-                    + " is harmless. To verify that none repeats, run pawl check-nonces."));
+                    + " is harmless. This page does not look for a repeated nonce. For that, run"
+                    + " pawl check-nonces."));
     int fold = Math.max(0, bands.size() - UNFOLDED_KEYS);
     if (fold > 0) {
       figure.add(

@@ -48,7 +48,11 @@ final class ThiefSummary {
             "The writer and the exact length of each commit.",
             "The log has %s in %s. A length can give away a short value."
                 .formatted(Words.count(commits, "commit"), Words.count(log.entries(), "entry"))),
-        fact("Every other command in the log,", "such as a registration or a change of keys."));
+        fact("Every other command in the log,", "such as a registration or a change of keys."),
+        fact(
+            "Details that this page leaves out:",
+            "the members' addresses, the term and the vote, the request IDs, and when each key in"
+                + " the log was created. RocksDB's file LOG adds a host name, paths and times."));
   }
 
   private static Element factOf(StoreOutline store) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline.report;
 
+import com.google.common.base.Joiner;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
@@ -24,5 +25,11 @@ public record Bounded<T>(List<T> items, long omitted) {
 
   public boolean isEmpty() {
     return items.isEmpty() && omitted == 0;
+  }
+
+  /// Lists the items for use in a sentence, as in `a, b and 3 more`.
+  String inWords() {
+    String more = omitted == 0 ? "" : " and %s more".formatted(omitted);
+    return isEmpty() ? "none" : Joiner.on(", ").join(items) + more;
   }
 }

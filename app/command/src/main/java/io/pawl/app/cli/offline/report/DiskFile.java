@@ -21,7 +21,7 @@ public record DiskFile(String path, Kind kind, long bytes, List<Long> keys) {
     STORE,
     /// Unencrypted bookkeeping, such as the member's ID, its vote, a checksum or a lock.
     METADATA,
-    /// Not read: a file of a former member or store, a temporary file, or not one of Pawl's.
+    /// Not read: a file of another member or store, a temporary file, or not one of Pawl's.
     OTHER
   }
 }

@@ -17,14 +17,24 @@ import picocli.CommandLine.IExitCodeGenerator;
 /// @param directory the path that was inspected. The paths of files are relative to it
 /// @param exposed the same with and without the KEK
 /// @param decrypted empty without a KEK, or if the KEK decrypted nothing
+/// @param unexamined what was not read, and so is neither described nor authenticated
 /// @param problems what is damaged or could not be read. The other components describe the rest
 public record DiskReport(
-    String directory, Exposed exposed, Optional<Decrypted> decrypted, Bounded<ScanProblem> problems)
+    String directory,
+    Exposed exposed,
+    Optional<Decrypted> decrypted,
+    Unexamined unexamined,
+    Bounded<ScanProblem> problems)
     implements IExitCodeGenerator {
 
   @Override
   public int getExitCode() {
     return ScanProblem.exitCode(problems.items());
+  }
+
+  /// Returns paragraphs that say what was not examined, and what holds for the rest.
+  public List<String> verdict() {
+    return new Verdict(unexamined, decrypted.isPresent(), !problems.isEmpty()).paragraphs();
   }
 
   @Override

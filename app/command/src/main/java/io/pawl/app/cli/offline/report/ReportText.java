@@ -39,7 +39,8 @@ final class ReportText {
                 .orElse(" holds no member."));
     text.addExposed(report.exposed());
     report.decrypted().ifPresent(decrypted -> text.addDecrypted(decrypted, report.exposed()));
-    text.addVerdict(report);
+    report.verdict().forEach(text::add);
+    text.addProblems(report.problems());
     return String.join("\n\n", text.paragraphs);
   }
 
@@ -82,6 +83,9 @@ final class ReportText {
         exposed.snapshots(),
         it -> List.of(it.index(), it.bytes(), it.key(), it.kek()));
     exposed.store().ifPresent(this::addStore);
+    add(
+        "A thief also reads the members' addresses, the term and the vote, the request IDs, and when each"
+            + " key in the log was created. RocksDB's file LOG adds a host name, paths and times.");
   }
 
   private void addLog(LogOutline log) {
@@ -98,7 +102,7 @@ final class ReportText {
                 commandsOf(span),
                 span.writers().stream().map(ReportText::describe).collect(joining("; "))));
     addTable(
-        "Unencrypted commands. The latest members are %s.".formatted(list(log.members())),
+        "Unencrypted commands. The latest members are %s.".formatted(log.members().inWords()),
         "ENTRY, COMMAND",
         log.events(),
         event -> List.of(event.index(), event.description()));
@@ -122,7 +126,8 @@ final class ReportText {
   private void addNonces(List<NonceLane> lanes) {
     record Row(NonceLane lane, NonceLane.Epoch epoch) {}
     addTable(
-        "Nonces in the log. A nonce is slot | epoch | counter, and each process registers an epoch of its own.",
+        "Nonces in the log. A nonce is slot | epoch | counter, and each process registers an epoch of its own.\n"
+            + "This report does not look for a repeated nonce. For that, run `pawl check-nonces`.",
         "KEY, SLOT, NAME, EPOCH, REGISTERED IN, CIPHERTEXTS, COUNTERS, ENTRIES",
         lanes.stream()
             .flatMap(lane -> lane.epochs().stream().map(it -> new Row(lane, it)))
@@ -174,8 +179,8 @@ final class ReportText {
         "Key ring, wrapped with KEK %s. Former KEKs: %s. Retired keys: %s."
             .formatted(
                 state.kek().orElse("unknown"),
-                list(new Bounded<>(state.formerKeks(), 0)),
-                list(state.retiredKeys())),
+                new Bounded<>(state.formerKeks(), 0).inWords(),
+                state.retiredKeys().inWords()),
         "KEY, PURPOSE, STATE, CREATED, PROTECTS",
         state.keys(),
         key ->
@@ -184,7 +189,7 @@ final class ReportText {
                 key.purpose(),
                 key.isActive() ? "active" : "old",
                 key.created().truncatedTo(ChronoUnit.SECONDS),
-                list(key.files().map(path -> path.substring(path.lastIndexOf('/') + 1)))));
+                key.files().map(path -> path.substring(path.lastIndexOf('/') + 1)).inWords()));
     addTable(
         "Writer registry. Under each key, a slot has one owner, and no epoch is granted twice.",
         "KEY, SLOT, NAME, NODE ID, EPOCHS",
@@ -243,13 +248,8 @@ final class ReportText {
                 row.unauthenticated()));
   }
 
-  private void addVerdict(DiskReport report) {
-    Bounded<ScanProblem> problems = report.problems();
+  private void addProblems(Bounded<ScanProblem> problems) {
     if (problems.isEmpty()) {
-      add(
-          report.decrypted().isPresent()
-              ? "No damage found. The log, the snapshots and the store's tree are authentic."
-              : "No damage found, but nothing was authenticated. Add --kek to do that, and to see more.");
       return;
     }
     add("== Problems ==");
@@ -284,10 +284,5 @@ final class ReportText {
 
   private static String list(List<?> items) {
     return Joiner.on(", ").join(items);
-  }
-
-  private static String list(Bounded<?> items) {
-    String more = items.omitted() == 0 ? "" : " and %s more".formatted(items.omitted());
-    return items.isEmpty() ? "none" : list(items.items()) + more;
   }
 }

@@ -11,6 +11,7 @@ import io.pawl.app.cli.offline.report.SpanContent;
 import io.pawl.app.cli.offline.report.StateOutline;
 import io.pawl.app.cli.offline.report.StoreOutline;
 import io.pawl.app.cli.offline.report.TreeShape;
+import io.pawl.app.cli.offline.report.Unexamined;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,7 @@ record SyntheticDisk(long rows, int members, int raftKeys, String suffix) {
         exposed.exposed(),
         Optional.of(
             new DiskReport.Decrypted(name("kek"), Optional.of(state()), Optional.of(tree()), log)),
+        exposed.unexamined(),
         exposed.problems());
   }
 
@@ -65,6 +67,8 @@ record SyntheticDisk(long rows, int members, int raftKeys, String suffix) {
                 _ -> new DiskReport.Snapshot(name("snapshot"), 0, rows, STORAGE_KEY, name("kek"))),
             Optional.of(store())),
         Optional.empty(),
+        new Unexamined(
+            bounded(1, _ -> name("n0-00000000")), bounded(1, _ -> name("log_inprogress_10")), rows),
         bounded(1, _ -> new ScanProblem("FILE_UNREADABLE", name("log_7-9") + " is unreadable.")));
   }
 
