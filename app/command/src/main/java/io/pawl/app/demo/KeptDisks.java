@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// after/NODE   the same directory after a rekey and one more commit
 /// ```
 final class KeptDisks {
-  private static final Table<String, Long> REKEYS = Table.of("rekey", Codec.UTF_8, Codec.LONG);
+  private static final Table<String, Long> VISITS = Table.of("visit", Codec.UTF_8, Codec.LONG);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private final DemoCluster cluster;
@@ -62,10 +62,10 @@ final class KeptDisks {
     awaitAllMembers(database);
     database.keys().rekey();
     // A rekey empties the log. This commit shows a nonce under the new raft key.
-    database.run(tx -> tx.put(REKEYS, "count", 1L));
+    database.run(tx -> tx.put(VISITS, "count", 1L));
     // A read waits until its member has applied the commit, so that every copy includes it.
     for (String node : cluster.names()) {
-      Optional<Long> count = cluster.node(node).database().read(view -> view.get(REKEYS, "count"));
+      Optional<Long> count = cluster.node(node).database().read(view -> view.get(VISITS, "count"));
       checkState(count.isPresent(), "%s lacks the commit that followed the rekey.", node);
     }
     cluster.stop();

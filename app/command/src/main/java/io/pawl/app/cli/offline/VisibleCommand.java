@@ -77,8 +77,13 @@ record VisibleCommand(Kind kind, Optional<String> description, List<Registration
     String description =
         "add %s key %s, wrapped with KEK %s"
             .formatted(Json.name(rotation.purpose()), rotation.key().id(), rotation.kek());
-    return new VisibleCommand(
-        Kind.ROTATE, Optional.of(description), rotation.proposer().stream().toList());
+    List<Registration> writers = rotation.proposer().stream().toList();
+    for (Registration writer : writers) {
+      description +=
+          ", and register epoch %s of slot %s"
+              .formatted(writer.epoch().value(), writer.node().slot());
+    }
+    return new VisibleCommand(Kind.ROTATE, Optional.of(description), writers);
   }
 
   private static VisibleCommand ofSchedule(KeyChange.ScheduleRotation schedule) {

@@ -204,7 +204,7 @@ final class ForgedDiskTest {
 
   /// A repair and a switch of engines leave such directories too, so they are not damage.
   private static void assertHasNoVerdict(Output output, String unread) {
-    assertThat(output.code()).as("%s", output).isZero();
+    assertThat(output.code()).as("%s", output).isEqualTo(11);
     assertThat(output.out())
         .contains("Not examined: " + unread + ",", "No verdict")
         .doesNotContain("No damage found");

@@ -41,7 +41,7 @@ final class KeyHierarchy {
     Element kek = DIV.styled("kek").add(STRONG.with("The KEK")).add(" wraps these data keys.");
     state
         .flatMap(StateOutline::kek)
-        .ifPresent(id -> kek.add(" ").add(Labels.needsKek("Its ID is " + id + ".")));
+        .ifPresent(id -> kek.add(" Its ID is " + id + "."));
     return FIGURE.with(
         FIGCAPTION.with(
             "A raft key encrypts the commits in the log, and authenticates every entry. A storage"

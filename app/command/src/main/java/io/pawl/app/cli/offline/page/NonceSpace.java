@@ -59,7 +59,10 @@ final class NonceSpace {
                 part(
                     "counter",
                     "Two commits of a run differ here.",
-                    "The process counts upward in its memory.")));
+                    "The process counts upward in its memory.")),
+        P.with(
+            "A process also takes a new epoch whenever the raft key changes. Pages and snapshots need"
+                + " no such nonce: their cipher, AES-SIV, derives one from their content."));
   }
 
   private static Element part(String name, String difference, String reason) {

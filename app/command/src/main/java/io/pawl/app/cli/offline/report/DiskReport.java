@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.app.cli.offline.report;
 
+import io.pawl.app.cli.command.ExitCode;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.IExitCodeGenerator;
@@ -27,9 +28,12 @@ public record DiskReport(
     Bounded<ScanProblem> problems)
     implements IExitCodeGenerator {
 
+  /// A disk with a member or a store that was not read does not pass, although it may be intact.
   @Override
   public int getExitCode() {
-    return ScanProblem.exitCode(problems.items());
+    return problems.isEmpty() && !unexamined.directories().isEmpty()
+        ? ExitCode.REFUSED.code()
+        : ScanProblem.exitCode(problems.items());
   }
 
   /// Returns paragraphs that say what was not examined, and what holds for the rest.
