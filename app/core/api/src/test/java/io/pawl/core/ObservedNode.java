@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core;
 
+import io.pawl.core.internal.node.NodeStartup;
 import io.pawl.core.internal.node.RunningNode;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.fault.Fault;
@@ -21,7 +22,7 @@ final class ObservedNode {
   private final Node node;
 
   ObservedNode(NodeConfig config) {
-    running = RunningNode.start(config.settings(), cause -> {});
+    running = NodeStartup.start(config.settings(), cause -> {});
     node = new Node(running);
   }
 

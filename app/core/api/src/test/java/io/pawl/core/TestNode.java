@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.ObservedNode.Query;
-import io.pawl.core.internal.node.RunningNode;
+import io.pawl.core.internal.node.NodeStartup;
 import io.pawl.core.internal.node.creation.NewDatabase;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.peers.MemberStatus;
@@ -60,7 +60,7 @@ final class TestNode {
   /// Stops the node, recovers its cluster, and configures the node with the resulting ID.
   void recover(boolean force) {
     stop();
-    config.database = RunningNode.recover(config.settings(), force).toString();
+    config.database = NodeStartup.recover(config.settings(), force).toString();
   }
 
   /// Starts the node, without waiting until it is ready.

@@ -1,12 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 /// Runs a replica as a process with real files and connections. Start at
-/// [io.pawl.core.internal.node.RunningNode#start].
+/// [io.pawl.core.internal.node.NodeStartup#start].
 ///
 /// A *node* is one process with one data directory. A *member* is a participant in a Raft cluster,
 /// with its own id, log and store. A node runs at most one member at a time, and none before it has
 /// joined. To repair itself, it restarts its member or replaces it with a new one.
 ///
-/// Three objects contain one another, and each has a method `start`:
+/// From the API's `NodeBuilder.start` until the Raft log runs, a start passes through these files:
+///
+/// ```
+/// 1. NodeStartup     creates the node's parts, and starts them in order
+/// 2. NodeResources   opens the KEK, locks the data directory, and creates the threads
+/// 3. Supervisor      hands the start of the stored member to the lifecycle thread
+/// 4. MemberStartup   opens the store, unwraps the keys, and starts the Raft log
+/// ```
+///
+/// The result is three objects that contain one another:
 ///
 /// ```
 /// RunningNode        the directory, the threads and the listener, until the node is closed

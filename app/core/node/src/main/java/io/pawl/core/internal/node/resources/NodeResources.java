@@ -53,21 +53,21 @@ public record NodeResources(
   private static final Logger LOG = LoggerFactory.getLogger(NodeResources.class);
   private static final Duration TLS_CHECK_INTERVAL = Duration.ofSeconds(1);
 
-  /// Opens the resources, and adds those that must be closed to the node's `parts`.
+  /// Opens the resources, and adds those that must be closed to `toClose`.
   ///
   /// @param mayJoin whether the data directory may be empty
   /// @throws Fault if something cannot be opened
-  public static NodeResources open(NodeSettings settings, boolean mayJoin, ResourceStack parts) {
+  public static NodeResources open(NodeSettings settings, boolean mayJoin, ResourceStack toClose) {
     // The engines, the certificates and the KEK come first, so that bad ones create no directory.
     settings.checkEngines();
     Optional<MemberCredentials> credentials = loadCredentials(settings);
-    parts.add(Timers.retain());
+    toClose.add(Timers.retain());
     Entropy entropy = new SystemEntropy();
     KekMeter kekMeter = new KekMeter();
-    CachingKek kek = parts.add(new CachingKek(kekMeter.measure(settings.kek().get())));
-    DataDirectory directory = parts.add(lockDirectory(settings, mayJoin));
+    CachingKek kek = toClose.add(new CachingKek(kekMeter.measure(settings.kek().get())));
+    DataDirectory directory = toClose.add(lockDirectory(settings, mayJoin));
 
-    ThreadOwner threads = parts.add(new ThreadOwner());
+    ThreadOwner threads = toClose.add(new ThreadOwner());
     SystemScheduler scheduler =
         new SystemScheduler(settings.wallClock(), threads, ThreadRole.BACKGROUND);
     Executor scrubThread = threads.pool(ThreadRole.SCRUB, 1);
@@ -76,14 +76,14 @@ public record NodeResources(
     Transport transport =
         settings.isStandalone()
             ? new InProcessTransport(threads)
-            : parts.add(
+            : toClose.add(
                 new HttpPeerTransport(credentials.map(it -> it.members().context()).orElse(null)));
     PeerClient peers = new PeerClient(transport);
 
     Optional<ScheduledBackups> backups = scheduledBackups(settings, directory, scheduler, threads);
     NodeStatus status =
         new NodeStatus(settings, directory, kek, kekMeter, credentials, peers, backups);
-    credentials.ifPresent(it -> parts.add(scheduler.repeat(it::refresh, TLS_CHECK_INTERVAL)));
+    credentials.ifPresent(it -> toClose.add(scheduler.repeat(it::refresh, TLS_CHECK_INTERVAL)));
     status.updateWarnings(
         /* cluster= */ Optional.empty(),
         /* foreignPeer= */ Optional.empty(),

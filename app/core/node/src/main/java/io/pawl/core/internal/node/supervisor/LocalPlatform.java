@@ -21,13 +21,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Performs the lifecycle's effects on the data directory and the network. The [Supervisor] adds
-/// the other two: the start and the stop of a member.
-abstract class LocalPlatform implements Platform {
+/// Performs the lifecycle's effects on the data directory and the network. It leaves the start and
+/// the stop of a member to the [Supervisor].
+final class LocalPlatform implements Platform {
   /// The lifecycle's messages are the supervisor's.
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
@@ -35,12 +36,27 @@ abstract class LocalPlatform implements Platform {
   private final DataDirectory directory;
   private final PeerClient peers;
   private final RecoveryReplay replay;
+  private final Consumer<MemberIdentity> startMember;
+  private final Runnable stopMember;
 
-  LocalPlatform(NodeResources resources) {
+  LocalPlatform(
+      NodeResources resources, Consumer<MemberIdentity> startMember, Runnable stopMember) {
     this.settings = resources.settings();
     this.directory = resources.directory();
     this.peers = resources.peers();
     this.replay = new RecoveryReplay(settings, directory, resources.kek(), resources.entropy());
+    this.startMember = startMember;
+    this.stopMember = stopMember;
+  }
+
+  @Override
+  public void start(MemberIdentity identity) {
+    startMember.accept(identity);
+  }
+
+  @Override
+  public void stop() {
+    stopMember.run();
   }
 
   /// Creates the log before the manifest names the member, so that a missing log means data loss.

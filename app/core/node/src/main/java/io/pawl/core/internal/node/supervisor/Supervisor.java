@@ -16,6 +16,7 @@ import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.lifecycle.Survey;
 import io.pawl.core.internal.node.lifecycle.Suspension;
+import io.pawl.core.internal.node.member.MemberStartup;
 import io.pawl.core.internal.node.member.RunningMember;
 import io.pawl.core.internal.node.resources.NodeResources;
 import io.pawl.core.internal.node.routes.Standby;
@@ -41,15 +42,17 @@ import org.slf4j.LoggerFactory;
 /// Starts and stops the member that runs in this node. It does so when the node starts, and again
 /// for each join, repair and recovery.
 ///
-/// The [Lifecycle] makes those decisions, as a pure function from an event to a list of effects.
-/// This class runs it on the one *lifecycle thread*, where every member starts and stops. Queries
-/// only read the latest state, so they do not wait for that thread.
+/// **To follow an ordinary start, you need not read the lifecycle.** [#startStoredMember] leads to
+/// [#startMember], and the next file is [MemberStartup].
+///
+/// The [Lifecycle] decides what to do, as a pure function from an event to a list of effects. This
+/// class runs it on the one *lifecycle thread*, where every member starts and stops. Queries only
+/// read the latest state, so they do not wait for that thread.
 public final class Supervisor implements Standby, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
   private final NodeResources resources;
   private final Executor lifecycleThread;
-  private final MemberRunner runner;
   private final Interpreter interpreter;
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
 
@@ -69,22 +72,15 @@ public final class Supervisor implements Standby, AutoCloseable {
             new ExpectedDatabase(settings.database()),
             !settings.otherNodes().isEmpty(),
             settings.limits().probation());
-    this.runner = new MemberRunner(resources);
-    this.interpreter = new Interpreter(Lifecycle.of(lifecycleSettings), runner);
+    LocalPlatform platform = new LocalPlatform(resources, this::startMember, this::stopMember);
+    this.interpreter = new Interpreter(Lifecycle.of(lifecycleSettings), platform);
   }
 
   /// Starts the member that the manifest names, if there is one, and waits for that.
   ///
-  /// For an intact member, the lifecycle only calls [MemberRunner#start], below:
-  ///
-  /// ```
-  /// Event             Lifecycle's response
-  /// DirectoryOpened   Effect.Start, which runs MemberRunner.start and so RunningMember.start
-  /// Started           the state Running, in which the member is serving
-  /// ```
-  ///
-  /// It suspends a member that must not run, such as a copy, and repairs one whose start finds
-  /// damage.
+  /// For an intact member, this only runs [#startMember], below, after which the member is serving.
+  /// The lifecycle suspends a member that must not run, such as a copy, and repairs one whose start
+  /// finds damage.
   ///
   /// @throws Fault if the node cannot continue
   public void startStoredMember() {
@@ -93,44 +89,36 @@ public final class Supervisor implements Standby, AutoCloseable {
     stored.ifPresent(member -> request(new Event.DirectoryOpened(member, directory.isCopy())));
   }
 
-  /// Starts and stops members for the lifecycle. Confined to the lifecycle thread.
-  private final class MemberRunner extends LocalPlatform {
-    MemberRunner(NodeResources resources) {
-      super(resources);
-    }
+  /// Runs on the lifecycle thread, as does [#stopMember].
+  private void startMember(MemberIdentity identity) {
+    RunningMember member = MemberStartup.start(resources, identity, this::lifecycle);
+    runningMember = Optional.of(member);
+    member.failure().thenApply(fault -> submit(() -> onFailure(member, fault)));
+  }
 
-    @Override
-    public void start(MemberIdentity identity) {
-      RunningMember member = RunningMember.start(resources, identity, Supervisor.this::lifecycle);
-      runningMember = Optional.of(member);
-      member.failure().thenApply(fault -> submit(() -> onFailure(member, fault)));
-    }
+  private Lifecycle onFailure(RunningMember failed, Fault fault) {
+    return runningMember().equals(Optional.of(failed))
+        ? handle(new Event.Failed(fault))
+        : lifecycle();
+  }
 
-    private Lifecycle onFailure(RunningMember failed, Fault fault) {
-      return runningMember().equals(Optional.of(failed))
-          ? handle(new Event.Failed(fault))
-          : lifecycle();
-    }
+  private void stopMember() {
+    Optional<RunningMember> running = runningMember;
+    runningMember = Optional.empty();
+    running.ifPresent(Supervisor::closeMember);
+  }
 
-    @Override
-    public void stop() {
-      Optional<RunningMember> running = runningMember;
-      runningMember = Optional.empty();
-      running.ifPresent(MemberRunner::closeMember);
-    }
-
-    private static void closeMember(RunningMember running) {
-      boolean hasFailed = running.failure().isDone();
-      try {
-        running.close();
-      } catch (Fault fault) {
-        if (Damage.isDamage(fault)) {
-          LOG.warn("Found damage while stopping, which the next start repairs. {}", fault.detail());
-        } else if (hasFailed) {
-          LOG.warn("The failed member did not stop cleanly.", fault);
-        } else {
-          throw fault;
-        }
+  private static void closeMember(RunningMember running) {
+    boolean hasFailed = running.failure().isDone();
+    try {
+      running.close();
+    } catch (Fault fault) {
+      if (Damage.isDamage(fault)) {
+        LOG.warn("Found damage while stopping, which the next start repairs. {}", fault.detail());
+      } else if (hasFailed) {
+        LOG.warn("The failed member did not stop cleanly.", fault);
+      } else {
+        throw fault;
       }
     }
   }
@@ -301,6 +289,6 @@ public final class Supervisor implements Standby, AutoCloseable {
   public void close() {
     isClosed = true;
     haltNotice.cancel(false);
-    await(CompletableFuture.runAsync(runner::stop, lifecycleThread).thenApply(_ -> true));
+    await(CompletableFuture.runAsync(this::stopMember, lifecycleThread).thenApply(_ -> true));
   }
 }
