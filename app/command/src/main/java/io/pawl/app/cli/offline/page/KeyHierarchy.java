@@ -39,9 +39,7 @@ final class KeyHierarchy {
     List<DataKey> keys = Stream.concat(keysInRing(), keysOfFiles()).distinct().toList();
     long omitted = state.map(outline -> outline.keys().omitted()).orElse(0L);
     Element kek = DIV.styled("kek").add(STRONG.with("The KEK")).add(" wraps these data keys.");
-    state
-        .flatMap(StateOutline::kek)
-        .ifPresent(id -> kek.add(" Its ID is " + id + "."));
+    state.flatMap(StateOutline::kek).ifPresent(id -> kek.add(" Its ID is " + id + "."));
     return FIGURE.with(
         FIGCAPTION.with(
             "A raft key encrypts the commits in the log, and authenticates every entry. A storage"

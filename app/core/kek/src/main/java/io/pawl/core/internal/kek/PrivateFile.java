@@ -56,8 +56,8 @@ final class PrivateFile {
   /// Passes the start of the file, up to the given size, to `reader`. The bytes are zeroed
   /// afterwards.
   ///
-  /// @throws Fault `KEK_UNAVAILABLE` if the file is missing or unreadable, or `KEK_INSECURE` if
-  ///   it is not a private, regular file, or changes while it is being read
+  /// @throws Fault `KEK_UNAVAILABLE` if the file is missing or unreadable, or `KEK_INSECURE` if it
+  ///   is not a private, regular file, or changes while it is being read
   <T> T read(int maxBytes, Function<byte[], T> reader) {
     byte[] bytes = new byte[0];
     try {

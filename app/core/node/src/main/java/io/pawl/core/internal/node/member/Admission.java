@@ -23,9 +23,9 @@ import java.util.Optional;
 /// 1. **The cluster has a leader with an active raft key.** In a new cluster, the leader's
 ///    `KeyMaintenance` first commits the keys.
 /// 2. **That leader admits writes.** It first surveys its peers, because they may have moved on to
-///    a recovered cluster while it was down. `Membership` does that, and then calls [#admitWrites]. A member
-///    without peers [skips this][#skipSurveyIfNeedless]. A peer that does not respond is no
-///    obstacle, so that an outage of a minority does not stop writes.
+///    a recovered cluster while it was down. `Membership` does that, and then calls [#admitWrites].
+///    A member without peers [skips this][#skipSurveyIfNeedless]. A peer that does not respond is
+///    no obstacle, so that an outage of a minority does not stop writes.
 /// 3. **No member is known to be short of disk space,** which is the [CapacityCheck].
 public final class Admission {
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);

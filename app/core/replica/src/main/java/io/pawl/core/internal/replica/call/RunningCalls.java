@@ -23,7 +23,8 @@ final class RunningCalls {
   /// @param callbackThreads completes the future
   <T> CompletableFuture<T> add(Call<T> call, Executor callbackThreads) {
     // The empty callback moves the completion, and so the caller's callbacks, to those threads.
-    CompletableFuture<T> result = call.outcome().future().whenCompleteAsync((_, _) -> {}, callbackThreads);
+    CompletableFuture<T> result =
+        call.outcome().future().whenCompleteAsync((_, _) -> {}, callbackThreads);
     // Canceling a future does not affect the one that it depends on, so pass that back.
     result.whenComplete((_, thrown) -> Optional.ofNullable(thrown).ifPresent(call.outcome()::fail));
 

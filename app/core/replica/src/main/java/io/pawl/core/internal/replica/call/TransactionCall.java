@@ -64,8 +64,8 @@ import org.jspecify.annotations.Nullable;
 ///   barrier, so its run is *unconfirmed*. A commit confirms it, because the members check every
 ///   read. Any other outcome must wait for a barrier after all.
 ///
-/// The [Call] has the deadline and the backoff. Its [CallOutcome] alone knows whether a proposal may
-/// have taken effect. A first reading can skip [#claimant] and [#pendingWrites], which let the
+/// The [Call] has the deadline and the backoff. Its [CallOutcome] alone knows whether a proposal
+/// may have taken effect. A first reading can skip [#claimant] and [#pendingWrites], which let the
 /// transactions of a contended row take turns, [#memory], which limits the heap that they hold, and
 /// [#observer], which only a simulation uses.
 ///
@@ -337,7 +337,8 @@ final class TransactionCall<T> {
 
   /// The function's own exception is final, even if it looks like one that Pawl retries.
   private CompletableFuture<T> outcomeOf(CompletableFuture<T> result) {
-    return result.whenComplete((_, thrown) -> Optional.ofNullable(thrown).ifPresent(call.outcome()::fail));
+    return result.whenComplete(
+        (_, thrown) -> Optional.ofNullable(thrown).ifPresent(call.outcome()::fail));
   }
 
   // What follows a run that has not committed.
