@@ -157,6 +157,7 @@ public final class DiskReader {
   private List<Path> members() throws IOException {
     return MoreFiles.listFiles(root).stream()
         .filter(path -> MemberIdentity.isValidId(String.valueOf(path.getFileName())))
+        .filter(path -> !Files.isRegularFile(path))
         .sorted()
         .toList();
   }

@@ -140,7 +140,7 @@ final class LogScan {
     }
     entry.envelopes().forEach(envelope -> nonces.add(index, envelope));
     Optional<List<Command>> decrypted = examine(entry, commands);
-    if (decrypted.isPresent()) {
+    if (decrypted.isPresent() && index > lastIndex) {
       problems.check(entry.file(), () -> history.orElseThrow().verify(entry.stored()));
     }
     strip.add(entry, commands, decrypted);

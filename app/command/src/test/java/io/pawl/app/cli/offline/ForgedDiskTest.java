@@ -214,6 +214,7 @@ final class ForgedDiskTest {
   void files_that_no_reader_opens_are_counted_and_have_no_key() throws IOException {
     Path segment = openSegmentIn(copy);
     Files.createFile(segment.resolveSibling("log_7-x"));
+    Files.createFile(copy.resolve("notes-20270110"));
     Files.createFile(TestDirectories.largestFile(copy, "rows.mv").resolveSibling("evil"));
     Path snapshots = Files.createDirectories(segment.resolve("../../sm").normalize());
     Files.createFile(snapshots.resolve("snapshot.1_99999999999999999999"));
@@ -221,7 +222,7 @@ final class ForgedDiskTest {
     Output output = inspect(copy);
 
     assertThat(output.code()).isZero();
-    assertThat(output.out()).contains("Not examined: 3 other files");
+    assertThat(output.out()).contains("Not examined: 4 other files");
     assertThat(output.out().lines().filter(line -> line.matches(".*(log_7-x|evil|_9{20}).*")))
         .hasSize(3)
         .allMatch(line -> line.matches("\\S+ +other +0 +-"));

@@ -38,7 +38,8 @@ record Verdict(Unexamined unexamined, boolean isAuthenticated, boolean hasProble
   private String conclusion() {
     if (!unexamined.directories().isEmpty()) {
       return "No verdict, because the directory has another member or store. That is normal during a repair"
-          + " or a switch of engines. Inspect the directory again once the node has finished.";
+          + " or a switch of engines, until the node has finished. A forced recovery can also keep a"
+          + " former member, which only you can remove. Then inspect the directory again.";
     }
     if (!isAuthenticated) {
       return "No damage found, but nothing was authenticated. Add --kek to do that, and to see more.";
