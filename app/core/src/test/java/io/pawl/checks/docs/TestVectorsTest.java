@@ -138,7 +138,7 @@ final class TestVectorsTest {
     int start = segment.position();
     byte[] entry = take(segment, Math.toIntExact(varint(segment)));
     CRC32C checksum = new CRC32C();
-    checksum.update(segment.array(), start, segment.position() - start);
+    checksum.update(segment.slice(start, segment.position() - start));
     assertThat(Integer.toUnsignedLong(segment.getInt())).isEqualTo(checksum.getValue());
     return new Message(entry);
   }

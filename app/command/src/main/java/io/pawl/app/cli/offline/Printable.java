@@ -5,8 +5,8 @@ import com.google.common.base.Ascii;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Makes text from a disk safe to print. Whoever could write to the disk chose that text, and must
-/// not be able to control a terminal, forge a line of output or reverse the text around it.
+/// Makes text from a disk safe to print. An attacker may have chosen that text, and must not be
+/// able to control a terminal, forge a line of output or reverse the text around it.
 final class Printable {
   private static final int MAX_LENGTH = 1000;
 

@@ -12,8 +12,8 @@ import java.util.Map;
 
 /// An element of a page, and the only way to put anything on one.
 ///
-/// Names on a disk come from whoever could write to it. This class therefore has no method that
-/// accepts markup: it escapes every string, and takes the names of tags and attributes from enums.
+/// An attacker may have chosen the names on a disk. This class therefore has no method that accepts
+/// markup: it escapes every string, and takes the names of tags and attributes from enums.
 final class Element {
   /// The attributes that an element may have. None of them takes a URL, a script or a style.
   enum Attribute {

@@ -12,7 +12,7 @@ import picocli.CommandLine.IExitCodeGenerator;
 ///   wrapped form. A "key" is always the ID of a data key.
 /// - **Its size has a limit,** however many files, entries and rows there are. Neighboring entries
 ///   and pages are merged, and every other list that could grow is [Bounded].
-/// - **Its strings come from the disk,** and so from whoever could write to it. They have a limited
+/// - **Its strings come from the disk,** and so perhaps from an attacker. They have a limited
 ///   length and no control characters, but may contain markup.
 ///
 /// @param directory the path that was inspected. The paths of files are relative to it
