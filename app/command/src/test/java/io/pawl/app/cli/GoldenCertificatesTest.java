@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,13 +70,14 @@ final class GoldenCertificatesTest {
   }
 
   @Test
+  @Tag("long")
   void the_renamed_option_keeps_the_certificate_as_an_operators() {
-    Output asOperator =
-        Output.of("certs", "generate", certs.toString(), "--members=n1", "--operator=alice");
-    Output asMember = Output.of("certs", "generate", certs.toString(), "--members=n1,alice");
+    Shell shell = new Shell(certs);
 
-    assertThat(asOperator.code()).as("%s", asOperator).isZero();
-    assertThat(asMember.err()).contains("was issued to an operator");
+    assertThat(shell.run("pawl certs generate . --members n1 --operator alice"))
+        .doesNotContain("created");
+    assertThat(shell.run("! pawl certs generate . --members n1,alice"))
+        .contains("was issued to an operator");
     assertThat(certs.resolve("alice.pem")).hasSameBinaryContentAs(GOLDEN.resolve("alice.pem"));
   }
 }
