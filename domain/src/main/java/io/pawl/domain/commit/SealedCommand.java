@@ -14,6 +14,7 @@ import io.pawl.domain.seal.Envelope;
 import io.pawl.domain.seal.Opener;
 import io.pawl.domain.seal.Sealer;
 import io.pawl.domain.wire.ByteReader;
+import io.pawl.domain.wire.ByteViews;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 
@@ -42,7 +43,7 @@ public record SealedCommand(Bytes envelope) implements Command {
 
   /// Encrypts a command, so that it opens only as the command of this request.
   public static Proposal seal(RequestId id, Confidential command, Sealer sealer) {
-    byte[] envelope = sealer.seal(command.encode().toArray(), contextOf(id));
+    byte[] envelope = sealer.seal(ByteViews.arrayOf(command.encode()), contextOf(id));
     return new Proposal(id, new SealedCommand(Bytes.wrap(envelope)));
   }
 
@@ -50,7 +51,7 @@ public record SealedCommand(Bytes envelope) implements Command {
   ///
   /// @throws Fault `INTEGRITY` if it is forged, or was sealed for another request
   public Bytes open(RequestId id, Opener opener) {
-    return Bytes.wrap(opener.open(envelope.toArray(), contextOf(id)));
+    return Bytes.wrap(opener.open(envelope, contextOf(id)));
   }
 
   private static byte[] contextOf(RequestId id) {

@@ -4,7 +4,9 @@ package io.pawl.domain.seal;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.seal.Keystore.Dek;
+import io.pawl.domain.wire.ByteViews;
 import io.pawl.domain.wire.Bytes;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
@@ -23,8 +25,9 @@ public final class Opener {
   /// @param context the context that it was sealed with
   /// @throws Fault `INTEGRITY` if authentication fails, `KEY_UNKNOWN` if the keystore lacks its
   ///   key, or `ENVELOPE_MALFORMED` if it is malformed
-  public byte[] open(byte[] envelope, byte[] context) {
-    Envelope parts = Envelope.decode(Bytes.copyOf(envelope)).orElseThrow();
+  public byte[] open(Bytes envelope, byte[] context) {
+    Envelope parts = Envelope.decode(envelope).orElseThrow();
+    ByteBuffer ciphertext = ByteViews.bufferOf(parts.ciphertext());
     Dek dek = keys.get(parts.dek());
     byte[] secret = dek.toArray();
     try {
@@ -33,7 +36,7 @@ public final class Opener {
               XaesGcm.derive(secret, parts.salt()),
               parts.nonce().bytes().toArray(),
               Envelope.associatedData(dek.binding(), context))
-          .doFinal(envelope, Envelope.HEADER_LENGTH, envelope.length - Envelope.HEADER_LENGTH);
+          .doFinal(ciphertext.array(), ciphertext.position(), ciphertext.remaining());
     } catch (AEADBadTagException altered) {
       throw CoreError.INTEGRITY.fault("Authentication failed under key %s.", parts.dek());
     } catch (GeneralSecurityException e) {

@@ -47,7 +47,7 @@ class SealedCommandTest {
   void it_is_an_envelope_whose_context_is_the_request_id() {
     Bytes context = Bytes.ofHex("%016x%016x%016x".formatted(1, 2, 3));
 
-    byte[] plaintext = new Opener(keys).open(sealed.envelope().toArray(), context.toArray());
+    byte[] plaintext = new Opener(keys).open(sealed.envelope(), context.toArray());
 
     assertThat(Bytes.wrap(plaintext))
         .isEqualTo(COMMIT.encode())

@@ -13,6 +13,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.wire.Bytes;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -89,7 +90,7 @@ class KeystoreTest {
     synchronized (keys) {
       CompletableFuture<byte[]> opened =
           CompletableFuture.supplyAsync(
-              () -> new Opener(keys).open(sealer.seal(plaintext, plaintext), plaintext),
+              () -> new Opener(keys).open(Bytes.wrap(sealer.seal(plaintext, plaintext)), plaintext),
               task -> new Thread(task, "reader").start());
 
       assertThat(opened.join()).isEqualTo(plaintext);

@@ -62,7 +62,7 @@ class SealingTest {
 
     for (byte[] envelope : envelopes) {
       byte[] plaintext = new byte[envelope.length - Envelope.OVERHEAD];
-      assertThat(opener.open(envelope, context)).isEqualTo(plaintext);
+      assertThat(opener.open(Bytes.wrap(envelope), context)).isEqualTo(plaintext);
     }
     assertThat(envelopes.stream().map(envelope -> decode(envelope).nonce().counter()))
         .containsExactly(7L, 6L, 5L, 4L, 3L, 2L, 1L);
@@ -125,7 +125,7 @@ class SealingTest {
     other.add(new KeyBinding(CLUSTER, DEK, Purpose.RAFT), secret(1));
 
     for (Keystore wrong : List.of(otherCluster, other)) {
-      assertThat(errorOf(() -> new Opener(wrong).open(envelope, CONTEXT)))
+      assertThat(errorOf(() -> new Opener(wrong).open(Bytes.wrap(envelope), CONTEXT)))
           .isEqualTo(CoreError.INTEGRITY);
     }
     assertThatIllegalArgumentException()
@@ -147,8 +147,8 @@ class SealingTest {
 
       assertThat(decode(ours).nonce()).isEqualTo(nonce(1 + round));
       assertThat(decode(theirs).nonce()).isEqualTo(nonce(5 + round));
-      assertThat(opener.open(ours, CONTEXT)).isEqualTo(PLAINTEXT);
-      assertThat(new Opener(otherKeys).open(theirs, CONTEXT)).isEqualTo(PLAINTEXT);
+      assertThat(opener.open(Bytes.wrap(ours), CONTEXT)).isEqualTo(PLAINTEXT);
+      assertThat(new Opener(otherKeys).open(Bytes.wrap(theirs), CONTEXT)).isEqualTo(PLAINTEXT);
       assertThat(errorOf(theirs, CONTEXT)).isEqualTo(CoreError.INTEGRITY);
     }
   }
@@ -184,7 +184,7 @@ class SealingTest {
   }
 
   private Sentinel errorOf(byte[] envelope, byte[] context) {
-    return errorOf(() -> opener.open(envelope, context));
+    return errorOf(() -> opener.open(Bytes.wrap(envelope), context));
   }
 
   private static Sentinel errorOf(ThrowingCallable call) {

@@ -7,13 +7,13 @@ import static io.pawl.domain.seal.SealFixtures.secret;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.primitives.Bytes;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.aead.XAesGcmKey;
 import com.google.crypto.tink.aead.XAesGcmParameters;
 import com.google.crypto.tink.aead.internal.XAesGcm;
 import io.pawl.domain.key.Purpose;
+import io.pawl.domain.wire.Bytes;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -69,7 +69,7 @@ class XaesGcmTest {
   void pawl_opens_what_tink_seals(int length) throws GeneralSecurityException {
     byte[] plaintext = plaintext(length);
 
-    byte[] envelope = sealedByTink(dek, plaintext);
+    Bytes envelope = sealedByTink(dek, plaintext);
 
     assertThat(new Opener(keys).open(envelope, CONTEXT)).isEqualTo(plaintext);
   }
@@ -87,9 +87,9 @@ class XaesGcmTest {
     assertThat(opener.open(sealedByTink(dek, plaintext(1)), CONTEXT)).isEqualTo(plaintext(1));
   }
 
-  private byte[] sealedByTink(byte[] dek, byte[] plaintext) throws GeneralSecurityException {
+  private Bytes sealedByTink(byte[] dek, byte[] plaintext) throws GeneralSecurityException {
     byte[] header = Arrays.copyOf(associatedData(), SALT_OFFSET);
-    return Bytes.concat(header, tink(dek).encrypt(plaintext, associatedData()));
+    return Bytes.wrap(header).concat(Bytes.wrap(tink(dek).encrypt(plaintext, associatedData())));
   }
 
   private static Aead tink(byte[] dek) throws GeneralSecurityException {

@@ -63,7 +63,7 @@ final class SealVectors {
             keys, dek, vector.bytes("salt"), vector.bytes("nonce"), plaintext, context);
 
     assertThat(Bytes.copyOf(envelope)).isEqualTo(vector.bytes("envelope"));
-    assertThat(new Opener(keys).open(envelope, context)).isEqualTo(plaintext);
+    assertThat(new Opener(keys).open(Bytes.wrap(envelope), context)).isEqualTo(plaintext);
   }
 
   /// No release has written envelopes without a salt, so they must be rejected.

@@ -177,10 +177,7 @@ final class GoldenBackupsTest {
   void an_import_that_does_not_decrypt_the_values_is_caught() throws IOException {
     installKekOf(MID_ROTATION);
     Patch bug =
-        Patch.of(
-            "Release5Backup",
-            "Bytes.wrap(opener.open(envelope.toArray(), key.toArray()))",
-            "envelope");
+        Patch.of("Release5Backup", "Bytes.wrap(opener.open(envelope, key.toArray()))", "envelope");
     List<String> restore = new ArrayList<>(PawlJvm.pawl(List.of(), List.of(bug.compile(home))));
     restore.addAll(arguments(restoreCommand(), MID_ROTATION.backup()));
 

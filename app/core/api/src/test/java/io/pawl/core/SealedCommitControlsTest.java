@@ -47,7 +47,7 @@ final class SealedCommitControlsTest {
             .and(
                 Patch.of(
                     "SealedCommand",
-                    "Bytes.wrap(opener.open(envelope.toArray(), contextOf(id)))",
+                    "Bytes.wrap(opener.open(envelope, contextOf(id)))",
                     "envelope.suffix(Envelope.OVERHEAD)")),
         home ->
             new PeerWithoutKekTest()

@@ -51,8 +51,7 @@ final class EnvelopeTarget implements FuzzTarget {
     envelope.ifPresent(decoded -> assertThat(decoded.bytes()).isEqualTo(input));
     assertThat(Errors.unlessRejected(Envelope.key(input))).isEqualTo(envelope.map(Envelope::dek));
 
-    Optional<byte[]> plaintext =
-        Errors.unlessRejected(() -> new Opener(keys).open(input.toArray(), CONTEXT));
+    Optional<byte[]> plaintext = Errors.unlessRejected(() -> new Opener(keys).open(input, CONTEXT));
     assertThat(plaintext.isPresent()).isEqualTo(input.equals(original));
   }
 }

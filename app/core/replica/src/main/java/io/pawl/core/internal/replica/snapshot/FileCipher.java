@@ -112,7 +112,8 @@ final class FileCipher {
     }
 
     private void writeChunk(boolean isLast) throws IOException {
-      byte[] plaintext = Arrays.copyOf(pending.array(), pending.position());
+      byte[] plaintext =
+          isLast ? Arrays.copyOf(pending.array(), pending.position()) : pending.array();
       pending.clear();
       try {
         byte[] chunk =

@@ -310,7 +310,7 @@ final class Release5Backup implements Backup {
 
   private Bytes open(Opener opener, Bytes key, Bytes envelope) {
     try {
-      return Bytes.wrap(opener.open(envelope.toArray(), key.toArray()));
+      return Bytes.wrap(opener.open(envelope, key.toArray()));
     } catch (Fault damaged) {
       String table = ApplicationRows.tableOf(convertKey(key));
       throw Faults.withRemedy(

@@ -5,6 +5,7 @@ import com.google.common.io.CountingInputStream;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.StoreError;
+import io.pawl.domain.wire.ByteViews;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.SectorReader;
 import java.io.BufferedInputStream;
@@ -15,6 +16,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -57,7 +59,8 @@ final class RowStream {
   private static void write(DataOutputStream out, Bytes bytes) {
     try {
       out.writeInt(bytes.length());
-      out.write(bytes.toArray());
+      ByteBuffer buffer = ByteViews.bufferOf(bytes);
+      out.write(buffer.array(), buffer.position(), buffer.remaining());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

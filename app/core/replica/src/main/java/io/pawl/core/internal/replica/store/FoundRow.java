@@ -3,10 +3,10 @@ package io.pawl.core.internal.replica.store;
 
 import io.pawl.core.internal.replica.store.PageTree.PageSource;
 import io.pawl.core.internal.replica.store.TreePage.Cell;
+import io.pawl.domain.wire.ByteViews;
 import io.pawl.domain.wire.Bytes;
-import java.util.Arrays;
 
-/// A row that a read has found. Its value is copied or loaded only when it is asked for.
+/// A row that a read has found. A large value is loaded only when it is asked for.
 public final class FoundRow {
   private final Bytes key;
   private final Cell cell;
@@ -30,11 +30,10 @@ public final class FoundRow {
     return cell.valueLength();
   }
 
-  /// Call this while the [ReadView] is open.
+  /// Call this while the [ReadView] is open. The result keeps its page in the heap.
   public Bytes value() {
-    return Bytes.wrap(
-        cell.isOverflow()
-            ? Arrays.copyOf(pages.read(cell.ref()), cell.valueLength())
-            : cell.inlineValue());
+    return cell.isOverflow()
+        ? ByteViews.of(pages.read(cell.ref()), 0, cell.valueLength())
+        : cell.inlineValue();
   }
 }

@@ -10,7 +10,6 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.wire.Bytes;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -181,7 +180,7 @@ public final class OfflineStore {
       for (int i = 0; i < cells.size(); i++) {
         Bytes key = keys.get(i);
         advanceTo(key, /* isFirstInPage= */ i == 0);
-        valueOf(cells.get(i)).ifPresent(value -> visitor.row(key, Bytes.wrap(value)));
+        valueOf(cells.get(i)).ifPresent(value -> visitor.row(key, value));
       }
     }
 
@@ -193,14 +192,14 @@ public final class OfflineStore {
       lastKey = key;
     }
 
-    private Optional<byte[]> valueOf(Cell cell) {
+    private Optional<Bytes> valueOf(Cell cell) {
       if (!cell.isOverflow()) {
         return Optional.of(cell.inlineValue());
       }
       try {
         byte[] padded = Pager.read(engine, cipher, cell.ref());
         visitor.overflowPage(PageCipher.TAG_BYTES + padded.length);
-        return Optional.of(Arrays.copyOf(padded, cell.valueLength()));
+        return Optional.of(Bytes.wrap(padded).prefix(cell.valueLength()));
       } catch (Fault fault) {
         visitor.unreadableRow(fault);
         return Optional.empty();

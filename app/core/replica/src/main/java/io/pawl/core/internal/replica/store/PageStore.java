@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.store;
 
+import io.pawl.domain.wire.ByteViews;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.collect.Iterators;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -111,7 +112,7 @@ final class PageStore {
     }
 
     Optional<FoundRow> find(Bytes key, PageSource pages) {
-      byte[] wanted = key.toArray();
+      byte[] wanted = ByteViews.arrayOf(key);
       return active
           .find(wanted)
           .or(() -> frozen.find(wanted))
@@ -292,7 +293,7 @@ final class PageStore {
     for (Map.Entry<Bytes, Optional<Bytes>> change : changes.entrySet()) {
       byte[] key = change.getKey().toArray();
       if (change.getValue().isPresent()) {
-        result = result.with(Cell.inline(key, change.getValue().get().toArray()));
+        result = result.with(Cell.inline(key, change.getValue().get()));
       } else if (key.length <= WriteLimits.MAX_KEY_BYTES) {
         // The state machine lets a command remove a longer key, which no row can have.
         result = result.with(Cell.removal(key));

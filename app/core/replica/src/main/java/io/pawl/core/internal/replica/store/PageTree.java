@@ -216,7 +216,7 @@ record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
       if (row.valueLength() <= pageBytes / 2) {
         return row;
       }
-      PageRef page = batch.write(row.inlineValue(), /* cache= */ false);
+      PageRef page = batch.write(row.inlineValue().toArray(), /* cache= */ false);
       return Cell.overflow(row.key(), row.valueLength(), page);
     }
 

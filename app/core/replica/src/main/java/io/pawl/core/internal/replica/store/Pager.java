@@ -8,6 +8,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.Rows;
+import io.pawl.domain.wire.ByteViews;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.StackReserve;
@@ -80,7 +81,8 @@ final class Pager {
   /// Like [#readFromEngine], for a store that has no cache.
   static byte[] read(OrderedBytes engine, PageCipher cipher, PageRef ref) {
     Bytes name = nameOf(ref.id());
-    byte[] ciphertext = engine.get(name).orElseThrow(() -> corrupt(ref, "is missing")).toArray();
+    byte[] ciphertext =
+        ByteViews.arrayOf(engine.get(name).orElseThrow(() -> corrupt(ref, "is missing")));
     if (ciphertext.length < PageCipher.TAG_BYTES || !PageRef.to(ref.id(), ciphertext).equals(ref)) {
       throw corrupt(ref, "is stale, misplaced or modified");
     }

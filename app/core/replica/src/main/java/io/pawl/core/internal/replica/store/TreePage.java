@@ -2,6 +2,8 @@
 package io.pawl.core.internal.replica.store;
 
 import com.google.common.primitives.Chars;
+import io.pawl.domain.wire.ByteViews;
+import io.pawl.domain.wire.Bytes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -103,29 +105,29 @@ record TreePage(byte[] bytes) {
     }
 
     static Cell removal(byte[] key) {
-      return of(key, REMOVAL, new byte[0]);
+      return of(key, REMOVAL, Bytes.EMPTY);
     }
 
-    static Cell inline(byte[] key, byte[] value) {
+    static Cell inline(byte[] key, Bytes value) {
       return of(key, INLINE, value);
     }
 
     static Cell overflow(byte[] key, int valueLength, PageRef page) {
       ByteBuffer payload = ByteBuffer.allocate(Integer.BYTES + PageRef.LENGTH);
       page.writeTo(payload.putInt(valueLength));
-      return of(key, OVERFLOW, payload.array());
+      return of(key, OVERFLOW, Bytes.wrap(payload.array()));
     }
 
     static Cell child(byte[] lowestKey, PageRef page) {
       ByteBuffer payload = ByteBuffer.allocate(PageRef.LENGTH);
       page.writeTo(payload);
-      return of(lowestKey, CHILD, payload.array());
+      return of(lowestKey, CHILD, Bytes.wrap(payload.array()));
     }
 
-    private static Cell of(byte[] key, byte kind, byte[] payload) {
-      ByteBuffer out = ByteBuffer.allocate(Character.BYTES + key.length + 1 + payload.length);
-      out.putChar(Chars.checkedCast(key.length)).put(key).put(kind).put(payload);
-      return filling(out.array());
+    private static Cell of(byte[] key, byte kind, Bytes payload) {
+      ByteBuffer out = ByteBuffer.allocate(Character.BYTES + key.length + 1 + payload.length());
+      out.putChar(Chars.checkedCast(key.length)).put(key).put(kind);
+      return filling(out.put(ByteViews.bufferOf(payload)).array());
     }
 
     int length() {
@@ -173,8 +175,8 @@ record TreePage(byte[] bytes) {
       return isOverflow() ? ByteBuffer.wrap(array).getInt(payloadStart()) : to - payloadStart();
     }
 
-    byte[] inlineValue() {
-      return Arrays.copyOfRange(array, payloadStart(), to);
+    Bytes inlineValue() {
+      return ByteViews.of(array, payloadStart(), to);
     }
 
     /// The child, or the page of an overflowing value.

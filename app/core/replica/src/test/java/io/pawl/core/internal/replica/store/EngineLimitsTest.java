@@ -76,7 +76,7 @@ final class EngineLimitsTest {
   /// The longest keys need the most branches. The largest value has the last key.
   @Test
   void a_step_that_is_almost_full_ends_with_the_largest_value() {
-    int cellBytes = TreePage.Cell.inline(new byte[WriteLimits.MAX_KEY_BYTES], new byte[0]).length();
+    int cellBytes = TreePage.Cell.inline(new byte[WriteLimits.MAX_KEY_BYTES], Bytes.EMPTY).length();
     List<Bytes> keys = keys(SIZES.stepBytes() / cellBytes + 1, WriteLimits.MAX_KEY_BYTES);
     Map<Bytes, Optional<Bytes>> changes = new HashMap<>(puts(keys, 0));
     changes.putAll(puts(List.of(keys.getLast()), WriteLimits.MAX_ROW_BYTES));
