@@ -41,10 +41,14 @@ final class ReadBarrier {
     return joinNext().orElseGet(this::startRound);
   }
 
+  boolean hasApplied(long index) {
+    return applied.hasReached(index);
+  }
+
   /// Waits for a read index that the caller already has. Such a read joins no round, where it would
   /// have to wait for whichever thread completes that round to get a CPU.
   CompletableFuture<Boolean> awaitApplied(long index) {
-    if (applied.hasReached(index)) {
+    if (hasApplied(index)) {
       return CompletableFuture.completedFuture(true);
     }
     CompletableFuture<Boolean> read = new CompletableFuture<>();

@@ -38,6 +38,12 @@ public interface ReplicatedLog {
   /// exceptionally.
   CompletableFuture<Boolean> readBarrier();
 
+  /// Returns true only if a [#readBarrier] would pass at once, without a message to another member.
+  /// A read can then do without one. Never blocks.
+  default boolean isCurrent() {
+    return false;
+  }
+
   /// Returns this member's local status, without contacting other members.
   Status status();
 

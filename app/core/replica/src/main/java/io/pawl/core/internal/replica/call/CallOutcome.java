@@ -10,6 +10,7 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.RequestId;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// How a [Call] ends. Only its first outcome counts. Thread-safe.
 ///
@@ -63,6 +64,15 @@ final class CallOutcome<T> {
 
   synchronized boolean isInDoubt() {
     return proposalInDoubt.isPresent() || isMembershipChangeInDoubt;
+  }
+
+  /// Takes the arguments of [CompletableFuture#whenComplete].
+  void complete(T value, @Nullable Throwable thrown) {
+    if (thrown == null) {
+      succeed(value);
+    } else {
+      fail(thrown);
+    }
   }
 
   void succeed(T value) {
