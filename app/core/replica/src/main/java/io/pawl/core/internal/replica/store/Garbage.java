@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.store;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.common.collect.BoundType;
+import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
-import com.google.common.collect.TreeMultiset;
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.domain.machine.Rows;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
@@ -44,8 +40,7 @@ final class Garbage {
   private final WriterRegistryStore engine;
 
   /// The [PageTree#nextId] of each pinned tree.
-  @GuardedBy("this")
-  private final TreeMultiset<Long> pins = TreeMultiset.create();
+  private final Multiset<Long> pins = ConcurrentHashMultiset.create();
 
   private final Deque<Replaced> lists = new ArrayDeque<>();
 
@@ -73,12 +68,20 @@ final class Garbage {
     return LISTS.concat(Rows.u64(lastTree));
   }
 
-  synchronized void pin(PageTree tree) {
+  /// Takes no lock. The pin protects the tree only if that has not been replaced by the time that
+  /// this returns, which the caller must check.
+  void pin(PageTree tree) {
     pins.add(tree.nextId());
   }
 
-  synchronized void unpin(PageTree tree) {
+  void unpin(PageTree tree) {
     pins.remove(tree.nextId());
+  }
+
+  /// Moves a pin, so that [#pinCount] sees it exactly once.
+  synchronized void movePin(PageTree from, PageTree to) {
+    pin(to);
+    unpin(from);
   }
 
   synchronized int pinCount() {
@@ -87,9 +90,8 @@ final class Garbage {
 
   /// Returns the newest pinned tree that is no newer than this one, or 0 if there is none. Trees
   /// are identified by their [PageTree#nextId].
-  private synchronized long newestPinUpTo(long tree) {
-    Multiset.Entry<Long> pin = pins.headMultiset(tree, BoundType.CLOSED).lastEntry();
-    return pin == null ? 0 : requireNonNull(pin.getElement());
+  private long newestPinUpTo(long tree) {
+    return pins.elementSet().stream().filter(pin -> pin <= tree).reduce(0L, Math::max);
   }
 
   /// Queues a list for collection. Its tree must have been replaced, so that no new reader can pin

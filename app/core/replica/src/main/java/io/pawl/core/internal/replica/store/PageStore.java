@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.store;
 
-import io.pawl.domain.wire.ByteViews;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.collect.Iterators;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -11,6 +10,7 @@ import io.pawl.core.internal.replica.store.TreePage.Cell;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.machine.OrderedBytes;
 import io.pawl.domain.machine.WriteLimits;
+import io.pawl.domain.wire.ByteViews;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
 import java.nio.ByteBuffer;
@@ -249,11 +249,15 @@ final class PageStore {
   }
 
   private ReadView pin(Supplier<Version> state, PageSource pages, Runnable requestFlush) {
-    // Without this lock, the tree could be replaced and collected before it is pinned.
-    synchronized (garbage) {
+    while (true) {
       Version version = state.get();
       garbage.pin(version.tree());
-      return new ReadView(this, version, pages, requestFlush);
+      // A flush replaces a tree before it looks for pins. So unless this check sees the new tree,
+      // the flush will see this pin. That is the protocol of a hazard pointer.
+      if (state.get().tree().nextId() == version.tree().nextId()) {
+        return new ReadView(this, version, pages, requestFlush);
+      }
+      unpin(version);
     }
   }
 
@@ -419,10 +423,7 @@ final class PageStore {
   }
 
   private void advanceCheckpoint(PageTree written) {
-    synchronized (garbage) {
-      garbage.pin(written);
-      garbage.unpin(checkpoint);
-    }
+    garbage.movePin(checkpoint, written);
     checkpoint = written;
     finishedFlushes.incrementAndGet();
   }

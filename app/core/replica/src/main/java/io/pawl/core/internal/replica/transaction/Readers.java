@@ -6,7 +6,6 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.core.internal.replica.store.FoundRow;
 import io.pawl.core.internal.replica.store.LocalStore;
@@ -18,12 +17,10 @@ import io.pawl.domain.machine.State;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.StackReserve;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -62,12 +59,13 @@ public final class Readers {
   private final LocalStore store;
   private final Semaphore loads = new Semaphore(MAX_CONCURRENT_LOADS);
 
-  /// In the order of their opening, so the first one has the oldest state.
-  @GuardedBy("this")
-  private final SequencedSet<Reader> open = new LinkedHashSet<>();
+  private final Set<Reader> open = ConcurrentHashMap.newKeySet();
 
-  @GuardedBy("this")
-  private Changed latest = new Changed(0, Set.of(), 0);
+  /// Only the applier changes it.
+  private volatile Changed latest = new Changed(0, Set.of(), 0);
+
+  /// No reader expires before [Changed#totalBytes] exceeds this. Only the applier uses it.
+  private long nextExpiryBytes = MAX_BYTES;
 
   private volatile boolean isClosed;
 
@@ -113,36 +111,41 @@ public final class Readers {
     return bytes;
   }
 
-  private synchronized void append(long revision, Set<Bytes> keys, long bytes) {
+  private void append(long revision, Set<Bytes> keys, long bytes) {
     Changed appended = new Changed(revision, keys, latest.totalBytes + bytes);
     latest.next = appended;
     latest = appended;
-    while (!open.isEmpty() && latest.totalBytes - open.getFirst().startBytes > MAX_BYTES) {
-      open.getFirst().close();
+    if (appended.totalBytes > nextExpiryBytes) {
+      closeExpired(appended.totalBytes);
+    }
+  }
+
+  private void closeExpired(long totalBytes) {
+    nextExpiryBytes = totalBytes + MAX_BYTES;
+    for (Reader reader : open) {
+      if (totalBytes > reader.expiryBytes) {
+        reader.close();
+      } else {
+        nextExpiryBytes = Math.min(nextExpiryBytes, reader.expiryBytes);
+      }
     }
   }
 
   /// Returns a reader of the latest state, which the caller must close.
   ///
   /// @param isAbandoned whether its call has ended, so that its result is no longer needed
-  synchronized Reader open(BooleanSupplier isAbandoned) {
+  Reader open(BooleanSupplier isAbandoned) {
     requireNotClosed();
-    Reader reader = new Reader(store.view(), latest, isAbandoned);
+    // Take the node before the view, so that the list has every change that the view lacks.
+    Changed start = latest;
+    Reader reader = new Reader(store.view(), start, isAbandoned);
     open.add(reader);
     return reader;
   }
 
   /// Closes the readers of functions that have outlived their calls, and may never return.
   public void closeAbandoned() {
-    openReaders().stream().filter(it -> it.isAbandoned.getAsBoolean()).forEach(Reader::close);
-  }
-
-  private synchronized List<Reader> openReaders() {
-    return List.copyOf(open);
-  }
-
-  private synchronized void forget(Reader reader) {
-    open.remove(reader);
+    open.stream().filter(it -> it.isAbandoned.getAsBoolean()).forEach(Reader::close);
   }
 
   /// Fails all reads from now on, because the store is about to be closed.
@@ -160,7 +163,7 @@ public final class Readers {
   /// `NODE_NOT_READY` once the store has been replaced or closed.
   final class Reader implements AutoCloseable {
     private final ReadView view;
-    private final long startBytes;
+    private final long expiryBytes;
     private final BooleanSupplier isAbandoned;
 
     /// Null once this reader is closed, so that a stalled one does not keep the list alive.
@@ -169,7 +172,7 @@ public final class Readers {
     private Reader(ReadView view, Changed start, BooleanSupplier isAbandoned) {
       this.isAbandoned = isAbandoned;
       this.view = view;
-      this.startBytes = start.totalBytes;
+      this.expiryBytes = start.totalBytes + MAX_BYTES;
       this.start = start;
     }
 
@@ -232,7 +235,7 @@ public final class Readers {
       return false;
     }
 
-    /// A view that was opened between a commit and its recording already has that entry.
+    /// A view is opened after its reader's node is taken, so it may already have a later entry.
     private boolean includes(Changed entry) {
       try {
         return new State(view).revision() >= entry.revision;
@@ -250,7 +253,7 @@ public final class Readers {
     public void close() {
       start = null;
       view.close();
-      forget(this);
+      open.remove(this);
     }
   }
 }
