@@ -4,7 +4,7 @@ package io.pawl.core.internal.replica.call;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedTransferQueue;
 import java.util.function.Function;
 
 /// The loop in which a [BlockedCaller]'s thread runs the tasks of its own call, such as its
@@ -21,7 +21,7 @@ public interface EventLoop {
 
   private static <T> CompletableFuture<T> runBlocking(
       Function<Executor, CompletableFuture<T>> call, Runnable onInterrupt) {
-    BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    BlockingQueue<Runnable> tasks = new LinkedTransferQueue<>();
     CompletableFuture<T> result = call.apply(tasks::add);
     boolean wasInterrupted = false;
     while (!result.isDone()) {

@@ -2,14 +2,14 @@
 package io.pawl.core.internal.replica.transaction;
 
 import com.google.common.collect.Range;
-import com.google.common.collect.RangeSet;
-import com.google.common.collect.TreeRangeSet;
 import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.core.internal.replica.store.FoundRow;
 import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.commit.Footprint;
 import io.pawl.domain.wire.Bytes;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,10 +17,11 @@ import java.util.stream.Stream;
 /// The record of a run that cannot write. No commit has to list its reads, so it may read any
 /// number of rows, and needs to remember them only roughly.
 final class ReadSet implements AccessTracker {
-  /// Beyond this, the ranges are widened, which leaves far fewer.
+  /// Beyond this, the merged ranges are widened, which leaves far fewer.
   private static final int MAX_RANGES = 64;
 
-  private final RangeSet<Bytes> keys = TreeRangeSet.create();
+  /// They may overlap. Most runs read a few rows, and nobody asks which, so merging can wait.
+  private List<Range<Bytes>> ranges = new ArrayList<>();
 
   @Override
   public void addLookup(Bytes key, Optional<Bytes> row) {
@@ -42,9 +43,11 @@ final class ReadSet implements AccessTracker {
   }
 
   private void add(Range<Bytes> range) {
-    keys.add(range);
-    if (keys.asRanges().size() > MAX_RANGES) {
-      keys.addAll(Footprint.of(keysRead()).widened().ranges());
+    ranges.add(range);
+    if (ranges.size() > 2 * MAX_RANGES) {
+      Footprint merged = Footprint.of(keysRead());
+      boolean isTooLong = merged.ranges().size() > MAX_RANGES;
+      ranges = new ArrayList<>((isTooLong ? merged.widened() : merged).ranges());
     }
   }
 
@@ -55,6 +58,6 @@ final class ReadSet implements AccessTracker {
 
   @Override
   public Stream<Range<Bytes>> keysRead() {
-    return keys.asRanges().stream();
+    return ranges.stream();
   }
 }
