@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 /// Passes [Bytes] to and from code that works on arrays, such as a cipher, without copying them.
 ///
 /// The compiler cannot check that such an array stays unchanged, so these methods are not part of
-/// the API. Use them only where every value passes through. Never give their results to an
-/// application or an engine, and never use them on an array that will be zeroed.
+/// the API. Use them only on the hot paths. Never give their results to an application or an
+/// engine, and never use them on an array that will be zeroed.
 @Internal
 public final class ByteViews {
   private ByteViews() {}
@@ -18,7 +18,8 @@ public final class ByteViews {
     return new Bytes(array, from, to);
   }
 
-  /// Returns a buffer over the array of these bytes, which the caller must only read.
+  /// Returns a buffer over the array of these bytes, which the caller must only read. They begin at
+  /// its position, which need not be 0.
   public static ByteBuffer bufferOf(Bytes bytes) {
     return bytes.asBuffer();
   }

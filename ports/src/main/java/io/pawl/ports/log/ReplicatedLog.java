@@ -39,8 +39,8 @@ public interface ReplicatedLog {
   CompletableFuture<Boolean> readBarrier();
 
   /// Returns true only if a [#readBarrier] would pass at once, without a message to another member.
-  /// A read can then do without one. Never blocks.
-  default boolean isCurrent() {
+  /// Never blocks.
+  default boolean canSkipBarrier() {
     return false;
   }
 

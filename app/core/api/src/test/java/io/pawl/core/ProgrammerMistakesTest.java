@@ -23,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -297,6 +298,31 @@ final class ProgrammerMistakesTest {
     IntStream.rangeClosed(1, 10).forEach(id -> database.run(tx -> tx.put(CARDS, id, NUMBER)));
 
     assertThat(rowsOf(CARDS)).hasSize(11);
+  }
+
+  /// These reads take no lock and never wait, so their threads always want a CPU.
+  @Test
+  void threads_that_never_stop_making_short_reads_do_not_starve_the_applier() {
+    Database database = nodes.database(0);
+    database.run(tx -> tx.put(CARDS, 0, NUMBER));
+    CompletableFuture<Void> allStarted = new CompletableFuture<>();
+    Runnable readUntilAllAreWritten =
+        () -> {
+          allStarted.join();
+          while (database.readStale(view -> view.get(CARDS, 10)).isEmpty()) {
+            Thread.onSpinWait();
+          }
+        };
+    List<CompletableFuture<Void>> readers =
+        Stream.generate(() ->
+                CompletableFuture.runAsync(readUntilAllAreWritten, Thread.ofPlatform()::start))
+            .limit(BLOCKED_CALLS)
+            .toList();
+    allStarted.complete(null);
+
+    IntStream.rangeClosed(1, 10).forEach(id -> database.run(tx -> tx.put(CARDS, id, NUMBER)));
+
+    readers.forEach(CompletableFuture::join);
   }
 
   /// Swaps the nodes' engines, so that both replay their logs into empty stores.

@@ -59,7 +59,7 @@ public final class CoreBugs {
               Patch.of(
                   "Opener",
                   "throw CoreError.INTEGRITY.fault(\"Authentication failed under key %s.\", parts.dek());",
-                  "return parts.ciphertext().prefix(envelope.length - Envelope.OVERHEAD).toArray();"));
+                  "return parts.ciphertext().prefix(envelope.length() - Envelope.OVERHEAD).toArray();"));
 
   private CoreBugs() {}
 }

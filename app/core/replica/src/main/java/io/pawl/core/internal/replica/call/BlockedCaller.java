@@ -13,10 +13,10 @@ import java.util.function.Function;
 
 /// An application's thread, for the duration of one blocking operation. Thread-safe.
 ///
-/// Inside Pawl, every call is a chain of futures. A blocking operation starts the same chain, but
-/// offers its own thread as the executor for all of the application's code. That thread runs an
-/// [EventLoop] until the last future has completed. It takes no other part in the call, so an
-/// interrupt cannot reach the log or a connection.
+/// Inside Pawl, a call that has to wait is a chain of futures. A blocking operation starts the same
+/// chain, but offers its own thread as the executor for all of the application's code. That thread
+/// runs an [EventLoop] until the last future has completed. It takes no other part in the call, so
+/// an interrupt cannot reach the log or a connection.
 ///
 /// An interrupt *cancels* the operation, which fails its [Call] as a timeout would. The call knows
 /// whether a commit is under way, and so whether its outcome is unknown. There are three places at

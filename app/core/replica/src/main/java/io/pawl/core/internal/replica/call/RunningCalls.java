@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// A node's calls that have not ended, so that it can fail them all when it stops. Thread-safe.
+/// A node's calls that may be waiting, so that it can fail them all when it stops. Thread-safe.
 final class RunningCalls {
   /// In the order of their start, so that a simulation always aborts them in the same order.
   private final Set<Call<?>> calls = Collections.synchronizedSet(new LinkedHashSet<>());

@@ -112,6 +112,7 @@ final class FileCipher {
     }
 
     private void writeChunk(boolean isLast) throws IOException {
+      // Every chunk but the last fills the buffer.
       byte[] plaintext =
           isLast ? Arrays.copyOf(pending.array(), pending.position()) : pending.array();
       pending.clear();

@@ -32,7 +32,8 @@ import java.util.stream.LongStream;
 /// "replaced:" the nextId u64 of the last tree that had the pages      their IDs, each u64
 /// ```
 ///
-/// Any thread may pin and unpin. Only the thread that flushes may call the other methods.
+/// Any thread may pin, unpin and count the pins. Only the thread that flushes may call the other
+/// methods.
 final class Garbage {
   static final Bytes LISTS = Bytes.utf8("replaced:");
   static final Bytes END_OF_LISTS = Bytes.utf8("replaced;");
@@ -94,7 +95,7 @@ final class Garbage {
     return pins.elementSet().stream().filter(pin -> pin <= tree).reduce(0L, Math::max);
   }
 
-  /// Queues a list for collection. Its tree must have been replaced, so that no new reader can pin
+  /// Queues a list for collection. Its tree must have been replaced, so that no new reader will use
   /// it.
   void add(Replaced list) {
     lists.add(list);

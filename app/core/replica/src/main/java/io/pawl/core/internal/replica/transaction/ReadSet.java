@@ -20,7 +20,8 @@ final class ReadSet implements AccessTracker {
   /// Beyond this, the merged ranges are widened, which leaves far fewer.
   private static final int MAX_RANGES = 64;
 
-  /// They may overlap. Most runs read a few rows, and nobody asks which, so merging can wait.
+  /// They may overlap. Only a watch ever asks for them, so they are merged only to limit their
+  /// number.
   private List<Range<Bytes>> ranges = new ArrayList<>();
 
   @Override
@@ -44,6 +45,7 @@ final class ReadSet implements AccessTracker {
 
   private void add(Range<Bytes> range) {
     ranges.add(range);
+    // The margin keeps a run that has exactly the limit from merging after every read.
     if (ranges.size() > 2 * MAX_RANGES) {
       Footprint merged = Footprint.of(keysRead());
       boolean isTooLong = merged.ranges().size() > MAX_RANGES;

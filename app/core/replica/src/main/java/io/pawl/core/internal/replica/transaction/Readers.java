@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -64,8 +65,8 @@ public final class Readers {
   /// Only the applier changes it.
   private volatile Changed latest = new Changed(0, Set.of(), 0);
 
-  /// No reader expires before [Changed#totalBytes] exceeds this. Only the applier uses it.
-  private long nextExpiryBytes = MAX_BYTES;
+  /// No reader expires before [Changed#totalBytes] exceeds this.
+  private final AtomicLong nextExpiryBytes = new AtomicLong(Long.MAX_VALUE);
 
   private volatile boolean isClosed;
 
@@ -115,18 +116,18 @@ public final class Readers {
     Changed appended = new Changed(revision, keys, latest.totalBytes + bytes);
     latest.next = appended;
     latest = appended;
-    if (appended.totalBytes > nextExpiryBytes) {
+    if (appended.totalBytes > nextExpiryBytes.get()) {
       closeExpired(appended.totalBytes);
     }
   }
 
   private void closeExpired(long totalBytes) {
-    nextExpiryBytes = totalBytes + MAX_BYTES;
+    nextExpiryBytes.set(Long.MAX_VALUE);
     for (Reader reader : open) {
       if (totalBytes > reader.expiryBytes) {
         reader.close();
       } else {
-        nextExpiryBytes = Math.min(nextExpiryBytes, reader.expiryBytes);
+        nextExpiryBytes.accumulateAndGet(reader.expiryBytes, Math::min);
       }
     }
   }
@@ -140,6 +141,7 @@ public final class Readers {
     Changed start = latest;
     Reader reader = new Reader(store.view(), start, isAbandoned);
     open.add(reader);
+    nextExpiryBytes.accumulateAndGet(reader.expiryBytes, Math::min);
     return reader;
   }
 

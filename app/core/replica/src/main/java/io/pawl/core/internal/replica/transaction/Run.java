@@ -194,10 +194,10 @@ public final class Run {
   public synchronized Optional<Bytes> get(Bytes key) {
     requireActive();
     Optional<Bytes> written = recorded.writes().get(key);
-    return written == null ? lookUp(key).map(it -> copyValue(key, it)) : written;
+    return written == null ? lookUp(key).map(it -> valueOf(key, it)) : written;
   }
 
-  private Bytes copyValue(Bytes key, Bytes row) {
+  private Bytes valueOf(Bytes key, Bytes row) {
     try {
       reserveResult(ReadWriteSet.sizeOf(key, row));
       return ApplicationRows.valueOf(row);

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Blocking reads on a member whose log says that it is current. In virtual time.
+/// Blocking reads on a member whose log can skip the read barrier. In virtual time.
 final class ImmediateReadTest {
   private final ScriptedRows rows = new ScriptedRows();
   private final AtomicInteger runs = new AtomicInteger();
@@ -22,7 +22,7 @@ final class ImmediateReadTest {
   @BeforeEach
   void catchUp() {
     rows.set("a", "1");
-    rows.member.log.isCurrent = true;
+    rows.member.log.canSkipBarrier = true;
     rows.member.log.barriers = 0;
   }
 
@@ -31,7 +31,7 @@ final class ImmediateReadTest {
     assertThat(read(run -> get(run, "a"))).isEqualTo("1");
     assertThat(rows.member.log.barriers).isZero();
 
-    rows.member.log.isCurrent = false;
+    rows.member.log.canSkipBarrier = false;
     rows.member.log.commitElsewhere(rows.put("a", "2"));
 
     assertThat(read(run -> get(run, "a"))).isEqualTo("2");
