@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import io.pawl.core.internal.protocol.tls.KeyPairs;
 import io.pawl.core.internal.protocol.tls.KeyUsages;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.DurableFile;
@@ -102,7 +103,19 @@ final class CertificateDirectory {
             certificateFile(name), host);
       }
     }
+    requireMatchingKey(name, existing);
     return describe(name, /* isNew= */ false);
+  }
+
+  /// Detects a renewal that was killed between its two files. A key that has been handed over to
+  /// its holder, and so is absent or unreadable, is not checked.
+  private void requireMatchingKey(String name, X509Certificate existing) {
+    Path key = keyFile(name);
+    if (Files.isReadable(key) && !KeyPairs.holdsKeyFor(key, existing.getPublicKey())) {
+      throw CERTIFICATE_UNUSABLE.fault(
+          "%s does not match the certificate in %s. Run `pawl certs renew %s %s`.",
+          key, certificateFile(name), directory, name);
+    }
   }
 
   private void requireKind(Kind requested, String name, X509Certificate existing) {

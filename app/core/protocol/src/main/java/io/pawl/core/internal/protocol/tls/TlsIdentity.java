@@ -2,11 +2,7 @@
 package io.pawl.core.internal.protocol.tls;
 
 import io.pawl.domain.registry.NodeName;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,15 +23,12 @@ import javax.security.auth.x500.X500Principal;
 /// @param chain this process's own certificate, followed by any intermediate CAs
 /// @param key the private key of that certificate
 record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust) {
-  /// Any message will do for [#isKeyPair].
-  private static final byte[] PROBE = "pawl".getBytes(StandardCharsets.US_ASCII);
-
   /// Reads and validates the files. A failure names the offending file and the reason.
   static TlsIdentity read(TlsFiles files, TrustedCas.Admitted admitted) {
     List<X509Certificate> chain = PemFiles.certificates(files.certificate());
     X509Certificate leaf = chain.getFirst();
     PrivateKey key = PemFiles.privateKey(files.key(), leaf.getPublicKey());
-    if (!isKeyPair(key, leaf.getPublicKey())) {
+    if (!KeyPairs.isKeyPair(key, leaf.getPublicKey())) {
       throw PemFiles.unusable(
           files.key(), "does not match the certificate in " + files.certificate());
     }
@@ -56,27 +49,6 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
   /// Returns a copy that admits other peers of the same CAs.
   TlsIdentity admitting(TrustedCas.Admitted peers) {
     return new TlsIdentity(chain, key, new TrustedCas(trust.all(), peers));
-  }
-
-  /// Returns whether a signature by the private key verifies under the public key.
-  private static boolean isKeyPair(PrivateKey key, PublicKey publicKey) {
-    String algorithm =
-        switch (publicKey.getAlgorithm()) {
-          case "RSA" -> "SHA256withRSA";
-          case "EC" -> "SHA256withECDSA";
-          default -> publicKey.getAlgorithm();
-        };
-    try {
-      Signature signer = Signature.getInstance(algorithm);
-      signer.initSign(key);
-      signer.update(PROBE);
-      byte[] signature = signer.sign();
-      signer.initVerify(publicKey);
-      signer.update(PROBE);
-      return signer.verify(signature);
-    } catch (GeneralSecurityException _) {
-      return false;
-    }
   }
 
   /// Returns the certificate's common name, or empty unless it has exactly one.
