@@ -168,13 +168,16 @@ public sealed class Codec<T> permits PairCodec, RecordKeyCodec, ComponentCodec {
   private static <R> R convert(Callable<R> conversion, String problem) {
     try {
       return conversion.call();
-    } catch (Exception | AssertionError e) {
+    } catch (VirtualMachineError | LinkageError e) {
+      throw e;
+    } catch (Exception | Error e) {
       throw failure(problem, e);
     }
   }
 
   /// Reports where a codec has failed, but only Pawl's own messages, because parsers and assertions
-  /// quote their input.
+  /// quote their input. The JVM's errors are not reported this way, because a lack of memory or of
+  /// a class is no reason to pass a row to an older codec.
   static Fault failure(String problem, Throwable thrown) {
     String reason;
     if (thrown instanceof MismatchException) {

@@ -136,9 +136,9 @@ public final class Table<K, V> {
   private <T> T convert(String action, Callable<T> conversion) {
     try {
       return conversion.call();
-    } catch (InvalidRangeException e) {
+    } catch (InvalidRangeException | VirtualMachineError | LinkageError e) {
       throw e;
-    } catch (Exception | AssertionError e) {
+    } catch (Exception | Error e) {
       throw Codec.failure("Table %s cannot %s".formatted(name, action), e);
     }
   }
