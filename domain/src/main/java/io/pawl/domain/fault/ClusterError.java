@@ -92,8 +92,12 @@ public enum ClusterError implements Sentinel {
           + " `Database.members` show the state of each member."),
   MEMBERS_NOT_READY(
       Kind.CONFLICT,
-      "A change to the keys needs every member, but one is down or lacks the new KEK. The request had no effect.",
-      "Resolve that, and retry. Every member must be running, and must have both KEKs while the KEK is being replaced."),
+      "A change to the keys needs every member, but one is down or cannot take part. The request had no effect.",
+      "Resolve that, and retry. Every member must be running."),
+  NEW_KEK_REQUIRED(
+      Kind.CONFLICT,
+      "The KEK cannot be replaced until every member has a new one.",
+      "Restart every node with both the new KEK and the old one, using `KekSource.replacing`, and retry."),
   COMPACTION_INCOMPLETE(
       Kind.CONFLICT,
       "Some members have not replaced their old files, so they may still hold old keys and removed rows.",

@@ -90,7 +90,10 @@ public final class KeyChanges {
     requireRecentCluster();
     Duration timeout = Comparators.max(transport.connection().timeout(), MIN_REKEY_TIMEOUT);
     KeyApi.RekeyProgress progress =
-        retry(timeout, Set.of(), () -> post(KeyApi.RekeyProgress.class, procedure));
+        retry(
+            timeout,
+            Set.of(ClusterError.MEMBERS_NOT_READY),
+            () -> post(KeyApi.RekeyProgress.class, procedure));
     listener.accept(progress);
     while (!progress.isDone()) {
       String step = procedure + "?since=" + progress.since();

@@ -4,14 +4,38 @@ package io.pawl.app.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.ClusterVersion;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 final class KeyChangesTest {
+  @Test
+  void a_rekey_begins_once_the_members_are_ready() {
+    AtomicBoolean isReady = new AtomicBoolean();
+    ScriptedMember.Script refusesOnce =
+        request -> {
+          if (isReady.getAndSet(true)) {
+            ScriptedMember.json(
+                request, 200, "{\"since\": 1, \"stage\": \"done\", \"remaining\": 0}");
+          } else {
+            ScriptedMember.problem(request, 409, ClusterError.MEMBERS_NOT_READY);
+          }
+        };
+    try (ScriptedMember member = ScriptedMember.start(refusesOnce);
+        OperatorClient operator = new OperatorClient(Connection.onLoopback(member.address()))) {
+      member.status = "{\"cluster_version\": %s}".formatted(ClusterVersion.SUPPORTED);
+
+      operator.keyChanges().rekey(progress -> {});
+
+      assertThat(member.requests()).hasSize(2);
+    }
+  }
+
   @Test
   void a_rekey_that_fails_after_it_has_begun_says_that_it_is_unfinished() {
     ScriptedMember.Script failsAtTheFirstStep =

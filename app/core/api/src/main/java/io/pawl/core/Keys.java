@@ -120,7 +120,7 @@ public final class Keys {
   /// is a backup or a copy of a disk from during the replacement: it can hold the old keys under
   /// the new KEK, so delete it once you have a later one.
   ///
-  /// Fails with `MEMBERS_NOT_READY` unless this node has two KEKs, and every node has the new one.
+  /// Fails with `NEW_KEK_REQUIRED` unless this node has two KEKs, and every node has the new one.
   /// After any failure, keep both KEKs, and call it again. Each call generates new keys, but once
   /// the replacement has finished, a further call leaves the KEK as it is.
   ///

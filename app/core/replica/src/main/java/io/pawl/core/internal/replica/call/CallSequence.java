@@ -20,10 +20,16 @@ final class CallSequence {
     this.calls = calls;
   }
 
-  /// See [Calls#run].
+  /// See [Calls#run(Operation)].
   @CanIgnoreReturnValue
   <T> T run(Operation<T> operation) {
-    return calls.await(cancellation, blocking -> blocking.run(operation));
+    return run(Set.of(), operation);
+  }
+
+  /// See [Calls#run(Set, Operation)].
+  @CanIgnoreReturnValue
+  <T> T run(Set<Sentinel> transients, Operation<T> operation) {
+    return calls.await(cancellation, blocking -> blocking.run(transients, operation));
   }
 
   /// See [Calls#runLong].

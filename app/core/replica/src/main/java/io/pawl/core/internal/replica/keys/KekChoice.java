@@ -81,7 +81,7 @@ public final class KekChoice {
   /// service. Releasing the old KEK would invite its deletion.
   void requireDistinct(KeyRing ring) {
     if (ring.keys().stream().allMatch(key -> unwraps(newKek(), key))) {
-      throw ClusterError.MEMBERS_NOT_READY.fault(
+      throw ClusterError.NEW_KEK_REQUIRED.fault(
           "KEKs %s and %s are the same key. To reach a key at a new address, configure only that address.",
           newKek().id(), oldKek().id());
     }

@@ -76,7 +76,7 @@ public final class KekReplacer implements KeyProcedure {
     }
     // A member lists its new KEK first.
     if (report.status().get().kekIds().indexOf(generator.kekChoice().newKek().id()) != 0) {
-      throw ClusterError.MEMBERS_NOT_READY.fault(node + " does not have the new KEK.");
+      throw ClusterError.NEW_KEK_REQUIRED.fault(node + " does not have the new KEK.");
     }
   }
 
@@ -87,7 +87,7 @@ public final class KekReplacer implements KeyProcedure {
     boolean isUnfinished = ring.kek().unreleasedCount() > 0;
     // With only the old KEK, a success would invite the caller to destroy the KEK that is in use.
     if (!keks.isReplacing() && !isUnfinished) {
-      throw ClusterError.MEMBERS_NOT_READY.fault(
+      throw ClusterError.NEW_KEK_REQUIRED.fault(
           "This node has only one KEK, %s, which already wraps the keys. A replacement needs a different KEK too.",
           keks.newKek().id());
     }

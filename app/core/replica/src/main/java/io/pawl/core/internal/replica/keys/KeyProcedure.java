@@ -7,7 +7,8 @@ import io.pawl.core.internal.replica.cluster.OperationContext;
 /// until it is [done][Rekey.Stage#DONE]. Each request may go to a different member, and must follow
 /// a read barrier.
 public sealed interface KeyProcedure permits Rekey, KekReplacer {
-  /// Begins the procedure. Changes nothing unless every member is ready for it.
+  /// Begins the procedure. Changes nothing unless every member is ready for it. A refusal with
+  /// `MEMBERS_NOT_READY` may pass by itself, so the caller retries it.
   Rekey.Progress begin(OperationContext context);
 
   /// Takes the next step. Repeating a step is harmless.

@@ -18,6 +18,7 @@ import io.pawl.domain.rotation.KekChange;
 import io.pawl.ports.kek.Kek;
 import io.pawl.ports.kek.KekReplacement;
 import io.pawl.ports.testkit.InMemoryKek;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -145,12 +146,25 @@ final class KekReplacerTest {
 
     for (List<Kek> keks : List.of(List.of(OLD), List.of(OLD, NEW))) {
       member.peers.n3.keks = keks;
-      assertThatThrownBy(this::replaceKek).hasMessageContaining("n3 does not have the new KEK");
+      assertRefusedWithoutRetry("n3 does not have the new KEK");
     }
     member.peers.n3.isUp = false;
     assertThatThrownBy(this::replaceKek).hasMessageContaining("n3 is unreachable");
 
     assertThat(member.ring()).isEqualTo(before);
+  }
+
+  @Test
+  void it_begins_once_an_unreachable_member_responds_again() {
+    installNewKek();
+    member.peers.n3.isUp = false;
+    CompletableFuture<Void> replacement = keys.replaceKek(progress -> {});
+    member.advance(Duration.ofSeconds(20));
+
+    member.peers.n3.isUp = true;
+
+    member.await(replacement);
+    assertThat(member.ring().kek().released()).containsExactly(KekChoice.idOf(OLD));
   }
 
   @Test
@@ -235,7 +249,20 @@ final class KekReplacerTest {
     member.restart(new KekReplacement(movedKek(), OLD));
     member.peers.all.forEach(peer -> peer.keks = List.of(movedKek(), OLD));
 
-    assertThatThrownBy(this::replaceKek).hasMessageContaining("are the same key");
+    assertRefusedWithoutRetry("are the same key");
+  }
+
+  @Test
+  void a_member_with_one_kek_refuses_a_replacement() {
+    assertRefusedWithoutRetry("only one KEK");
+  }
+
+  private void assertRefusedWithoutRetry(String reason) {
+    long start = member.time.nanos();
+
+    assertThatThrownBy(this::replaceKek).hasMessageContainingAll("NEW_KEK_REQUIRED", reason);
+
+    assertThat(member.time.nanos()).as("The virtual time").isEqualTo(start);
   }
 
   /// The old KEK, as when its key service has moved to another URL.
