@@ -17,7 +17,8 @@ import picocli.CommandLine.Command;
       "Rotates both keys, retires all old keys, and has every member replace"
           + " its files. The cluster keeps serving. Every member must be running, and needs the disk"
           + " space for a snapshot and a copy of its store. Earlier backups still contain the old keys"
-          + " and data. If the command fails or is interrupted, run it again."
+          + " and data, and so can the disk of a node that was removed or has not finished joining."
+          + " If the command fails or is interrupted, run it again."
     },
     footer = "pawl rekey")
 final class RekeyCommand extends ClusterCommand {

@@ -63,8 +63,8 @@ public final class Keys {
   }
 
   /// Destroys a key that is no longer active, once nothing needs it. When this call returns, the
-  /// key is in no member's files. It can survive in earlier backups, in copies of a disk, and in
-  /// the file system's free blocks.
+  /// key is in no member's files. It can survive in earlier backups, in copies of a disk, on the
+  /// disk of a node that is not a member, and in the file system's free blocks.
   ///
   /// Every member compacts its log and rewrites its store, so all must be running, and need the
   /// disk space for a copy of the store. To destroy all old keys, [#rekey()] is cheaper than one
@@ -83,8 +83,11 @@ public final class Keys {
 
   /// Replaces every key, and erases what was removed. When this call returns, no member's files
   /// hold a key that existed before the call, or a row that was removed or overwritten before it.
-  /// Both can survive in earlier backups, in copies of a disk, and in the file system's free
-  /// blocks. Use it to erase personal data.
+  /// Use it to erase personal data.
+  ///
+  /// The keys and the rows can survive in earlier backups, in copies of a disk, and in the file
+  /// system's free blocks. They also stay on the disk of a node that is not a member, because it
+  /// was removed or has not finished joining. The call does not report such a node.
   ///
   /// The cluster keeps serving meanwhile. Every member must be running, and needs the disk space
   /// for a snapshot and a copy of its store. The call continues after an election or a member's

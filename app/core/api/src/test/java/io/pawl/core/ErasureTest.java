@@ -176,6 +176,9 @@ final class ErasureTest {
       markAsJoining(nodes.data(1));
       nodes.database(0).run(tx -> tx.remove(Ledger.ENTRIES, CARD));
       nodes.database(0).keys().rekey();
+      assertThat(new Thief(oldKek).steal(nodes.data(1)).hasRead(CARD))
+          .as("A rekey does not reach a node that is not a member")
+          .isTrue();
       StoreIdentity original = StoreIdentity.now(store);
 
       nodes.start(1, nodes.builder(1).kek(KekSource.file(oldKek))).awaitReady(Deadline.TIMEOUT);
