@@ -1,22 +1,28 @@
-"""The processes of .ci/cards, and the search for card numbers in their files."""
+"""The processes of .ci/cards and .ci/upgrade, their cards, and the search for card numbers in their files."""
 
 import base64
 import http.client
+import itertools
 import json
 import os
 import re
+import resource
 import shutil
 import socket
 import ssl
 import subprocess
+import sys
 import threading
 import time
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Optional
 
 # Every card number in the test starts with these digits.
 PREFIX = "499973152864"
+SERIALS = itertools.count()
+EXPIRY, RENEWED_EXPIRY = "2100-01-01T00:00:00Z", "2101-01-01T00:00:00Z"
 TIMEOUT_SECONDS = 180
 BACKUP_INTERVAL_SECONDS = 10
 PAWL = Path(__file__).resolve().parent.parent / "app" / "pawl"
@@ -28,8 +34,24 @@ def check(condition, problem):
         raise AssertionError(problem)
 
 
-def pawl(*arguments):
-    result = subprocess.run([PAWL, *arguments], capture_output=True, text=True)
+def step(title):
+    print(f"{time.strftime('%X')} {title}", flush=True)
+
+
+def new_number(valid=True):
+    """Returns an unused card number, whose check digit is either right or wrong."""
+    body = f"{PREFIX}{next(SERIALS):06}"
+    weighted = (int(digit) * (2 - i % 2) for i, digit in enumerate(reversed(body)))
+    total = sum(sum(divmod(value, 10)) for value in weighted)
+    return body + str((-total + (0 if valid else 1)) % 10)
+
+
+def card(number, expiry=EXPIRY):
+    return {"number": number, "expiresAt": expiry}
+
+
+def pawl(*arguments, launcher=PAWL):
+    result = subprocess.run([launcher, *arguments], capture_output=True, text=True)
     check(result.returncode == 0, result.stderr)
     return result.stdout
 
@@ -118,13 +140,14 @@ class Member:
         check(actual == status, f"{self} has exited with {actual}, not {status}")
         return self.log.read_bytes()[start:].decode()
 
-    def new_database(self, *command):
+    def new_database(self, *command, launcher=PAWL):
         """Runs a command that writes a database, and returns the ID that it has printed."""
         options = [f"--node={self.name}", f"--data={self.data}", "--store=mvstore", f"--kek={self.kek}"]
-        (database,) = re.findall(r"^Database ID: (\w+)$", pawl("database", *command, *options), re.M)
+        output = pawl("database", *command, *options, launcher=launcher)
+        (database,) = re.findall(r"^Database ID: (\w+)$", output, re.M)
         return database
 
-    def operate(self, *command):
+    def operate(self, *command, launcher=PAWL):
         """Runs a command of pawl against this member, with the member's own certificate."""
         options = [
             f"--addr=https://127.0.0.1:{self.peer_port}",
@@ -132,7 +155,11 @@ class Member:
             f"--tls-cert={self.root / self.name}.pem",
             f"--tls-key={self.root / self.name}.key",
         ]
-        return subprocess.run([PAWL, *command, *options], capture_output=True, text=True)
+        return subprocess.run([launcher, *command, *options], capture_output=True, text=True)
+
+    def break_disk(self):
+        """Makes every write to a file fail, which the node cannot repair."""
+        resource.prlimit(self.process.pid, resource.RLIMIT_FSIZE, (0, 0))
 
     def lose_volume(self):
         """Returns where the data directory is now. The search for card numbers covers it."""
@@ -178,12 +205,12 @@ class Member:
             self.process.wait()
             self.logger.join()
 
-    def request_as(self, caller, host, method, path):
+    def request_as(self, caller, host, method, path, port=None):
         """Sends a request over TLS, with the certificate and the key that have the caller's name."""
         tls = ssl.create_default_context(cafile=self.root / "ca.pem")
         tls.check_hostname = False
         tls.load_cert_chain(self.root / f"{caller}.pem", self.root / f"{caller}.key")
-        connection = http.client.HTTPSConnection(host, self.port, timeout=60, context=tls)
+        connection = http.client.HTTPSConnection(host, port or self.port, timeout=60, context=tls)
         return self.request(method, path, connection=connection)
 
     def request(self, method, path, body=None, headers=None, connection=None):
@@ -198,6 +225,27 @@ class Member:
             return Response(None, repr(error))
         finally:
             connection.close()
+
+
+@contextmanager
+def three_members(directory):
+    """Yields members that have yet to start. Afterward, kills them, and searches their files."""
+    directory.mkdir()
+    issue_certificates(directory, ["n1", "n2", "n3"])
+    members = Member.cluster(directory, ["n1", "n2", "n3"])
+    try:
+        with ExitStack() as stack:
+            for member in members:
+                stack.callback(member.kill)
+            yield members
+    except BaseException:
+        for member in members:
+            print(f"== The log of {member} ends with:\n{member.log_tail()}", file=sys.stderr)
+        raise
+
+    step("Search every file for card numbers")
+    found = find_card_numbers(directory)
+    check(not found, f"Card numbers are in {found}")
 
 
 def free_ports(count):
