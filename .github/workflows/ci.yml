@@ -43,7 +43,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The step upgrade builds Pawl 5.1.0 from the history.
+          # The step upgrade builds Pawl 6.0.0 from the history.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
