@@ -3,6 +3,7 @@ package io.pawl.core;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.google.common.base.Splitter;
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import io.pawl.domain.wire.Bytes;
@@ -57,8 +58,14 @@ final class SlowProxy implements AutoCloseable {
 
   /// Whether these bytes have passed, in either direction.
   boolean hasSeen(Bytes bytes) {
-    String text = new String(bytes.toArray(), ISO_8859_1);
-    return recordings.stream().anyMatch(it -> it.toString(ISO_8859_1).contains(text));
+    return timesSeen(bytes) > 0;
+  }
+
+  int timesSeen(Bytes bytes) {
+    Splitter splitter = Splitter.on(new String(bytes.toArray(), ISO_8859_1));
+    return recordings.stream()
+        .mapToInt(it -> splitter.splitToList(it.toString(ISO_8859_1)).size() - 1)
+        .sum();
   }
 
   String address() {

@@ -16,6 +16,7 @@ import io.pawl.core.internal.node.resources.NodeResources;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.replica.BackgroundTasks;
 import io.pawl.core.internal.replica.Replica;
+import io.pawl.core.internal.replica.cluster.PeriodicSurvey;
 import io.pawl.core.internal.replica.jobs.Task;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.RunningLog;
@@ -71,7 +72,7 @@ final class Housekeeping {
     return new MemberMonitor(
         replica,
         readiness,
-        tasks::latestSurvey,
+        tasks.survey()::latest,
         address -> resources.peers().lastFailure(address).map(PeerFailure::reason),
         reclaimer::pause);
   }
@@ -136,6 +137,10 @@ final class Housekeeping {
             }
           });
     }
+  }
+
+  PeriodicSurvey survey() {
+    return tasks.survey();
   }
 
   MemberMonitor monitor() {

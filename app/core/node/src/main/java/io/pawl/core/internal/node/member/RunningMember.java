@@ -6,6 +6,7 @@ import io.pawl.core.internal.node.peers.BackupSpool;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.core.internal.replica.cluster.ClusterView;
 import io.pawl.core.internal.replica.cluster.DivergenceCheck;
+import io.pawl.core.internal.replica.cluster.PeriodicSurvey;
 import io.pawl.domain.fault.Fault;
 import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.log.RunningLog;
@@ -57,6 +58,10 @@ public final class RunningMember implements AutoCloseable {
 
   public Admission admission() {
     return admission;
+  }
+
+  public PeriodicSurvey survey() {
+    return housekeeping.survey();
   }
 
   public MemberMonitor monitor() {

@@ -17,6 +17,8 @@ import io.pawl.core.internal.node.resources.NodeResources;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.node.supervisor.Supervisor;
+import io.pawl.core.internal.replica.cluster.PeriodicSurvey;
+import io.pawl.core.internal.replica.cluster.PeriodicSurvey.Round;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
@@ -25,21 +27,32 @@ import io.pawl.domain.key.DatabaseId;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
+import io.pawl.ports.peers.Report;
 import io.pawl.ports.support.Halts;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
 import io.pawl.ports.system.Scheduler;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /// Polls the peers, and reports to the [Lifecycle] what it finds. While no member is running, it
 /// looks for a cluster to join. After that, it checks every few seconds that the member still
 /// belongs to the cluster, has lost no entries, has not diverged from the others, and has not been
 /// superseded.
+///
+/// Those checks keep step with the member's [PeriodicSurvey], and use its responses, so that no
+/// member is asked for its status twice.
 public final class Membership implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration SETTLED_POLL_INTERVAL = Duration.ofSeconds(2);
@@ -81,16 +94,34 @@ public final class Membership implements AutoCloseable {
 
   private void run() {
     try {
+      List<Report> shared = List.of();
       while (!isClosed) {
-        Thread.sleep(poll().toMillis());
+        Duration pause = poll(shared);
+        shared = awaitRoutineSurvey(pause);
       }
     } catch (InterruptedException | Fault _) {
       // The node is closing. The supervisor refuses a report only after it has been closed.
     }
   }
 
-  /// Makes one observation, and returns how long to wait before the next.
-  private Duration poll() {
+  /// Returns the reports of the member's next routine survey, or none if no survey starts in time.
+  private List<Report> awaitRoutineSurvey(Duration timeout) throws InterruptedException {
+    CompletableFuture<Round> next =
+        supervisor
+            .runningMember()
+            .map(local -> local.survey().nextRoutine())
+            .orElseGet(CompletableFuture::new);
+    try {
+      return next.get(timeout.toNanos(), TimeUnit.NANOSECONDS).reports().get();
+    } catch (TimeoutException | ExecutionException _) {
+      return List.of();
+    }
+  }
+
+  /// Makes one observation, and returns the longest time to wait before the next.
+  ///
+  /// @param shared the reports of a routine survey that has just ended, if one has
+  private Duration poll(List<Report> shared) {
     Lifecycle lifecycle = supervisor.lifecycle();
     NodeState state = lifecycle.state();
     Optional<RunningMember> local =
@@ -98,7 +129,7 @@ public final class Membership implements AutoCloseable {
     try {
       return switch (state) {
         case NodeState.Running running when local.isPresent() ->
-            checkMember(lifecycle, running, local.get());
+            checkMember(lifecycle, running, local.get(), shared);
         case NodeState.AwaitingKek _ -> {
           supervisor.report(lifecycle, new Event.Retry());
           yield KEK_RETRY_INTERVAL;
@@ -211,10 +242,12 @@ public final class Membership implements AutoCloseable {
   /// Stops a member whose cluster has been superseded. Otherwise, its first survey lets it admit
   /// writes.
   private Duration checkMember(
-      Lifecycle lifecycle, NodeState.Running running, RunningMember local) {
+      Lifecycle lifecycle, NodeState.Running running, RunningMember local, List<Report> shared) {
     boolean isFirstSurvey = local.admission().awaitsSurvey();
-    if (isFirstSurvey || scheduler.nanos() - nextSurveyNanos >= 0) {
-      Optional<Event> superseded = Succession.detect(running, survey(running, local));
+    if (isFirstSurvey || !shared.isEmpty() || scheduler.nanos() - nextSurveyNanos >= 0) {
+      // The first survey allows more time than a routine one.
+      Survey survey = survey(running, local, isFirstSurvey ? List.of() : shared);
+      Optional<Event> superseded = Succession.detect(running, survey);
       if (superseded.isPresent()) {
         supervisor.report(lifecycle, superseded.get());
         return POLL_INTERVAL;
@@ -235,7 +268,7 @@ public final class Membership implements AutoCloseable {
     } catch (Fault refusal) {
       boolean isOrphan =
           refusal.sentinel() == LogError.STATE_MISMATCH
-              && survey(running, local).foreigners().stream().anyMatch(peers::hasQuorum)
+              && survey(running, local, List.of()).foreigners().stream().anyMatch(peers::hasQuorum)
               && local.log().status().role() == MemberRole.JOINING;
       supervisor.report(lifecycle, new Event.Refused(refusal, isOrphan));
       // During a membership change, the leader is waiting to hear from the others. Poll again soon.
@@ -253,18 +286,33 @@ public final class Membership implements AutoCloseable {
     return SETTLED_POLL_INTERVAL;
   }
 
-  private Survey survey(NodeState.Running running, RunningMember local) {
+  /// Completes some reports, by asking at every known address that they do not account for.
+  private Survey survey(NodeState.Running running, RunningMember local, List<Report> shared) {
     List<RaftMember> known =
         Stream.concat(local.log().members().stream(), formerPeers(running).stream()).toList();
     Duration timeout =
         local.admission().awaitsSurvey()
             ? PeerClient.COLD_START_TIMEOUT
             : PeerClient.STATUS_TIMEOUT;
-    List<MemberStatus> responses = peers.statuses(settings.addressesOf(known), timeout).join();
+    Set<String> addresses = new LinkedHashSet<>(settings.addressesOf(known));
+    List<MemberStatus> responses = new ArrayList<>();
+    for (Report report : shared) {
+      if (!hidesAnotherNode(report)) {
+        addresses.remove(report.member().httpAddress());
+        report.status().ifPresent(responses::add);
+      }
+    }
+    responses.addAll(peers.statuses(addresses, timeout).join());
     Survey survey = Survey.of(local.status(), known, responses);
     nextSurveyNanos = scheduler.nanos() + SURVEY_INTERVAL.toNanos();
     noteForeignPeers(survey);
     return survey;
+  }
+
+  /// A report omits the response of a different member at the same address, which may be running
+  /// the cluster's successor.
+  private boolean hidesAnotherNode(Report report) {
+    return report.status().isEmpty() && peers.lastFailure(report.member().httpAddress()).isEmpty();
   }
 
   private void noteForeignPeers(Survey survey) {

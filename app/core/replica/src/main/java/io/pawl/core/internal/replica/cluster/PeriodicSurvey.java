@@ -13,6 +13,9 @@ import java.util.function.Supplier;
 /// Keeps a member informed about all members, at the cost of one request to each per survey.
 /// Surveys may overlap, so that a member that never responds does not make them less frequent.
 /// Thread-safe.
+///
+/// A *routine* survey starts every two seconds, and others in between while they are needed.
+/// Anything that needs the members' statuses regularly shares these surveys.
 public final class PeriodicSurvey implements Runnable {
   /// How often to call [#run].
   public static final Duration INTERVAL = Duration.ofMillis(500);
@@ -21,7 +24,8 @@ public final class PeriodicSurvey implements Runnable {
   /// interval, because its admission control depends on the results.
   private static final int INTERVALS_PER_FOLLOWER_SURVEY = 2;
 
-  /// How often to survey while all members are healthy, except on a leader that takes writes.
+  /// How often to survey while all members are healthy, except on a leader that takes writes. It
+  /// must be a multiple of the other periods.
   private static final int INTERVALS_PER_ROUTINE_SURVEY = 4;
 
   private final Supplier<CompletableFuture<List<Report>>> survey;
@@ -32,6 +36,12 @@ public final class PeriodicSurvey implements Runnable {
   private long lastCommitted;
   private long lastDelivered = -1;
   private volatile List<Report> latest = List.of();
+  private CompletableFuture<Round> nextRoutine = new CompletableFuture<>();
+
+  /// A survey that has started.
+  ///
+  /// @param reports completes once every member has responded or timed out
+  public record Round(CompletableFuture<List<Report>> reports) {}
 
   /// @param listener receives one survey at a time, and never an older one after a newer one. It
   ///   must not block
@@ -49,8 +59,24 @@ public final class PeriodicSurvey implements Runnable {
   public void run() {
     long interval = nextInterval();
     if (interval % intervalsPerSurvey(log.get()) == 0) {
-      survey.get().thenAccept(reports -> deliver(interval, reports));
+      Round round = new Round(survey.get());
+      round.reports().thenAccept(reports -> deliver(interval, reports));
+      if (interval % INTERVALS_PER_ROUTINE_SURVEY == 0) {
+        takeNextRoutine().complete(round);
+      }
     }
+  }
+
+  /// Completes when the next routine survey starts, which it never does once the member has
+  /// stopped.
+  public synchronized CompletableFuture<Round> nextRoutine() {
+    return nextRoutine;
+  }
+
+  private synchronized CompletableFuture<Round> takeNextRoutine() {
+    CompletableFuture<Round> current = nextRoutine;
+    nextRoutine = new CompletableFuture<>();
+    return current;
   }
 
   /// Returns the most recent survey, which is empty until the first one has completed.

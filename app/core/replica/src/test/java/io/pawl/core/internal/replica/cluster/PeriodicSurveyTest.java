@@ -46,6 +46,20 @@ class PeriodicSurveyTest {
   }
 
   @Test
+  void only_routine_surveys_are_announced_however_often_the_member_surveys() {
+    isLeader = true;
+    run(1);
+    CompletableFuture<PeriodicSurvey.Round> next = survey.nextRoutine();
+
+    run(3);
+    assertThat(next).isNotDone();
+
+    run(1);
+    assertThat(next).isCompletedWithValue(new PeriodicSurvey.Round(started.getLast()));
+    assertThat(survey.nextRoutine()).isNotDone();
+  }
+
+  @Test
   void a_survey_that_was_overtaken_is_discarded() {
     isLeader = true;
     run(2);
