@@ -191,6 +191,25 @@ final class ThreadOwnerTest {
   }
 
   @Test
+  void a_periodic_task_that_blocks_does_not_stop_the_others() {
+    SystemScheduler scheduler =
+        new SystemScheduler(InstantSource.system(), threads, ThreadRole.BACKGROUND);
+    CountDownLatch isBlocked = new CountDownLatch(1);
+    CountDownLatch runs = new CountDownLatch(2);
+    Runnable blocks =
+        () -> {
+          isBlocked.countDown();
+          awaitInterrupt();
+        };
+    scheduler.repeat(blocks, MOMENT);
+    Uninterruptibles.awaitUninterruptibly(isBlocked);
+
+    scheduler.repeat(runs::countDown, MOMENT);
+
+    assertThat(Uninterruptibles.awaitUninterruptibly(runs, Duration.ofSeconds(20))).isTrue();
+  }
+
+  @Test
   void the_monotonic_clock_advances_although_the_wall_clock_stands_still() {
     InstantSource stopped = InstantSource.fixed(Instant.ofEpochMilli(7));
     SystemScheduler scheduler = new SystemScheduler(stopped, threads, ThreadRole.BACKGROUND);
