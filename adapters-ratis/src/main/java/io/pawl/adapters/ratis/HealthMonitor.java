@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +48,7 @@ final class HealthMonitor implements AutoCloseable {
   private final StallDetector stalls = new StallDetector();
   private Duration lastCpuTime = Duration.ZERO;
 
-  /// @param relay sends a request to the leader, without blocking
+  /// @param relay makes sure that the leader has had a recent request, without blocking
   HealthMonitor(
       LogStateMachine stateMachine,
       RaftServer.Division division,
@@ -137,14 +138,15 @@ final class HealthMonitor implements AutoCloseable {
   /// Never blocks, even while a thread that holds Ratis' locks waits for the disk.
   private Sample sample() {
     DivisionInfo info = division.getInfo();
+    boolean isLeader = info.isLeader();
     long committed = division.getRaftLog().getLastCommittedIndex();
     return new Sample(
         info.getCurrentTerm(),
         /* hasLeader= */ info.getLeaderId() != null,
-        info.isLeader(),
+        isLeader,
         activity(stateMachine.isApplying(committed)),
         stateMachine.lastPosition(patches.lastEntry()).index(),
-        local.followerHealth().replicatedWithoutLeader(),
+        isLeader ? local.followerHealth().replicatedWithoutLeader() : RaftLog.INVALID_LOG_INDEX,
         committed,
         RatisPatches.deliveredIndex(division));
   }
