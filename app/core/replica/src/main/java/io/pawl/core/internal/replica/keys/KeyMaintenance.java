@@ -11,9 +11,11 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KeyRing;
+import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.key.Purpose;
 import io.pawl.domain.machine.State;
 import io.pawl.domain.rotation.KeyTable;
+import io.pawl.domain.wire.Bytes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +41,9 @@ public final class KeyMaintenance {
   private final Consensus consensus;
   private final SingleFlight<Void> running = new SingleFlight<>();
   private volatile boolean isFailing;
+  private volatile Optional<DecodedRing> lastRing = Optional.empty();
+
+  private record DecodedRing(Bytes row, KeyRing ring) {}
 
   public KeyMaintenance(
       State stored,
@@ -63,10 +68,11 @@ public final class KeyMaintenance {
   }
 
   private CompletableFuture<?> nextStep() {
-    if (KeyRing.storedIn(stored).isEmpty() && consensus.isLeader()) {
+    Optional<KeyRing> ring = storedRing();
+    if (ring.isEmpty() && consensus.isLeader()) {
       return raftCipher.bootstrap().map(consensus::proposeOwn).orElse(completedFuture(null));
     }
-    adoptLatestKeys();
+    ring.ifPresent(this::adopt);
     return completedFuture(null);
   }
 
@@ -84,13 +90,27 @@ public final class KeyMaintenance {
 
   /// Unwraps the keys that were added, and destroys those that were retired. May block on the KEK.
   public void adoptLatestKeys() {
-    Optional<KeyRing> ring = KeyRing.storedIn(stored);
-    if (ring.isPresent()) {
-      keys.refresh(ring.get());
-      destroyRetiredKeys(ring.get());
-      // The refresh stops at the first key that fails, which must not keep writes from resuming.
-      keys.load(ring.get().active(Purpose.RAFT));
-    }
+    storedRing().ifPresent(this::adopt);
+  }
+
+  /// Decodes the ring only if it has changed, because that is most of the cost of a round.
+  private Optional<KeyRing> storedRing() {
+    Optional<DecodedRing> current = stored.get(KeyRingCodec.KEY).map(this::decode);
+    lastRing = current;
+    return current.map(DecodedRing::ring);
+  }
+
+  private DecodedRing decode(Bytes row) {
+    return lastRing
+        .filter(last -> last.row().equals(row))
+        .orElseGet(() -> new DecodedRing(row, KeyRingCodec.decode(row).orElseThrow()));
+  }
+
+  private void adopt(KeyRing ring) {
+    keys.refresh(ring);
+    destroyRetiredKeys(ring);
+    // The refresh stops at the first key that fails, which must not keep writes from resuming.
+    keys.load(ring.active(Purpose.RAFT));
   }
 
   /// Zeroes the retired keys. Other keys that are missing from the ring are kept, because they may
