@@ -4,6 +4,7 @@ package io.pawl.core.internal.node.member;
 import static java.util.stream.Collectors.joining;
 
 import io.pawl.core.internal.node.capacity.CapacityCheck;
+import io.pawl.core.internal.node.capacity.Headroom;
 import io.pawl.core.internal.node.capacity.MemberDisk;
 import io.pawl.core.internal.node.lifecycle.Lifecycle;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
@@ -40,15 +41,16 @@ final class StatusReporter {
   }
 
   MemberStatus status(ReplicaStatus replica) {
+    Headroom headroom = disk.headroom();
     return nodeStatus.of(
         identity,
         replica.log(),
         replica.leader(),
         replica.revision(),
-        capacity.writesRefused(),
+        capacity.writesRefused(headroom),
         replica.clusterVersion(),
         problem(replica).map(ReadinessProblem::message),
-        disk.headroom());
+        headroom);
   }
 
   /// Returns the most important reason why this member cannot serve.
