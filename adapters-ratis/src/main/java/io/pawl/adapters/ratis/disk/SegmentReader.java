@@ -21,6 +21,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /// Reads one segment of a Ratis log.
 ///
@@ -34,8 +35,8 @@ final class SegmentReader implements Closeable {
   private static final int BUFFER_LENGTH = 1 << 16;
   private static final int LAST_BYTE_MASK = 0xff;
 
-  /// Bounds the search for an intact entry after damage. Exceeds the size of any segment.
-  private static final int MAX_SKIPPED_BYTES = 16 << 20;
+  /// Exceeds the size of any segment that Ratis writes.
+  private static final int MAX_SEGMENT_BYTES = 16 << 20;
 
   /// The protobuf tags of an entry's first two fields: the field number, with wire type 0 (varint).
   private static final int TERM_TAG = LogEntryProto.TERM_FIELD_NUMBER << 3;
@@ -107,7 +108,7 @@ final class SegmentReader implements Closeable {
   /// After damage, moves on to the next entry that is intact. Returns false if there is none.
   boolean skipToIntactEntry() throws IOException {
     file.seek(offset);
-    byte[] rest = file.readNBytes(MAX_SKIPPED_BYTES);
+    byte[] rest = file.readNBytes(MAX_SEGMENT_BYTES);
     for (int start = 0; start < rest.length; start++) {
       long index = indexOfEntryAt(rest, start);
       if (index > nextIndex || (index == nextIndex && start > 0)) {
@@ -141,7 +142,7 @@ final class SegmentReader implements Closeable {
     byte[] message = {};
     try {
       int length = CodedInputStream.readRawVarint32(first, in);
-      message = in.readNBytes(Math.max(length, 0));
+      message = readMessage(in, length);
       int computed = (int) checksum.getValue();
       int stored = in.readInt();
       if (stored != computed) {
@@ -151,7 +152,7 @@ final class SegmentReader implements Closeable {
             ? incompleteOrCorrupt(message)
             : damaged("Checksum mismatch in entry %s.");
       }
-      LogEntryProto entry = LogEntryProto.parseFrom(message);
+      LogEntryProto entry = parse(message);
       if (entry.getIndex() != nextIndex) {
         return damaged("Entry %s is missing.");
       }
@@ -164,6 +165,23 @@ final class SegmentReader implements Closeable {
     } catch (InvalidProtocolBufferException _) {
       return isAllZeros(in) ? incomplete() : damaged("Entry %s is malformed.");
     }
+  }
+
+  /// Reads a message into one array, which is shorter than `length` if the file ends first.
+  private static byte[] readMessage(InputStream in, int length) throws IOException {
+    // The length may be corrupt, and must not exhaust the heap.
+    byte[] message = new byte[Math.clamp(length, 0, MAX_SEGMENT_BYTES)];
+    int count = in.readNBytes(message, 0, message.length);
+    return count == message.length ? message : Arrays.copyOf(message, count);
+  }
+
+  /// Parses an entry without copying its data, which stays in the array.
+  private static LogEntryProto parse(byte[] message) throws IOException {
+    CodedInputStream in = UnsafeByteOperations.unsafeWrap(message).newCodedInput();
+    in.enableAliasing(true);
+    LogEntryProto entry = LogEntryProto.parseFrom(in);
+    in.checkLastTagWas(0); // Otherwise, the parser has stopped before the end.
+    return entry;
   }
 
   /// Distinguishes a partially written entry from one with a corrupt length. The length must be
