@@ -57,10 +57,10 @@ final class RatisProperties {
   private static void configureTimeouts(RaftProperties properties, boolean isStandalone) {
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, ELECTION_TIMEOUT);
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, ELECTION_TIMEOUT.multiply(2));
-    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(100));
-    // A standalone node has no rival, so its first election need not be spread out.
+    // A standalone node has no leader to wait for, and no rival, so it elects itself at once.
+    RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(isStandalone ? 5 : 100));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
-        properties, isStandalone ? millis(110) : ELECTION_TIMEOUT);
+        properties, isStandalone ? millis(6) : ELECTION_TIMEOUT);
     // By default, Ratis silently closes a server that was paused for a minute, leaving a process
     // that still looks healthy.
     RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
