@@ -2,12 +2,13 @@
 
 import functools
 import os
+import shutil
 import subprocess
 import time
 from pathlib import Path
 from typing import NamedTuple
 
-from clusters import HOST, MEMBERS, MEMBERS_CA, Cluster, url
+from clusters import HOST, MEMBERS, MEMBERS_CA, Cluster, running, url
 from script import progress, require, run
 from usage import Usage, usage_of_jvm
 
@@ -157,12 +158,15 @@ class Instances(Cluster):
     def stop_instance(self, member):
         self.processes[member].communicate()  # The end of its input shuts it down.
 
-    def start_instance_again(self, member):
+    def start_instance(self, member, command):
         """Returns the seconds from the launch until the instance is ready."""
         began = time.monotonic()
-        self.spawn_instance(member, self.processes[member].args)
+        self.spawn_instance(member, command)
         self.ask(member, "role")
         return time.monotonic() - began
+
+    def start_instance_again(self, member):
+        return self.start_instance(member, self.processes[member].args)
 
     def restart_instance(self, member):
         self.stop_instance(member)
@@ -190,6 +194,42 @@ class Pawl(Instances):
             "key": f"certs/{member}.key",
             "ca": MEMBERS_CA,
         }
+
+
+class TunedPawl(Pawl):
+    """Has the settings that docs/guides/tune-the-jvm.md gives for 100,000 of YCSB's records."""
+
+    def __init__(self, name="Pawl, tuned", members=MEMBERS, aot_cache=True):
+        super().__init__(name, members, heap_mb=350, cacheMb=150)
+        self.class_path = class_path_of_jars()
+        self.java_options = ["-XX:+UseCompactObjectHeaders", "-XX:TrimNativeHeapInterval=5000"]
+        if aot_cache:
+            # With AOTMode=on, the JVM exits rather than run without the cache.
+            self.java_options += [f"-XX:AOTCache={train_aot_cache()}", "-XX:AOTMode=on"]
+
+
+@functools.cache
+def class_path_of_jars():
+    """An AOT cache cannot hold classes from a directory."""
+    classes, libraries = build(CHECKOUT).split(":", 1)
+    return f"{shutil.make_archive('application', 'zip', classes)}:{libraries}"
+
+
+@functools.cache
+def train_aot_cache():
+    """Records a standalone node that restarts on a few rows, and then reads and updates them."""
+    cache = Path("application.aot").resolve()
+    node = TunedPawl("the AOT cache's training", STANDALONE, aot_cache=False)
+    (member,) = node.members
+    with running([node]):
+        node.load(10_000)
+        node.run_workload("A", threads=32, seconds=3)
+        node.stop_instance(member)
+        node.java_options += [f"-XX:AOTCacheOutput={cache}", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"]
+        node.start_instance(member, node.command("pawl", member))
+        node.run_workload("A", threads=32, seconds=3)
+        node.stop_instance(member)
+    return cache
 
 
 class Library(Instances):

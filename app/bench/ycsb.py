@@ -10,7 +10,7 @@ import statistics
 import time
 from functools import partial, reduce
 
-from application import STANDALONE, Etcd, Ignite, Library, Pawl
+from application import STANDALONE, Etcd, Ignite, Library, Pawl, TunedPawl
 from clusters import running
 from report import Table
 from script import progress, seconds_of
@@ -39,7 +39,7 @@ SCANS = "E"
 # Pawl comes first, so that the ratios are Pawl's.
 THREE_MEMBERS = {
     "pawl": Pawl,
-    "pawl-small-heap": partial(Pawl, "Pawl, 320 MB", heap_mb=320),
+    "pawl-tuned": TunedPawl,
     "ignite": partial(Ignite, "Ignite"),
     "ignite-defaults": partial(Ignite, "Ignite, defaults", defaults=True),
     "ignite-sql": partial(Ignite, "Ignite, SQL", sql=True),
@@ -47,6 +47,7 @@ THREE_MEMBERS = {
 }
 ONE_NODE = {
     "pawl": partial(Pawl, members=STANDALONE),
+    "pawl-tuned": partial(TunedPawl, members=STANDALONE),
     "pawl-mvstore": partial(Pawl, "Pawl, MVStore", STANDALONE, "mvstore"),
     "sqlcipher": partial(Library, "SQLCipher", "sqlcipher"),
     "sqlcipher-readers": partial(Library, "SQLCipher, readers", "sqlcipher", readers=CPUS),

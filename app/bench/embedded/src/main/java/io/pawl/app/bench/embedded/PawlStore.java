@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A Pawl node inside this process, with its default settings.
+/// A Pawl node inside this process, with its default settings, except that `cacheMb` sets the size
+/// of its cache.
 final class PawlStore implements Store {
   static final Table<String, byte[]> RECORDS = Table.of(TABLE, Codec.UTF_8, Codec.BYTES);
 
@@ -23,7 +24,11 @@ final class PawlStore implements Store {
 
   /// Starts a member of a cluster, or a standalone node if the settings name no peers.
   PawlStore(Settings settings) {
-    node = (settings.has("peers") ? member(settings) : storage(settings)).start();
+    NodeBuilder builder = settings.has("peers") ? member(settings) : storage(settings);
+    if (settings.has("cacheMb")) {
+      builder.maxCacheSize(Long.parseLong(settings.text("cacheMb")) << 20);
+    }
+    node = builder.start();
     node.awaitReady(Duration.ofMinutes(5));
     database = node.database();
   }
