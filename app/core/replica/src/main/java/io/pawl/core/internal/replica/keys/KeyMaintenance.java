@@ -35,15 +35,13 @@ public final class KeyMaintenance {
   private static final Logger LOG = LoggerFactory.getLogger(KeyMaintenance.class);
 
   private final State stored;
+  private final CachedRing storedRing;
   private final UnwrappedKeys keys;
   private final RaftCipher raftCipher;
   private final WriterSessions sessions;
   private final Consensus consensus;
   private final SingleFlight<Void> running = new SingleFlight<>();
   private volatile boolean isFailing;
-  private volatile Optional<DecodedRing> lastRing = Optional.empty();
-
-  private record DecodedRing(Bytes row, KeyRing ring) {}
 
   public KeyMaintenance(
       State stored,
@@ -52,6 +50,7 @@ public final class KeyMaintenance {
       WriterSessions sessions,
       Consensus consensus) {
     this.stored = stored;
+    this.storedRing = new CachedRing(stored);
     this.keys = keys;
     this.raftCipher = raftCipher;
     this.sessions = sessions;
@@ -68,7 +67,7 @@ public final class KeyMaintenance {
   }
 
   private CompletableFuture<?> nextStep() {
-    Optional<KeyRing> ring = storedRing();
+    Optional<KeyRing> ring = storedRing.get();
     if (ring.isEmpty() && consensus.isLeader()) {
       return raftCipher.bootstrap().map(consensus::proposeOwn).orElse(completedFuture(null));
     }
@@ -90,20 +89,7 @@ public final class KeyMaintenance {
 
   /// Unwraps the keys that were added, and destroys those that were retired. May block on the KEK.
   public void adoptLatestKeys() {
-    storedRing().ifPresent(this::adopt);
-  }
-
-  /// Decodes the ring only if it has changed, because that is most of the cost of a round.
-  private Optional<KeyRing> storedRing() {
-    Optional<DecodedRing> current = stored.get(KeyRingCodec.KEY).map(this::decode);
-    lastRing = current;
-    return current.map(DecodedRing::ring);
-  }
-
-  private DecodedRing decode(Bytes row) {
-    return lastRing
-        .filter(last -> last.row().equals(row))
-        .orElseGet(() -> new DecodedRing(row, KeyRingCodec.decode(row).orElseThrow()));
+    storedRing.get().ifPresent(this::adopt);
   }
 
   private void adopt(KeyRing ring) {
