@@ -245,8 +245,10 @@ public final class Membership implements AutoCloseable {
       Lifecycle lifecycle, NodeState.Running running, RunningMember local, List<Report> shared) {
     boolean isFirstSurvey = local.admission().awaitsSurvey();
     if (isFirstSurvey || !shared.isEmpty() || scheduler.nanos() - nextSurveyNanos >= 0) {
-      // The first survey allows more time than a routine one.
-      Survey survey = survey(running, local, isFirstSurvey ? List.of() : shared);
+      // The first survey allows more time than a routine one. A sole member's routine survey sends
+      // no request, so nobody would notice if its address now led to a successor.
+      boolean asksAll = isFirstSurvey || shared.size() == 1;
+      Survey survey = survey(running, local, asksAll ? List.of() : shared);
       Optional<Event> superseded = Succession.detect(running, survey);
       if (superseded.isPresent()) {
         supervisor.report(lifecycle, superseded.get());
