@@ -127,7 +127,7 @@ public final class Readers {
       if (totalBytes > reader.expiryBytes) {
         reader.close();
       } else {
-        nextExpiryBytes.accumulateAndGet(reader.expiryBytes, Math::min);
+        checkAtExpiryOf(reader);
       }
     }
   }
@@ -141,8 +141,14 @@ public final class Readers {
     Changed start = latest;
     Reader reader = new Reader(store.view(), start, isAbandoned);
     open.add(reader);
-    nextExpiryBytes.accumulateAndGet(reader.expiryBytes, Math::min);
+    checkAtExpiryOf(reader);
     return reader;
+  }
+
+  private void checkAtExpiryOf(Reader reader) {
+    if (reader.expiryBytes < nextExpiryBytes.get()) {
+      nextExpiryBytes.accumulateAndGet(reader.expiryBytes, Math::min);
+    }
   }
 
   /// Closes the readers of functions that have outlived their calls, and may never return.
