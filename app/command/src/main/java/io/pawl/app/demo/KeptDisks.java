@@ -26,7 +26,6 @@ import java.util.stream.Stream;
 /// ```
 final class KeptDisks {
   private static final Table<String, Long> VISITS = Table.of("visit", Codec.UTF_8, Codec.LONG);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private final DemoCluster cluster;
   private final Transcript transcript;
@@ -59,7 +58,6 @@ final class KeptDisks {
   private void rekey() {
     cluster.startAll();
     Database database = cluster.node("n1").database();
-    awaitAllMembers(database);
     database.keys().rekey();
     // A rekey empties the log. This commit shows a nonce under the new raft key.
     database.run(tx -> tx.put(VISITS, "count", 1L));
@@ -69,16 +67,6 @@ final class KeptDisks {
       checkState(count.isPresent(), "%s lacks the commit that followed the rekey.", node);
     }
     cluster.stop();
-  }
-
-  /// A rekey refuses to begin unless every member responds promptly, which one that has just
-  /// started may not do yet.
-  private static void awaitAllMembers(Database database) {
-    Stopwatch elapsed = Stopwatch.createStarted();
-    while (database.members().stream().anyMatch(member -> member.status().isEmpty())) {
-      checkState(elapsed.elapsed().compareTo(DemoCluster.TIMEOUT) < 0, "A member is unreachable.");
-      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
-    }
   }
 
   private Path copyNodesTo(Path directory) throws IOException {
