@@ -11,7 +11,7 @@
 /// ```
 /// 1. NodeStartup     creates the node's parts, and starts them in order
 /// 2. NodeResources   opens the KEK, locks the data directory, and creates the threads
-/// 3. Supervisor      hands the start of the stored member to the lifecycle thread
+/// 3. Supervisor      starts the stored member, if the Lifecycle decides that it may run
 /// 4. MemberStartup   opens the store, unwraps the keys, and starts the Raft log
 /// ```
 ///

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.slf4j.LoggerFactory;
 
-/// Each method bypasses the [Platform] in one way, which the allowlist must detect.
+/// Each method does something without an [Effect], which the allowlist must detect.
 public final class LifecycleViolations {
   boolean readsTheDisk(Path file) {
     return Files.exists(file);

@@ -5,7 +5,7 @@ import io.pawl.core.internal.node.directory.BackupFiles;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.lifecycle.Damage;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
-import io.pawl.core.internal.node.lifecycle.Platform;
+import io.pawl.core.internal.node.lifecycle.Rebuilt;
 import io.pawl.core.internal.node.lifecycle.RecoveryMode;
 import io.pawl.core.internal.node.repair.StoreOpener;
 import io.pawl.core.internal.node.settings.NodeSettings;
@@ -64,8 +64,11 @@ public final class RecoveryReplay {
     this.newDatabase = new NewDatabase(settings, directory, kek, entropy);
   }
 
-  /// Implements [Platform#replay].
-  public Platform.Rebuilt run(MemberIdentity stopped, RecoveryMode mode) {
+  /// Creates the files of a new cluster's first member from all that a stopped member has stored.
+  ///
+  /// @param mode a forced recovery keeps the entries before any damage in the log, instead of
+  ///   failing
+  public Rebuilt run(MemberIdentity stopped, RecoveryMode mode) {
     ClusterId cluster = stopped.clusterId();
     BackupFiles backups = directory.backups();
     boolean isComplete;
@@ -89,7 +92,7 @@ public final class RecoveryReplay {
       Backup backup = Backup.authenticate(backups.recovery(), kek);
       ClusterId successor = mode.successorOf(backup.cluster(), node.value(), newDatabase.random());
       MemberIdentity first = newDatabase.writeRestoredMember(backup, successor);
-      return new Platform.Rebuilt(first, applied, isComplete);
+      return new Rebuilt(first, applied, isComplete);
     } finally {
       backups.deleteRecovery();
     }

@@ -8,20 +8,19 @@ import io.pawl.domain.fault.Fault;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Function;
 
-/// Performs the effects of a [Lifecycle], and feeds their results back to it. A node runs each
+/// Holds a node's current [Lifecycle], and the effects that it has yet to perform. A node runs each
 /// event to completion. A simulation can stop after any effect.
 ///
 /// Any thread may call [#lifecycle]. The other methods are confined to one.
 public final class Interpreter {
-  private final Platform platform;
   private final Queue<Effect> pending = new ArrayDeque<>();
   private volatile Lifecycle lifecycle;
   private Optional<Fault> refusal = Optional.empty();
 
-  public Interpreter(Lifecycle initial, Platform platform) {
+  public Interpreter(Lifecycle initial) {
     this.lifecycle = initial;
-    this.platform = platform;
   }
 
   /// The current state, which is entered before the effects of its transition are performed.
@@ -34,45 +33,22 @@ public final class Interpreter {
     return pending.isEmpty();
   }
 
-  /// Starts to handle an event.
+  /// Lets the lifecycle decide about an event, and queues the effects of that decision.
   public void accept(Event event) {
     checkState(isIdle(), "The previous event is still being handled.");
     refusal = Optional.empty();
     apply(event);
   }
 
-  /// Performs the next effect.
-  public void step() {
+  /// Performs the next effect. Its result or its failure is the lifecycle's next event.
+  ///
+  /// @param perform returns the effect's result, if it has one
+  public void step(Function<Effect, Optional<Event>> perform) {
     Effect effect = pending.remove();
     try {
-      perform(effect);
+      perform.apply(effect).ifPresent(this::apply);
     } catch (RuntimeException e) {
       apply(new Event.Failed(asFault(e)));
-    }
-  }
-
-  private void perform(Effect effect) {
-    switch (effect) {
-      case Effect.Allocate(var cluster) -> apply(new Event.Prepared(platform.allocate(cluster)));
-      case Effect.Replay(var member, var request) -> {
-        Platform.Rebuilt rebuilt = platform.replay(member, request.mode());
-        apply(new Event.Replayed(rebuilt, platform.summarize(member)));
-      }
-      case Effect.Start(var member) -> {
-        platform.start(member);
-        apply(new Event.Started());
-      }
-      case Effect.Inspect(var member) ->
-          apply(new Event.Inspected(platform.summarize(member), platform.canRebuildStore(member)));
-      case Effect.RequestPromise(var peer, var cluster) ->
-          apply(new Event.Promised(platform.requestPromise(peer, cluster)));
-      case Effect.Stop() -> platform.stop();
-      case Effect.WriteManifest(var member) -> platform.writeManifest(member);
-      case Effect.Discard(var member) -> platform.discard(member);
-      case Effect.DisownAllExcept(var members) -> platform.disownAllExcept(members);
-      case Effect.CleanUp() -> platform.cleanUp();
-      case Effect.QuarantineStore(var member) -> platform.quarantineStore(member);
-      case Effect.Log(var level, var message) -> platform.log(level, message);
     }
   }
 

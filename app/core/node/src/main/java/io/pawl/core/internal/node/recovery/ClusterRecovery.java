@@ -48,7 +48,7 @@ public final class ClusterRecovery implements RecoveryRequests {
   ClusterId surveyAndRecover(RecoveryMode mode, List<String> morePeers) {
     Survey survey = new RecoverySurvey(node, supervisor, morePeers).take(mode);
     Event request = new Event.Recover(survey, mode);
-    return supervisor.request(request).cluster().orElseThrow();
+    return supervisor.handle(request).cluster().orElseThrow();
   }
 
   @Override
@@ -60,7 +60,7 @@ public final class ClusterRecovery implements RecoveryRequests {
       throw ClusterError.RECOVERY_REFUSED.fault("This node is recovering the cluster itself.");
     }
     return supervisor
-        .request(new Event.Leave(cluster, recoverer.value(), supervisor.hasQuorum()))
+        .handle(new Event.Leave(cluster, recoverer.value(), supervisor.hasQuorum()))
         .promise();
   }
 }

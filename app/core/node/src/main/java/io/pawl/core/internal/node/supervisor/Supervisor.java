@@ -8,6 +8,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.lifecycle.Damage;
+import io.pawl.core.internal.node.lifecycle.Effect;
 import io.pawl.core.internal.node.lifecycle.Event;
 import io.pawl.core.internal.node.lifecycle.ExpectedDatabase;
 import io.pawl.core.internal.node.lifecycle.Interpreter;
@@ -23,6 +24,7 @@ import io.pawl.core.internal.node.routes.Standby;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
 import io.pawl.ports.peers.Report;
@@ -42,16 +44,15 @@ import org.slf4j.LoggerFactory;
 /// Starts and stops the member that runs in this node. It does so when the node starts, and again
 /// for each join, repair and recovery.
 ///
-/// **To follow an ordinary start, you need not read the lifecycle.** [#startStoredMember] leads to
-/// [#startMember], and the next file is [MemberStartup].
-///
-/// The [Lifecycle] decides what to do, as a pure function from an event to a list of effects. This
-/// class runs it on the one *lifecycle thread*, where every member starts and stops. Queries only
-/// read the latest state, so they do not wait for that thread.
+/// Each of those begins with an [Event]. The [Lifecycle], a pure function, decides which effects
+/// the event has, and this class [performs][#perform] them. Both happen on the *lifecycle thread*,
+/// one event at a time. Queries only read the latest state, so they do not wait for that thread.
 public final class Supervisor implements Standby, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
   private final NodeResources resources;
+  private final DataDirectory directory;
+  private final RecoveryEffects recovery;
   private final Executor lifecycleThread;
   private final Interpreter interpreter;
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
@@ -64,6 +65,8 @@ public final class Supervisor implements Standby, AutoCloseable {
 
   public Supervisor(NodeResources resources, Executor lifecycleThread) {
     this.resources = resources;
+    this.directory = resources.directory();
+    this.recovery = new RecoveryEffects(resources);
     this.lifecycleThread = lifecycleThread;
     NodeSettings settings = resources.settings();
     Lifecycle.Settings lifecycleSettings =
@@ -72,34 +75,109 @@ public final class Supervisor implements Standby, AutoCloseable {
             new ExpectedDatabase(settings.database()),
             !settings.otherNodes().isEmpty(),
             settings.limits().probation());
-    LocalPlatform platform = new LocalPlatform(resources, this::startMember, this::stopMember);
-    this.interpreter = new Interpreter(Lifecycle.of(lifecycleSettings), platform);
+    this.interpreter = new Interpreter(Lifecycle.of(lifecycleSettings));
   }
 
   /// Starts the member that the manifest names, if there is one, and waits for that.
   ///
-  /// For an intact member, this only runs [#startMember], below, after which the member is serving.
-  /// The lifecycle suspends a member that must not run, such as a copy, and repairs one whose start
-  /// finds damage.
+  /// For an intact member, the event's only effect is [Effect.Start], after which the member is
+  /// [#serving]. The lifecycle suspends a member that must not run, such as a copy, and repairs one
+  /// whose start finds damage.
   ///
   /// @throws Fault if the node cannot continue
   public void startStoredMember() {
-    DataDirectory directory = resources.directory();
     Optional<MemberIdentity> stored = directory.manifest().member();
-    stored.ifPresent(member -> request(new Event.DirectoryOpened(member, directory.isCopy())));
+    stored.ifPresent(member -> handle(new Event.DirectoryOpened(member, directory.isCopy())));
   }
 
-  /// Runs on the lifecycle thread, as does [#stopMember].
+  /// Handles an event, waits for all of its effects, and returns the lifecycle after them.
+  ///
+  /// @throws Fault if the lifecycle refuses the event, or has halted
+  @CanIgnoreReturnValue
+  public Lifecycle handle(Event event) {
+    return await(
+        onLifecycleThread(() -> {
+          decideAndPerform(event);
+          interpreter.throwIfRefused();
+          return lifecycle();
+        }));
+  }
+
+  /// Handles an observation, unless the lifecycle has moved on since it was made.
+  @SuppressWarnings("ReferenceEquality") // An equal state may belong to a later run of the member.
+  public void report(Lifecycle observed, Event event) {
+    await(onLifecycleThread(() -> lifecycle() == observed ? decideAndPerform(event) : observed));
+  }
+
+  @CanIgnoreReturnValue
+  private Lifecycle decideAndPerform(Event event) {
+    try {
+      interpreter.accept(event);
+      while (!interpreter.isIdle()) {
+        interpreter.step(this::perform);
+      }
+    } catch (RuntimeException | Error bug) {
+      halt(Halts.faultOf(bug));
+      throw bug;
+    }
+    if (lifecycle().state() instanceof NodeState.Halted state && !isClosed) {
+      halt(state.reason());
+    }
+    return lifecycle();
+  }
+
+  /// Returns the effect's result, if it has one. That is the lifecycle's next event.
+  private Optional<Event> perform(Effect effect) {
+    switch (effect) {
+      case Effect.Start(var member) -> {
+        startMember(member);
+        return Optional.of(new Event.Started());
+      }
+      case Effect.Allocate(var cluster) -> {
+        return Optional.of(new Event.Prepared(allocateMember(cluster)));
+      }
+      case Effect.Inspect(var member) -> {
+        var log = directory.logOf(member);
+        return Optional.of(new Event.Inspected(log.summarize(), log.canRebuildStore()));
+      }
+      case Effect.Replay(var member, var request) -> {
+        return Optional.of(recovery.replay(member, request.mode()));
+      }
+      case Effect.RequestPromise(var peer, var cluster) -> {
+        return Optional.of(new Event.Promised(recovery.requestPromise(peer, cluster)));
+      }
+      case Effect.Stop() -> stopMember();
+      case Effect.WriteManifest(var member) ->
+          member.ifPresentOrElse(directory.members()::writeManifest, directory.manifest()::delete);
+      case Effect.Discard(var member) -> directory.members().delete(member.id());
+      case Effect.DisownAllExcept(var members) -> recovery.disownAllExcept(members);
+      case Effect.CleanUp() -> {
+        directory.members().deleteDisposable();
+        directory.backups().deleteRecovery();
+      }
+      case Effect.QuarantineStore(var member) -> directory.filesOf(member).quarantineStore();
+      case Effect.Log(var level, var message) -> LOG.atLevel(level).log(message);
+    }
+    return Optional.empty();
+  }
+
   private void startMember(MemberIdentity identity) {
     RunningMember member = MemberStartup.start(resources, identity, this::lifecycle);
     runningMember = Optional.of(member);
-    member.failure().thenApply(fault -> submit(() -> onFailure(member, fault)));
+    member.failure().thenApply(fault -> onLifecycleThread(() -> onFailure(member, fault)));
   }
 
   private Lifecycle onFailure(RunningMember failed, Fault fault) {
     return runningMember().equals(Optional.of(failed))
-        ? handle(new Event.Failed(fault))
+        ? decideAndPerform(new Event.Failed(fault))
         : lifecycle();
+  }
+
+  /// Creates the log before the manifest names the member, so that a missing log means data loss.
+  private MemberIdentity allocateMember(ClusterId cluster) {
+    MemberIdentity member = directory.members().allocate(cluster, /* bootstrapper= */ false);
+    directory.logOf(member).create();
+    return member;
   }
 
   private void stopMember() {
@@ -137,12 +215,12 @@ public final class Supervisor implements Standby, AutoCloseable {
 
   /// Halts the node if its data directory has been replaced. Must be called periodically.
   public void checkDirectory() {
-    resources.directory().faultIfReplaced().ifPresent(this::crash);
+    directory.faultIfReplaced().ifPresent(this::crash);
   }
 
   /// A replaced directory makes other operations fail too, and is then the real cause.
   private void halt(Fault reason) {
-    halted.complete(resources.directory().faultIfReplaced().orElse(reason));
+    halted.complete(directory.faultIfReplaced().orElse(reason));
   }
 
   /// Why the node cannot continue. It stays empty if the node is closed first.
@@ -219,26 +297,7 @@ public final class Supervisor implements Standby, AutoCloseable {
         .thenApply(responses -> Survey.of(self, known, responses).requireNotRecovered().reports());
   }
 
-  /// Handles a request on the lifecycle thread, and returns the lifecycle after it.
-  ///
-  /// @throws Fault if it is refused
-  @CanIgnoreReturnValue
-  public Lifecycle request(Event event) {
-    return await(
-        submit(() -> {
-          handle(event);
-          interpreter.throwIfRefused();
-          return lifecycle();
-        }));
-  }
-
-  /// Handles an observation, unless the lifecycle has moved on since it was made.
-  @SuppressWarnings("ReferenceEquality") // An equal state may belong to a later run of the member.
-  public void report(Lifecycle observed, Event event) {
-    await(submit(() -> lifecycle() == observed ? handle(event) : observed));
-  }
-
-  private <T> Future<T> submit(Supplier<T> task) {
+  private <T> Future<T> onLifecycleThread(Supplier<T> task) {
     try {
       return CompletableFuture.supplyAsync(
           () -> {
@@ -265,23 +324,6 @@ public final class Supervisor implements Standby, AutoCloseable {
 
   private static Fault shuttingDown() {
     return ClusterError.MEMBER_SUSPENDED.fault("This member is shutting down.");
-  }
-
-  @CanIgnoreReturnValue
-  private Lifecycle handle(Event event) {
-    try {
-      interpreter.accept(event);
-      while (!interpreter.isIdle()) {
-        interpreter.step();
-      }
-    } catch (RuntimeException | Error bug) {
-      halt(Halts.faultOf(bug));
-      throw bug;
-    }
-    if (lifecycle().state() instanceof NodeState.Halted state && !isClosed) {
-      halt(state.reason());
-    }
-    return lifecycle();
   }
 
   /// Waits for the current event, and then stops the running member.
