@@ -55,20 +55,14 @@ final class Housekeeping {
         new BackgroundTasks(
             replica, helpers.kekOrder()::permitsKeys, helpers.admission().capacity()::observe);
     this.reclaimer = new SpaceReclaimer(eraser, log());
-    this.monitor = newMonitor(helpers.reporter());
+    this.monitor = newMonitor(helpers.readiness());
     this.backups = new MemberBackups(settings, resources.kek(), replica, disk);
     this.spool =
         new BackupSpool(
             resources.directory().backups()::download, replica.applier(), settings::diskSpace);
   }
 
-  private MemberMonitor newMonitor(StatusReporter reporter) {
-    Readiness readiness =
-        new Readiness(
-            replica,
-            resources.status()::certificateProblem,
-            () -> reporter.problem(replica.status()),
-            reporter::unconfirmed);
+  private MemberMonitor newMonitor(Readiness readiness) {
     return new MemberMonitor(
         replica,
         readiness,

@@ -9,6 +9,7 @@ import io.pawl.core.internal.node.keys.KekOrderCheck;
 import io.pawl.core.internal.node.lifecycle.Damage;
 import io.pawl.core.internal.node.lifecycle.Lifecycle;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
+import io.pawl.core.internal.node.monitor.Readiness;
 import io.pawl.core.internal.node.monitor.ReadinessProblem;
 import io.pawl.core.internal.node.repair.StoreOpener;
 import io.pawl.core.internal.node.resources.NodeResources;
@@ -135,9 +136,11 @@ public final class MemberStartup {
     DataDirectoryEraser eraser =
         new DataDirectoryEraser(settings, directory, resources.scheduler(), identity, store, fail);
     Admission admission = new Admission(settings, disk, stored.state());
+    NodeStatus status = resources.status();
+    Readiness readiness = new Readiness(status::shutdown, status::certificateProblem, lifecycle);
     StatusReporter reporter =
-        new StatusReporter(resources.status(), identity, disk, admission.capacity(), lifecycle);
-    return new Helpers(kekOrder, disk, eraser, admission, reporter);
+        new StatusReporter(status, identity, disk, admission.capacity(), readiness);
+    return new Helpers(kekOrder, disk, eraser, admission, readiness, reporter);
   }
 
   /// Unwraps the data keys with the KEK. A new database generates its first keys instead.

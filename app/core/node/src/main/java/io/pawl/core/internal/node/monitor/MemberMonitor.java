@@ -67,7 +67,7 @@ public final class MemberMonitor {
   @CanIgnoreReturnValue
   public NodeObserver.Observation observe() {
     long start = nanos();
-    List<ReadinessProblem> problems = readiness.afterReadBarrier().join();
+    List<ReadinessProblem> problems = readiness.check(replica);
     MemberStatus status = replica.consensus().cluster().self().get();
     ClusterObservation cluster =
         new ClusterObservation(
