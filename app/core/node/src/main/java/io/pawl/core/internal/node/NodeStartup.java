@@ -194,7 +194,7 @@ public final class NodeStartup {
   /// run, as in a copied directory, no peer can help, so the node recovers from its own data.
   private static void awaitStandalone(RunningNode node) {
     try {
-      node.awaitReady(STANDALONE_TIMEOUT, node.newStartupRecovery()::resumeStandalone);
+      node.awaitReady(STANDALONE_TIMEOUT, node.newStartupRecovery()::recoverIfSuspended);
     } catch (RuntimeException | Error e) {
       ResourceStack.closeAfter(e, node);
       throw e;

@@ -42,7 +42,7 @@ public final class StartupRecovery {
   }
 
   /// Recovers a standalone node if it is suspended, or throws why that would be unsafe.
-  public void resumeStandalone() {
+  public void recoverIfSuspended() {
     switch (supervisor.lifecycle().state()) {
       case NodeState.Suspended(Suspension member, _) -> resume(member);
       case NodeState.Active active when active.self().isJoining() ->
