@@ -24,10 +24,12 @@ import io.pawl.ports.support.SystemScheduler;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Starts a node: it creates the parts, starts them in order, and returns the [RunningNode]. The
-/// [package][io.pawl.core.internal.node] lists the files that a start passes through.
+/// [package][io.pawl.core.internal.node] lists the classes and the threads of a start.
 ///
 /// A member normally *serves* as soon as its log runs, even without a leader. It then reaches three
 /// more conditions in the background:
@@ -52,14 +54,7 @@ public final class NodeStartup {
   /// of the same pool, so a smaller pool could deadlock.
   private static final int MAX_CALLBACK_THREADS = 2 * Calls.MAX_CALLS;
 
-  private final NodeResources resources;
-  private final Supervisor supervisor;
-  private final Calls calls;
-  private final ClusterRecovery recovery;
-  private final Membership membership;
-
-  /// What a shutdown or a failed start closes, in reverse order. Adding to it starts nothing.
-  private final ResourceStack toClose;
+  private NodeStartup() {}
 
   /// Starts a node, which resumes as a member or looks for a cluster to join. It never creates a
   /// database. A standalone node is ready when this method returns. A node with peers becomes ready
@@ -68,7 +63,9 @@ public final class NodeStartup {
   /// @param onHalt receives the reason if the node cannot continue. The node then closes itself
   /// @throws Fault if it cannot start. Everything that it has opened is closed
   public static RunningNode start(NodeSettings settings, Consumer<Fault> onHalt) {
-    RunningNode node = startParts(settings, /* mayJoin= */ !settings.isStandalone(), onHalt);
+    boolean mayJoin = !settings.isStandalone();
+    RunningNode node =
+        ResourceStack.ownedBy(toClose -> assemble(settings, mayJoin, onHalt, toClose));
     if (settings.isStandalone()) {
       awaitStandalone(node);
     }
@@ -78,107 +75,46 @@ public final class NodeStartup {
   /// The steps of a start, none of which waits for a peer.
   ///
   /// @param mayJoin whether the data directory may be empty
-  private static RunningNode startParts(
-      NodeSettings settings, boolean mayJoin, Consumer<Fault> onHalt) {
-    return ResourceStack.ownedBy(toClose -> {
-      NodeResources resources = NodeResources.open(settings, mayJoin, toClose);
-      NodeStartup startup = new NodeStartup(resources, toClose);
-      startup.startMember();
-      startup.startListening();
-      startup.startPolling();
-      return startup.finish(onHalt);
-    });
-  }
-
-  /// Creates the supervisor, which runs this node's members, and the parts that use them. None of
-  /// them runs yet.
-  private NodeStartup(NodeResources resources, ResourceStack toClose) {
-    this.resources = resources;
-    this.toClose = toClose;
-    this.supervisor =
-        new Supervisor(resources, resources.threads().prestartedThread(ThreadRole.LIFECYCLE));
-    toClose.add(supervisor);
-    this.calls = newCalls(resources, supervisor);
-    this.recovery = new ClusterRecovery(resources, supervisor);
-    this.membership = new Membership(resources, supervisor);
-  }
-
-  /// Calls get their own threads, so that they cannot hold up the node's work.
-  private static Calls newCalls(NodeResources resources, Supervisor supervisor) {
+  /// @param toClose what a shutdown or a failed start closes, in reverse order
+  private static RunningNode assemble(
+      NodeSettings settings, boolean mayJoin, Consumer<Fault> onHalt, ResourceStack toClose) {
+    // 1. Open the KEK, lock the data directory, and create the client for requests to members.
+    NodeResources resources = NodeResources.open(settings, mayJoin, toClose);
     ThreadOwner threads = resources.threads();
-    return new Calls(
-        () -> supervisor.requireServing().replica(),
-        new SystemScheduler(resources.settings().wallClock(), threads, ThreadRole.CALL),
-        resources.entropy(),
-        new ApplicationExecutors(
-            threads.elasticPool(ThreadRole.FUNCTION, MAX_FUNCTION_THREADS),
-            threads.elasticPool(ThreadRole.CALLBACK, MAX_CALLBACK_THREADS),
-            threads.elasticPool(ThreadRole.WATCH, Watches.MAX_WATCHES),
-            EventLoop.BLOCKING));
-  }
 
-  /// Starts the member and its Raft log, if the directory holds a member. The steps are in
-  /// `MemberStartup`.
-  private void startMember() {
-    supervisor.startStoredMember();
+    // 2. Create the supervisor with its thread, and the parts that use it. None of them runs yet.
+    Executor lifecycleThread = threads.prestartedThread(ThreadRole.LIFECYCLE);
+    Supervisor supervisor = toClose.add(new Supervisor(resources, lifecycleThread));
+    Calls calls = newCalls(resources, supervisor);
+    ClusterRecovery recovery = new ClusterRecovery(resources, supervisor);
+    Membership membership = new Membership(resources, supervisor);
 
+    // 3. Start the member, if there is one that can run. Its steps are in MemberStartup.
+    supervisor.startStoredMemberOnLifecycleThread();
     // At a shutdown, the calls and the backups must end before the member that they use.
     resources.backups().ifPresent(backups -> toClose.add(backups::abandon));
     toClose.add(() -> calls.abort(supervisor.stopReason()));
-  }
 
-  /// Serves the requests of members and operators. A standalone node gets only its own.
-  private void startListening() {
+    // 4. Serve the requests of members and operators. A standalone node gets only its own.
+    Supplier<RouteContext> routeContext = () -> routeContext(supervisor, recovery);
     if (resources.transport() instanceof InProcessTransport loopback) {
-      loopback.listen(this::routeContext);
+      loopback.listen(routeContext);
     } else {
       OperatorRequests operators =
           new OperatorRequests(calls, recovery, () -> supervisor.requireServing().spool());
-      AutoCloseable listener =
-          new Frontend(resources.settings(), this::routeContext, operators)
-              .listen(resources.credentials(), resources.threads());
-      toClose.add(listener);
+      Frontend frontend = new Frontend(settings, routeContext, operators);
+      toClose.add(frontend.listen(resources.credentials(), threads));
     }
-  }
 
-  private RouteContext routeContext() {
-    return new RouteContext(supervisor, recovery, supervisor.serving().map(RunningMember::replica));
-  }
+    // 5. Poll the directory, the peers and the node's health, each on another thread. Readiness
+    // waits for Membership only if the node has yet to join a cluster, or to rejoin one.
+    toClose.add(resources.scheduler().repeat(supervisor::checkDirectory, DIRECTORY_CHECK_INTERVAL));
+    toClose.add(membership).start(threads);
+    Supplier<Observation> observe = () -> observe(resources, supervisor, membership, calls);
+    toClose.add(new NodeObserver(observe, supervisor::crash).start(threads));
 
-  /// Polls the directory, the peers and the node's health. [Membership] joins a cluster if there is
-  /// no member yet. It is also what gets a member to admit writes and to be confirmed.
-  private void startPolling() {
-    AutoCloseable directoryCheck =
-        resources.scheduler().repeat(supervisor::checkDirectory, DIRECTORY_CHECK_INTERVAL);
-    toClose.add(directoryCheck);
-
-    toClose.add(membership);
-    membership.start(resources.threads());
-
-    AutoCloseable observer =
-        new NodeObserver(this::observe, supervisor::crash).start(resources.threads());
-    toClose.add(observer);
-  }
-
-  /// Observes the serving member, or why there is none, and updates the node's warnings. May wait
-  /// for a quorum or for the disk.
-  private Observation observe() {
-    Observation observation =
-        supervisor
-            .serving()
-            .map(member -> member.monitor().observe())
-            .orElseGet(() -> Observation.notServing(supervisor.refusal()));
-    resources
-        .status()
-        .updateWarnings(
-            observation.cluster(), membership.foreignPeerAdvice(), calls.watchFailures());
-    return observation;
-  }
-
-  /// Hands the parts over to the running node. If that node cannot continue, it fails the calls,
-  /// tells the application, and closes.
-  private RunningNode finish(Consumer<Fault> onHalt) {
-    RunningNode node = new RunningNode(resources, supervisor, calls, this::routeContext, toClose);
+    // 6. If the node ever cannot continue, fail the calls, tell the application, and close.
+    RunningNode node = new RunningNode(resources, supervisor, calls, routeContext, toClose);
     supervisor.onHalt(reason -> {
       try {
         calls.abort(reason); // First, because the listener may be slow, or wait for a call.
@@ -201,9 +137,45 @@ public final class NodeStartup {
     }
   }
 
+  /// Calls get their own threads, so that they cannot hold up the node's work.
+  private static Calls newCalls(NodeResources resources, Supervisor supervisor) {
+    ThreadOwner threads = resources.threads();
+    return new Calls(
+        () -> supervisor.requireServing().replica(),
+        new SystemScheduler(resources.settings().wallClock(), threads, ThreadRole.CALL),
+        resources.entropy(),
+        new ApplicationExecutors(
+            threads.elasticPool(ThreadRole.FUNCTION, MAX_FUNCTION_THREADS),
+            threads.elasticPool(ThreadRole.CALLBACK, MAX_CALLBACK_THREADS),
+            threads.elasticPool(ThreadRole.WATCH, Watches.MAX_WATCHES),
+            EventLoop.BLOCKING));
+  }
+
+  private static RouteContext routeContext(Supervisor supervisor, ClusterRecovery recovery) {
+    return new RouteContext(supervisor, recovery, supervisor.serving().map(RunningMember::replica));
+  }
+
+  /// Observes the serving member, or why there is none, and updates the node's warnings. May wait
+  /// for a quorum or for the disk.
+  private static Observation observe(
+      NodeResources resources, Supervisor supervisor, Membership membership, Calls calls) {
+    Observation observation =
+        supervisor
+            .serving()
+            .map(member -> member.monitor().observe())
+            .orElseGet(() -> Observation.notServing(supervisor.refusal()));
+    resources
+        .status()
+        .updateWarnings(
+            observation.cluster(), membership.foreignPeerAdvice(), calls.watchFailures());
+    return observation;
+  }
+
   /// Runs a node only for as long as it takes to recover its cluster from its data.
   public static DatabaseId recover(NodeSettings settings, boolean force) {
-    try (RunningNode node = startParts(settings, /* mayJoin= */ false, /* onHalt= */ _ -> {})) {
+    try (RunningNode node =
+        ResourceStack.ownedBy(
+            toClose -> assemble(settings, /* mayJoin= */ false, /* onHalt= */ _ -> {}, toClose))) {
       return node.newStartupRecovery().recoverFromOwnData(force).database();
     }
   }

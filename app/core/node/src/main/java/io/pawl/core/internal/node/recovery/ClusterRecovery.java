@@ -48,7 +48,7 @@ public final class ClusterRecovery implements RecoveryRequests {
   ClusterId surveyAndRecover(RecoveryMode mode, List<String> morePeers) {
     Survey survey = new RecoverySurvey(node, supervisor, morePeers).take(mode);
     Event request = new Event.Recover(survey, mode);
-    return supervisor.handle(request).cluster().orElseThrow();
+    return supervisor.handleOnLifecycleThread(request).cluster().orElseThrow();
   }
 
   @Override
@@ -59,8 +59,7 @@ public final class ClusterRecovery implements RecoveryRequests {
     if (state instanceof NodeState.Replaying || state instanceof NodeState.Fencing) {
       throw ClusterError.RECOVERY_REFUSED.fault("This node is recovering the cluster itself.");
     }
-    return supervisor
-        .handle(new Event.Leave(cluster, recoverer.value(), supervisor.hasQuorum()))
-        .promise();
+    Event request = new Event.Leave(cluster, recoverer.value(), supervisor.hasQuorum());
+    return supervisor.handleOnLifecycleThread(request).promise();
   }
 }

@@ -80,21 +80,24 @@ public final class Supervisor implements Standby, AutoCloseable {
 
   /// Starts the member that the manifest names, if there is one, and waits for that.
   ///
-  /// For an intact member, the event's only effect is [Effect.Start], after which the member is
-  /// [#serving]. The lifecycle suspends a member that must not run, such as a copy, and repairs one
-  /// whose start finds damage.
+  /// For an intact member, the only effect is [Effect.Start], after which the member is [#serving].
+  /// The lifecycle repairs a member whose start finds damage. This method returns with no member
+  /// running if the member is suspended, as a copy is, or if the KEK is unavailable. In the latter
+  /// case, the state is [NodeState.AwaitingKek], and `Membership` retries the start.
   ///
   /// @throws Fault if the node cannot continue
-  public void startStoredMember() {
+  public void startStoredMemberOnLifecycleThread() {
     Optional<MemberIdentity> stored = directory.manifest().member();
-    stored.ifPresent(member -> handle(new Event.DirectoryOpened(member, directory.isCopy())));
+    if (stored.isPresent()) {
+      handleOnLifecycleThread(new Event.DirectoryOpened(stored.get(), directory.isCopy()));
+    }
   }
 
   /// Handles an event, waits for all of its effects, and returns the lifecycle after them.
   ///
   /// @throws Fault if the lifecycle refuses the event, or has halted
   @CanIgnoreReturnValue
-  public Lifecycle handle(Event event) {
+  public Lifecycle handleOnLifecycleThread(Event event) {
     return await(
         onLifecycleThread(() -> {
           decideAndPerform(event);
