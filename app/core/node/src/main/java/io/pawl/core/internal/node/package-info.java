@@ -6,14 +6,22 @@
 /// with its own id, log and store. A node runs at most one member at a time, and none before it has
 /// joined. To repair itself, it restarts its member or replaces it with a new one.
 ///
-/// From the API's `NodeBuilder.start` until the Raft log runs, a start passes through these files:
+/// While the caller of `NodeBuilder.start` waits, a standalone node normally starts like this:
 ///
 /// ```
-/// 1. NodeStartup     creates the node's parts, and starts them in order
-/// 2. NodeResources   opens the KEK, locks the data directory, and creates the threads
-/// 3. Supervisor      starts the stored member, if the Lifecycle decides that it may run
-/// 4. MemberStartup   opens the store, unwraps the keys, and starts the Raft log
+/// Thread           Class           Step
+/// pawl-operation   NodeStartup     runs the numbered steps of its method assemble
+///                  NodeResources   opens the KEK, and locks the data directory
+/// pawl-lifecycle   Supervisor      starts the stored member, if the Lifecycle lets it run
+///                  MemberStartup   opens the store, unwraps the keys, and starts the Raft log
+/// those of Ratis   RatisLog        elects the member and replays the log, in the background
+/// pawl-operation   NodeStartup     resumes once the log runs, and starts to listen and to poll
+///                  RunningNode     repeats a check in awaitReady, until the node is ready
+///                  Readiness       passes after the election, the replay and a read barrier
 /// ```
+///
+/// A new database must also commit its first keys before it is ready. The start of a node with
+/// peers returns without waiting for readiness.
 ///
 /// The result is three objects that contain one another:
 ///

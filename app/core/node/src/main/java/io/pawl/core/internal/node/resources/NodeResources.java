@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// What a node opens before it can run a member, and closes after its last member has stopped: the
-/// KEK, the locked data directory, the threads and the connections to its peers.
+/// KEK, the locked data directory, the owner of its threads, and the connections to its peers.
 ///
 /// @param credentials empty without TLS
 /// @param backups empty if none are scheduled
