@@ -24,8 +24,8 @@ import java.util.Optional;
 ///    `KeyMaintenance` first commits the keys.
 /// 2. **That leader admits writes.** It first surveys its peers, because they may have moved on to
 ///    a recovered cluster while it was down. `Membership` does that, and then calls [#admitWrites].
-///    A member without peers [skips this][#skipSurveyIfNeedless]. A peer that does not respond is
-///    no obstacle, so that an outage of a minority does not stop writes.
+///    A member without peers [skips this][#admitWritesUnlessSurveyIsNeeded]. A peer that does not
+///    respond is no obstacle, so that an outage of a minority does not stop writes.
 /// 3. **No member is known to be short of disk space,** which is the [CapacityCheck].
 public final class Admission {
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);
@@ -58,7 +58,7 @@ public final class Admission {
   /// Waives the survey for a member that has no peers, or that no cluster has accepted yet. The
   /// latter has just been created, or is still joining, so it has missed nothing. Must be called
   /// before another thread can find this member.
-  void skipSurveyIfNeedless(MemberIdentity self, List<RaftMember> members) {
+  void admitWritesUnlessSurveyIsNeeded(MemberIdentity self, List<RaftMember> members) {
     if (!self.accepted() || members.size() <= 1) {
       admitWrites();
     }

@@ -85,23 +85,44 @@ public final class MemberStartup {
 
   /// The steps of a start, none of which waits for a peer.
   private RunningMember startParts(Supplier<Lifecycle> lifecycle) {
+    // 1. Open the store. This deletes a quarantined store, if the log can rebuild it.
+    requireLogExists();
     Stored stored = openStore();
-    Helpers helpers = createHelpers(stored, lifecycle);
+
+    // 2. Unwrap the keys. If the KEK is being replaced, the two KEKs must not be swapped.
+    KekOrderCheck kekOrder = new KekOrderCheck(resources.kek(), identity, stored.state(), fail);
+    kekOrder.requireNotSwapped(resources.entropy(), directory, stored.mayBootstrap());
+    Helpers helpers = createHelpers(stored, kekOrder, lifecycle);
     Replica.Prepared prepared = unwrapKeys(stored, helpers);
+
+    // 3. Start the log, which holds its election and replays its entries in the background.
     RunningLog log = startRaftLog(prepared, stored.mayBootstrap(), helpers.admission());
-    Replica replica = attachLog(prepared, log, helpers);
-    return startHousekeeping(replica, stored.isResumingJoin(), helpers);
+    Replica replica = prepared.attach(log);
+    helpers.disk().attach(log);
+    helpers.admission().admitWritesUnlessSurveyIsNeeded(identity, log.members());
+
+    // 4. Delete any store that an earlier choice of engine left, and start the background work.
+    files.deleteOtherStores();
+    Housekeeping housekeeping = new Housekeeping(resources, replica, helpers, fail);
+    DivergenceCheck divergence = new DivergenceCheck(replica.consensus().cluster());
+    housekeeping.start(identity, stored.isResumingJoin(), toClose);
+    RaftMember self = settings.self(identity.id());
+    return new RunningMember(
+        self, replica, helpers.admission(), housekeeping, divergence, failure, toClose);
   }
 
   /// The open store, and what it showed before the log applied anything to it.
   private record Stored(
       LocalStore store, State state, boolean isResumingJoin, boolean mayBootstrap) {}
 
-  private Stored openStore() {
-    // Every member gets a log before the manifest names it, so a missing log means data loss.
+  /// Every member gets a log before the manifest names it, so a missing log means data loss.
+  private void requireLogExists() {
     if (directory.logOf(identity).isErased()) {
       throw LogError.LOG_DAMAGED.fault("%s is missing or empty.", files.log());
     }
+  }
+
+  private Stored openStore() {
     LocalStore store =
         new StoreOpener(settings, directory, resources.kek(), resources.entropy())
             .open(identity, resources.scheduler()::nanos, fail);
@@ -126,11 +147,8 @@ public final class MemberStartup {
   }
 
   /// Creates what the replica and the log will call.
-  private Helpers createHelpers(Stored stored, Supplier<Lifecycle> lifecycle) {
-    // If the KEK is being replaced, the old and the new one must not be swapped.
-    KekOrderCheck kekOrder = new KekOrderCheck(resources.kek(), identity, stored.state(), fail);
-    kekOrder.requireNotSwapped(resources.entropy(), directory, stored.mayBootstrap());
-
+  private Helpers createHelpers(
+      Stored stored, KekOrderCheck kekOrder, Supplier<Lifecycle> lifecycle) {
     LocalStore store = stored.store();
     MemberDisk disk = new MemberDisk(settings::diskSpace, store, files::storeDirectory, fail);
     DataDirectoryEraser eraser =
@@ -184,26 +202,5 @@ public final class MemberStartup {
     return settings
         .logEngine()
         .start(log.build(), applier, /* snapshots= */ applier, replica.cipher(), fail);
-  }
-
-  /// Completes the replica with its log. It admits writes at once, unless the member must first
-  /// survey its peers.
-  private Replica attachLog(Replica.Prepared prepared, RunningLog log, Helpers helpers) {
-    Replica replica = prepared.attach(log);
-    helpers.disk().attach(log);
-    helpers.admission().skipSurveyIfNeedless(identity, log.members());
-    return replica;
-  }
-
-  /// Starts the background work, and hands the parts over to the running member.
-  private RunningMember startHousekeeping(
-      Replica replica, boolean isResumingJoin, Helpers helpers) {
-    files.deleteOtherStores(); // An earlier choice of engine may have left some.
-    Housekeeping housekeeping = new Housekeeping(resources, replica, helpers, fail);
-    DivergenceCheck divergence = new DivergenceCheck(replica.consensus().cluster());
-    housekeeping.start(identity, isResumingJoin, toClose);
-    RaftMember self = settings.self(identity.id());
-    return new RunningMember(
-        self, replica, helpers.admission(), housekeeping, divergence, failure, toClose);
   }
 }
