@@ -3,7 +3,6 @@ package io.pawl.core.internal.node.monitor;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.node.monitor.ReadinessProblem.Kind;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.commit.ApplicationRows;
@@ -64,7 +63,6 @@ public final class MemberMonitor {
   }
 
   /// Observes the member. Blocks for as long as a read barrier does.
-  @CanIgnoreReturnValue
   public NodeObserver.Observation observe() {
     long start = nanos();
     List<ReadinessProblem> problems = readiness.check(replica);
@@ -86,7 +84,7 @@ public final class MemberMonitor {
             hasCaughtUp ? countRows() : OptionalLong.empty(),
             hasCaughtUp ? cluster.ring().flatMap(this::summarize) : Optional.empty());
     latest.accumulateAndGet(new Sample(start, vitals), Sample::orLater);
-    return new NodeObserver.Observation(problems, Optional.of(cluster));
+    return new NodeObserver.Observation(problems, Optional.of(cluster), latest());
   }
 
   /// Appends the unreachable and suspended members to a list of problems. Their absence does not by

@@ -27,11 +27,13 @@ public final class NodeObserver {
   ///
   /// @param problems why the node fails its readiness probe
   /// @param cluster empty while no member is serving
-  public record Observation(List<ReadinessProblem> problems, Optional<ClusterObservation> cluster) {
+  /// @param vitals what to tell the application, whose problems also name any absent members
+  public record Observation(
+      List<ReadinessProblem> problems, Optional<ClusterObservation> cluster, Vitals vitals) {
     public static Observation notServing(Fault refusal) {
       String reason = requireNonNull(refusal.getMessage());
-      return new Observation(
-          List.of(ReadinessProblem.Kind.NOT_SERVING.because(reason)), Optional.empty());
+      ReadinessProblem problem = ReadinessProblem.Kind.NOT_SERVING.because(reason);
+      return new Observation(List.of(problem), Optional.empty(), Vitals.notServing(problem));
     }
   }
 
