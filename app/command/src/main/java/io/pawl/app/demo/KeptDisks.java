@@ -4,15 +4,12 @@ package io.pawl.app.demo;
 import static com.google.common.base.Preconditions.checkState;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
-import com.google.common.base.Stopwatch;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.core.Codec;
 import io.pawl.core.Database;
 import io.pawl.core.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
