@@ -36,7 +36,10 @@ public final class Opener {
               XaesGcm.derive(secret, parts.salt()),
               parts.nonce().bytes().toArray(),
               Envelope.associatedData(dek.binding(), context))
-          .doFinal(ciphertext.array(), ciphertext.position(), ciphertext.remaining());
+          .doFinal(
+              ciphertext.array(),
+              ciphertext.arrayOffset() + ciphertext.position(),
+              ciphertext.remaining());
     } catch (AEADBadTagException altered) {
       throw CoreError.INTEGRITY.fault("Authentication failed under key %s.", parts.dek());
     } catch (GeneralSecurityException e) {

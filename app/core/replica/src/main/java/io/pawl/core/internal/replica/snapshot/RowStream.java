@@ -60,7 +60,7 @@ final class RowStream {
     try {
       out.writeInt(bytes.length());
       ByteBuffer buffer = ByteViews.bufferOf(bytes);
-      out.write(buffer.array(), buffer.position(), buffer.remaining());
+      out.write(buffer.array(), buffer.arrayOffset() + buffer.position(), buffer.remaining());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
