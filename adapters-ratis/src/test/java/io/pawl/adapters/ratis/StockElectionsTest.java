@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Like [StockRatisTest], for the defects that prevent or corrupt an election.
-@Tag("faults")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class StockElectionsTest {
   @TempDir Path directory;

@@ -30,7 +30,7 @@ class ModelCheckerTest {
   @TempDir private Path workDirectory;
 
   @ParameterizedTest
-  @Tag("faults")
+  @Tag("long")
   @ValueSource(strings = {"safe", "safe_collision", "safe_forgetting", "safe_restore"})
   void tlc_and_the_java_checker_find_the_same_number_of_states(String configuration) {
     Report report = explore(configuration);
@@ -43,7 +43,7 @@ class ModelCheckerTest {
   }
 
   @ParameterizedTest
-  @Tag("faults")
+  @Tag("long")
   @ValueSource(
       strings = {"gap_clone", "gap_apply", "gap_forgetting", "gap_restore", "limit_memory"})
   void tlc_and_the_java_checker_find_counterexamples_of_the_same_length(String configuration) {
@@ -53,7 +53,7 @@ class ModelCheckerTest {
   }
 
   @ParameterizedTest
-  @Tag("faults")
+  @Tag("long")
   @CsvSource({
     "joining_gap_init, OneLeaderPerTerm, 2",
     "joining_gap_id, AcknowledgedIsNeverLost, 5",
@@ -67,7 +67,7 @@ class ModelCheckerTest {
   }
 
   @ParameterizedTest
-  @Tag("faults")
+  @Tag("long")
   @CsvSource({"joining_safe, 34983", "joining_safe_grow, 16167", "joining_safe_rollout, 10378"})
   void with_all_rules_no_acknowledged_entry_is_lost(String configuration, int states) {
     assertThat(checkAllStates(configuration))
