@@ -47,7 +47,7 @@ final class EngineSwapControlsTest {
             "a rewrite skips a row between two batches",
             Patch.of(
                 "StoreCopy", "rows.next().key())", "rows.next().key().concat(Bytes.utf8(\"!\")))"),
-            "has diverged"));
+            "have different rows"));
   }
 
   @ParameterizedTest
