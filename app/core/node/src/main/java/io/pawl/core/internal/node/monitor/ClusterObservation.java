@@ -66,8 +66,8 @@ public record ClusterObservation(
 
   private Change identity() {
     return info(
-        "Running Pawl %s as member %s of cluster %s.",
-        self.versions().release(), self.member().id(), self.cluster());
+        "Running as member %s of cluster %s. The application's release is %s.",
+        self.member().id(), self.cluster(), self.versions().release());
   }
 
   private Stream<Change> membership(List<RaftMember> before) {

@@ -60,7 +60,7 @@ final class ClusterObservationTest {
 
     assertThat(replaying.changesSince(Optional.empty()))
         .singleElement()
-        .satisfies(change -> assertThat(change.message()).startsWith("Running Pawl"));
+        .satisfies(change -> assertThat(change.message()).startsWith("Running as member"));
   }
 
   private static Stream<String> changesTo(KeyRing ring) {
