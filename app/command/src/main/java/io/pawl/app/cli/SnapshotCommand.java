@@ -9,7 +9,8 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 @Command(
-    description = "Take a snapshot on the first reachable member in --addr, and compact its log.",
+    description =
+        "Take a snapshot on the first reachable member in --addr, and delete its older log files.",
     footer = "pawl snapshot --addr https://n1.example.com:7211")
 final class SnapshotCommand extends ClusterCommand {
   private record SnapshotTaken(String member, long term, long index) {

@@ -81,7 +81,8 @@ public final class OperatorClient implements AutoCloseable {
     return transport.send(MemberApi.MemberReport.class, Call.get("/v1/status"));
   }
 
-  /// Takes a snapshot on the member that serves the request, and compacts its log.
+  /// Takes a snapshot on the member that serves the request, and deletes its older log files. The
+  /// last one remains, so only [#compact] is sure to remove an entry.
   public LogPosition takeSnapshot() {
     return transport.sendWithoutFailover(LogPosition.class, Call.of("POST", "/v1/snapshot"));
   }
