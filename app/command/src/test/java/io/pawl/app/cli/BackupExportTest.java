@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("faults")
 final class BackupExportTest {
   private static final Table<UUID, Card> CARDS =
       Table.of("card", Codec.UUID, Codec.record(Card.class));
@@ -66,6 +65,7 @@ final class BackupExportTest {
     return file;
   }
 
+  @Tag("faults")
   @Test
   void it_prints_one_table_or_all() {
     String line =
@@ -104,6 +104,7 @@ final class BackupExportTest {
     }
   }
 
+  @Tag("faults")
   @Test
   void a_mistyped_table_or_a_backup_without_rows_is_an_error() {
     Path empty = backUp("empty", Stream.empty());
@@ -112,6 +113,7 @@ final class BackupExportTest {
     assertFails(Output.of("backup", "export", empty.toString(), kek), "has no rows");
   }
 
+  @Tag("faults")
   @Test
   void it_prints_nothing_of_a_backup_that_is_damaged_at_its_end() throws IOException {
     Path damaged = Files.copy(backup, home.resolve("damaged"));
@@ -120,6 +122,7 @@ final class BackupExportTest {
     assertFails(Output.of("backup", "export", damaged.toString(), kek), "SNAPSHOT_MALFORMED");
   }
 
+  @Tag("faults")
   @Test
   void it_prints_nothing_with_another_kek() {
     Path other = home.resolve("other-kek");
