@@ -112,7 +112,7 @@ final class FullDiskTest {
         .map(List::toArray);
   }
 
-  @Tag("faults")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"rocksdb", "mvstore"})
   void a_compaction_returns_the_space_of_removed_rows(String engine) throws IOException {
@@ -130,7 +130,7 @@ final class FullDiskTest {
   }
 
   /// The disk is large enough for writes, but never for an erasure.
-  @Tag("faults")
+  @Tag("long")
   @Test
   void a_compaction_returns_the_space_while_an_erasure_is_paused() throws IOException {
     try (SmallDisk disk = SmallDisk.mount(home.resolve("n0"), 190);
@@ -147,7 +147,7 @@ final class FullDiskTest {
   }
 
   /// Their log counts as if the data grew, until a snapshot shows that it has not.
-  @Tag("faults")
+  @Tag("long")
   @Test
   void overwrites_need_no_compaction_by_the_application() throws IOException {
     try (SmallDisk _ = SmallDisk.mount(home.resolve("n0"), DISK_MEBIBYTES);
@@ -164,7 +164,7 @@ final class FullDiskTest {
   }
 
   /// Another program leaves too little for a snapshot, so no compaction can help.
-  @Tag("faults")
+  @Tag("long")
   @Test
   void adding_the_space_that_the_error_names_makes_room() throws IOException {
     try (SmallDisk disk = SmallDisk.mount(home.resolve("n0"), DISK_MEBIBYTES);

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// On a disk of any size, a rotation or a rekey either completes, or pauses until the disk has
@@ -48,9 +47,9 @@ final class RotationOnSmallDisksTest {
     REKEY
   }
 
-  @Tag("faults")
+  @Tag("long")
   @ParameterizedTest
-  @CsvSource({"rocksdb, 1, 60, ROTATION", "mvstore, 1, 90, REKEY"})
+  @MethodSource("allCases")
   void the_application_never_suffers(
       String engine, int members, int percentUsed, Operation operation) throws IOException {
     int last = members - 1;
@@ -88,14 +87,6 @@ final class RotationOnSmallDisksTest {
       assertThat(nodes.database(last).tables())
           .containsEntry(DOCUMENTS.name(), (long) TRANSACTIONS * DOCUMENTS_PER_TRANSACTION);
     }
-  }
-
-  @Tag("long")
-  @ParameterizedTest
-  @MethodSource("allCases")
-  void the_same_holds_in_every_case(
-      String engine, int members, int percentUsed, Operation operation) throws IOException {
-    the_application_never_suffers(engine, members, percentUsed, operation);
   }
 
   /// The log leaves room for a snapshot, but not for a copy of the store as well.

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// An application starts a virtual thread for each request, far beyond the limit of calls.
-@Tag("faults")
+@Tag("long")
 @Tag("exclusive")
 final class VirtualThreadsTest {
   private static final Table<Integer, Long> COUNTS = Table.of("count", Codec.INTEGER, Codec.LONG);
