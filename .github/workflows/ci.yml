@@ -39,7 +39,12 @@ jobs:
       fail-fast: false
       matrix:
         # The default steps, and those that a release also requires, except deployment.
-        arguments: ["", long_tests, getting_started cards runbook upgrade javadoc property engine kills browser release]
+        arguments:
+          - ""
+          - campaign external
+          - long_tests
+          - kills
+          - registry tutorial getting_started cards runbook upgrade javadoc property engine browser release
     steps:
       - uses: actions/checkout@v5
         with:
