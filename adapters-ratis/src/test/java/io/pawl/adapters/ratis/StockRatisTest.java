@@ -201,7 +201,7 @@ final class StockRatisTest {
 
   /// A node that retries a failed join is in this state, and so never catches up.
   @Test
-  @Justifies("the match index update in PatchedAppender.onReply")
+  @Justifies("UncountedEntriesPatch")
   void entries_rejected_as_already_committed_never_count_as_replicated() throws Exception {
     try (TestLeader leader = unstartedLeader(2, FREQUENT_HEARTBEATS, properties -> {})) {
       leader.follower(1).rejectAsCommitted();
@@ -216,7 +216,7 @@ final class StockRatisTest {
 
   /// The minimum wait is Ratis' only way to batch, and it applies even when nothing is in flight.
   @Test
-  @Justifies("PatchedAppender.batchingMillisLeft")
+  @Justifies("BatchDelay")
   void batching_delays_an_entry_even_if_no_request_is_in_flight() throws Exception {
     try (TestLeader leader = leader(1, RARE_HEARTBEATS)) {
       GrpcLogAppender stopped = rpc.appender(0);

@@ -37,6 +37,10 @@ final class Leadership {
   /// How long a round waits before it involves all followers. Exceeds a typical LAN round trip.
   private static final long FAN_OUT_DELAY_MILLIS = 5;
 
+  private static final Comparator<PatchedAppender> LATEST_REPLY_FIRST =
+      Comparator.<PatchedAppender>comparingLong(appender -> appender.heartbeats().lastReplyNanos())
+          .reversed();
+
   /// Keeps an appender that fails at once from spinning.
   private static final Executor AFTER_RESTART_DELAY = SharedTimer.after(Duration.ofMillis(50));
 
@@ -151,7 +155,7 @@ final class Leadership {
       // Prefer recent responders, which skips members that are down or installing a snapshot.
       targets =
           idleAppenders()
-              .sorted(Comparator.comparingLong(PatchedAppender::lastReplyNanos).reversed())
+              .sorted(LATEST_REPLY_FIRST)
               // The leader plus half of the members is a quorum.
               .limit(members.getCurrentPeers().size() / 2)
               .toList();
@@ -178,7 +182,8 @@ final class Leadership {
 
   @GuardedBy("this")
   private Stream<PatchedAppender> idleAppenders() {
-    return appenders.values().stream().filter(appender -> !appender.isHeartbeatPending());
+    return appenders.values().stream()
+        .filter(appender -> !appender.heartbeats().isHeartbeatPending());
   }
 
   private void fanOut(Round round) {
@@ -296,7 +301,7 @@ final class Leadership {
     /// heartbeat trigger while it is sending entries, so this is checked again on each reply.
     boolean needsHeartbeat(PatchedAppender appender) {
       return !confirmedBy.contains(appender.getFollowerId())
-          && appender.lastHeartbeatCallId() < firstCallId(appender);
+          && !appender.heartbeats().hasSentSince(firstCallId(appender));
     }
 
     private long firstCallId(PatchedAppender appender) {

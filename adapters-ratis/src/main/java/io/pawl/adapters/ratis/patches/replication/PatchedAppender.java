@@ -8,11 +8,9 @@ import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import io.pawl.adapters.ratis.patches.snapshot.BlockingTransferPatch;
 import io.pawl.adapters.ratis.patches.transport.DeadConnectionPatch;
 import io.pawl.adapters.ratis.patches.updater.LostWakeupPatch;
-import io.pawl.adapters.ratis.timing.SharedTimer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.ratis.conf.RaftProperties;
@@ -20,7 +18,6 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -31,48 +28,52 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
-import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
-/// Replicates the log to one follower in place of Ratis' appender. It passes its calls through the
-/// patches in its fields, and tracks heartbeats for [Leadership]. It also has three patches of its
-/// own:
+/// Replicates the log to one follower in place of Ratis' appender, and passes its calls through the
+/// patches.
 ///
-/// - It sends immediately if no request is in flight. Otherwise it batches entries until the reply
-///   arrives, for at most 5 ms, so that they share a request and an fsync. Ratis waits a fixed time
-///   between requests, which is too long for one entry and too short for many.
-/// - It does not spin while an up-to-date follower is disconnected: see [#getWaitTimeMs].
-/// - It counts a follower's committed entries as replicated: see [#onReply].
+/// The superclass runs a loop on the appender's own thread, whose steps this class overrides:
+///
+/// 1. [#shouldSendAppendEntries] decides whether a request is due.
+/// 2. [#shouldInstallSnapshot] checks whether the follower needs a snapshot.
+/// 3. [#newAppendEntriesRequest] builds the request. One without entries is a heartbeat.
+/// 4. The thread sleeps for [#getWaitTimeMs], or until it is signaled.
+///
+/// Replies arrive on other threads, and [Leadership] passes them to [#onReply].
 final class PatchedAppender extends GrpcLogAppender {
-  private static final long MAX_BATCH_DELAY_MILLIS = 5;
+  /// Ratis can ask for no sleep although it has nothing to send, and would then spin. That happens
+  /// while an up-to-date follower is disconnected.
+  private static final long MIN_IDLE_WAIT_MILLIS = 1;
 
-  private static final long TIMEOUTS_BEFORE_RECONNECT = 5;
-  private static final Executor AFTER_A_SECOND = SharedTimer.after(Duration.ofSeconds(1));
+  /// Wakes the appender's thread.
+  private final LostWakeupPatch lostWakeup = new LostWakeupPatch("appender");
 
-  private final int replyTimeoutMillis;
+  /// Replaces the connection, when the watchdog or a snapshot transfer finds it dead.
+  private final DeadConnectionPatch deadConnection = new DeadConnectionPatch(getServerRpc());
+
+  /// Reports corruption in the leader's own files.
+  private final CorruptSourcePatch corruptSource;
+
+  /// Sends snapshots on another thread.
+  private final BlockingTransferPatch blockingTransfer;
+
+  /// Tracks and limits the entries in flight.
+  private final SlowLinkPatch slowLink;
+
+  /// Resends entries whose acknowledgement was lost.
+  private final LostAckPatch lostAck;
+
+  /// Decides when to announce a new commit index.
+  private final LateCommitPatch lateCommit;
+
+  private final BatchDelay batchDelay;
+  private final ConnectionWatchdog watchdog;
+  private final HeartbeatTracker heartbeats = new HeartbeatTracker();
   private final Consumer<LogAppender> onStop;
-  private final CorruptSourcePatch source;
-  private final LostWakeupPatch signal = new LostWakeupPatch("appender");
-  private final DeadConnectionPatch reconnector = new DeadConnectionPatch(getServerRpc());
-  private final BlockingTransferPatch snapshots;
-  private final SlowLinkPatch window;
-  private final LostAckPatch resends;
-  private final LateCommitPatch announcements;
 
   /// Whether the follower needs a snapshot, and gets only heartbeats until it has installed it.
   private volatile boolean awaitsSnapshot;
-
-  /// When entries were last sent. Heartbeats do not count, because every read may cause one.
-  private volatile Timestamp lastEntriesSentAt = Timestamp.currentTime();
-
-  /// The call ID of the last heartbeat. Call IDs start at 0.
-  private volatile long lastHeartbeatCallId = -1;
-
-  /// The highest call ID that has received a reply.
-  private volatile long lastReplyCallId = -1;
-
-  /// When the last reply arrived, or when this appender was created if none has.
-  private volatile long lastReplyNanos = System.nanoTime();
 
   /// Creates an appender that calls `onStop` once it has stopped sending.
   PatchedAppender(
@@ -81,27 +82,35 @@ final class PatchedAppender extends GrpcLogAppender {
       FollowerInfo follower,
       Consumer<LogAppender> onStop) {
     super(server, state, follower);
-    this.replyTimeoutMillis = server.properties().minRpcTimeoutMs();
-    this.onStop = onStop;
-    this.source = new CorruptSourcePatch(server.getStateMachine());
+    int replyTimeoutMillis = server.properties().minRpcTimeoutMs();
     RaftProperties properties = server.getRaftServer().getProperties();
     TimeDuration timeout = GrpcConfigKeys.Server.installSnapshotRequestTimeout(properties);
     Duration transferTimeout = Duration.ofMillis(timeout.toLong(TimeUnit.MILLISECONDS));
-    this.snapshots = new BlockingTransferPatch(this, source, reconnector, transferTimeout);
-    this.window = new SlowLinkPatch(transferTimeout);
-    this.resends = new LostAckPatch(follower, replyTimeoutMillis);
-    this.announcements = new LateCommitPatch(properties);
+
+    this.corruptSource = new CorruptSourcePatch(server.getStateMachine());
+    this.blockingTransfer =
+        new BlockingTransferPatch(this, corruptSource, deadConnection, transferTimeout);
+    this.slowLink = new SlowLinkPatch(transferTimeout);
+    this.lostAck = new LostAckPatch(follower, replyTimeoutMillis);
+    this.lateCommit = new LateCommitPatch(properties);
+    this.batchDelay = new BatchDelay(slowLink);
+    this.watchdog = new ConnectionWatchdog(this, slowLink, deadConnection, replyTimeoutMillis);
+    this.onStop = onStop;
   }
 
-  /// Must not use the fields of this class, because the superclass constructor calls it.
+  /// Unwraps the patched services, because the superclass needs Ratis' own class. Must not use the
+  /// fields of this class, because the superclass constructor calls it.
   @Override
   public GrpcServicesImpl getServerRpc() {
     return (GrpcServicesImpl) Interceptor.unwrap(getServer().getRaftServer().getServerRpc());
   }
 
   @Override
-  public AwaitForSignal getEventAwaitForSignal() {
-    return signal;
+  public void run() throws IOException {
+    watchdog.watch();
+    try (blockingTransfer) {
+      super.run();
+    }
   }
 
   @Override
@@ -111,182 +120,169 @@ final class PatchedAppender extends GrpcLogAppender {
     return stopped;
   }
 
+  // Step 1: is a request due?
+
   @Override
-  public void run() throws IOException {
-    watchConnection();
-    try (snapshots) {
-      super.run();
-    }
+  public boolean shouldSendAppendEntries() {
+    return batchDelay.millisLeft() > 0 ? isHeartbeatDue() : super.shouldSendAppendEntries();
   }
 
-  /// Ratis calls this before each request. It always returns null, so Ratis sends no snapshot.
-  @Override
-  public @Nullable SnapshotInfo shouldInstallSnapshot() {
-    awaitsSnapshot = snapshots.advance();
-    return null;
-  }
-
+  /// Returns whether there are entries that may be sent.
   @Override
   public boolean hasAppendEntries() {
     return !mustHoldEntries() && super.hasAppendEntries();
   }
 
   private boolean mustHoldEntries() {
-    return awaitsSnapshot || window.isFull();
+    return awaitsSnapshot || slowLink.isWindowFull();
   }
 
   /// Returns whether entries are in flight. Ratis then omits the previous entry from heartbeats,
   /// because the follower may not have received it yet.
   @Override
   public boolean hasPendingDataRequests() {
-    return !window.isEmpty();
+    return slowLink.hasEntriesInFlight();
   }
 
-  /// Reconnects if the follower has stopped responding. Runs on a timer, because a dead connection
-  /// can block the appender's own thread.
-  private void watchConnection() {
-    if (isRunning()) {
-      reconnectIfUnresponsive();
-      AFTER_A_SECOND.execute(this::watchConnection);
-    }
-  }
-
-  private void reconnectIfUnresponsive() {
-    long silenceMillis = getFollower().getLastRpcResponseTime().elapsedTimeMs();
-    // Heartbeats use another connection, so they do not reveal that the one for entries is dead.
-    if (silenceMillis > TIMEOUTS_BEFORE_RECONNECT * replyTimeoutMillis
-        || window.expire(System.nanoTime())) {
-      reconnector.reconnect(getFollowerId());
-    }
-  }
-
-  long lastHeartbeatCallId() {
-    return lastHeartbeatCallId;
-  }
-
-  long lastReplyNanos() {
-    return lastReplyNanos;
-  }
-
-  /// Whether a heartbeat is in flight. A lost one counts until a later request gets a reply.
-  boolean isHeartbeatPending() {
-    return lastHeartbeatCallId > lastReplyCallId;
-  }
-
-  /// Records a reply. The caller holds the [Leadership] lock.
-  ///
-  /// A follower rejects entries that it has already committed, and Ratis does not count those as
-  /// replicated. Without the match index update, a node that retries a failed join would never
-  /// catch up unless more entries followed. Only a rejection has the follower's own commit index. A
-  /// successful reply may echo the leader's, and so cover entries that the follower has not synced.
-  void onReply(AppendEntriesReplyProto reply) {
-    lastReplyCallId = Math.max(lastReplyCallId, reply.getServerReply().getCallId());
-    lastReplyNanos = System.nanoTime();
-    reconnector.onResponse(getFollowerId());
-    if (!reply.getIsHearbeat()) {
-      window.onReply(reply.getServerReply().getCallId(), lastReplyNanos);
-    }
-    if (reply.getResult() == AppendResult.INCONSISTENCY) {
-      getFollower().updateMatchIndex(reply.getFollowerCommit());
-    }
-  }
-
-  @Override
-  protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
-    long next = super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
-    resends.onRejected(next);
-    return next;
-  }
-
-  private long batchingMillisLeft() {
-    return hasPendingDataRequests()
-        ? MAX_BATCH_DELAY_MILLIS - lastEntriesSentAt.elapsedTimeMs()
-        : 0;
-  }
-
-  /// Sends this commit index without delay. The caller holds the [Leadership] lock.
-  void announceCommit(long index) {
-    announcements.expedite(index);
-    if (!announcements.hasSent(index)) {
-      notifyLogAppender();
-    }
-  }
-
-  /// Returns the time until a heartbeat must carry the new commit index. Heartbeats cannot carry it
-  /// while entries are unacknowledged.
-  private long announcementMillisLeft() {
-    return announcements.hasSent(getRaftLog().getLastCommittedIndex())
-            || awaitsSnapshot
-            || hasPendingDataRequests()
-            || hasAppendEntries()
-        ? Long.MAX_VALUE
-        : announcements.millisLeft(lastEntriesSentAt);
-  }
-
-  @Override
-  public long getHeartbeatWaitTimeMs() {
-    return Math.min(super.getHeartbeatWaitTimeMs(), announcementMillisLeft());
+  /// Whether no entries are in flight, and none may be sent.
+  private boolean isIdle() {
+    return !hasPendingDataRequests() && !hasAppendEntries();
   }
 
   private boolean isHeartbeatDue() {
     return getHeartbeatWaitTimeMs() <= 0;
   }
 
+  /// Brings the next heartbeat forward if it has a new commit index to announce. That requires an
+  /// idle appender, because a follower commits nothing on a heartbeat that omits the previous
+  /// entry.
   @Override
-  public boolean shouldSendAppendEntries() {
-    return batchingMillisLeft() > 0 ? isHeartbeatDue() : super.shouldSendAppendEntries();
+  public long getHeartbeatWaitTimeMs() {
+    long usualMillis = super.getHeartbeatWaitTimeMs();
+    boolean hasNewCommit = !lateCommit.hasSent(getRaftLog().getLastCommittedIndex());
+    return hasNewCommit && !awaitsSnapshot && isIdle()
+        ? Math.min(usualMillis, lateCommit.millisLeft(batchDelay.lastEntriesSentAt()))
+        : usualMillis;
   }
 
-  /// Returns how long to sleep unless signaled. Ratis can return zero with nothing to send, and
-  /// would then spin, so the minimum in that case is 1 ms.
+  // Step 2: does the follower need a snapshot?
+
+  /// Starts or finishes a snapshot transfer, because Ratis has no other hook for that. Always
+  /// returns null, so that Ratis sends no snapshot itself.
   @Override
-  public long getWaitTimeMs() {
-    long batchingMillis = batchingMillisLeft();
-    if (batchingMillis > 0) {
-      return Math.min(batchingMillis, Math.max(1, getHeartbeatWaitTimeMs()));
-    }
-    return hasAppendEntries() ? super.getWaitTimeMs() : Math.max(1, super.getWaitTimeMs());
+  public @Nullable SnapshotInfo shouldInstallSnapshot() {
+    awaitsSnapshot = blockingTransfer.advance();
+    return null;
   }
 
-  /// Returns null if there is nothing to send yet.
+  // Step 3: build the request.
+
+  /// Builds the next request and records it as sent, or returns null if there is nothing to send
+  /// yet. Ratis skips step 1 while the follower's commit index lags, so this method checks again
+  /// whether the entries must wait.
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
-    if (RatisField.APPEND_STREAM.get(this) == null) {
-      // Ratis has dropped a failed stream without reporting it. The next request opens a new one,
-      // and earlier requests may have been lost.
-      window.clear();
-    }
-    if (!hasPendingDataRequests()) {
-      resends.rewindIfOverdue();
-    }
+    recoverFromLostRequests();
     boolean holdsEntries = mustHoldEntries();
-    // Ratis also calls this method when the follower lacks only the latest commit index.
-    if (!heartbeat && !isHeartbeatDue() && (holdsEntries || batchingMillisLeft() > 0)) {
+    boolean needsHeartbeat = heartbeat || isHeartbeatDue();
+    if (!needsHeartbeat && (holdsEntries || batchDelay.millisLeft() > 0)) {
       return null;
     }
-    long committed = getRaftLog().getLastCommittedIndex();
-    boolean isCaughtUp = !hasPendingDataRequests() && !hasAppendEntries();
-    AppendEntriesRequestProto request;
-    try {
-      request = super.newAppendEntriesRequest(callId, heartbeat || holdsEntries);
-    } catch (RaftLogIOException e) {
-      source.onReadFailure(e, StoredLog.of(getServer()));
-      throw e;
-    }
+    long commitIndex = getRaftLog().getLastCommittedIndex();
+    boolean wasIdle = isIdle();
+    AppendEntriesRequestProto request = buildRequest(callId, heartbeat || holdsEntries);
     if (request == null) {
       return null;
     }
-    if (request.getEntriesCount() > 0) {
-      lastEntriesSentAt = Timestamp.currentTime();
-      window.onSent(callId, request.getSerializedSize(), System.nanoTime());
-      resends.onSent(request.getEntries(0).getIndex());
-    } else {
-      lastHeartbeatCallId = callId;
-    }
+    recordSent(callId, request);
     AppendEntriesRequestProto limited = UnmatchedCommitPatch.limitCommit(request);
-    // If the follower is caught up, another heartbeat would tell it nothing new.
-    announcements.onSent(isCaughtUp ? committed : limited.getLeaderCommit());
+    // An idle appender counts the commit index as announced even if it was limited, because another
+    // heartbeat would be limited in the same way.
+    lateCommit.onSent(wasIdle ? commitIndex : limited.getLeaderCommit());
     return limited;
+  }
+
+  private void recoverFromLostRequests() {
+    // Ratis drops a failed stream without reporting it. The next request opens a new one.
+    boolean hasNoStream = RatisField.APPEND_STREAM.get(this) == null;
+    if (hasNoStream) {
+      slowLink.forgetRequests();
+    }
+    if (!hasPendingDataRequests()) {
+      lostAck.rewindIfOverdue();
+    }
+  }
+
+  private @Nullable AppendEntriesRequestProto buildRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    try {
+      return super.newAppendEntriesRequest(callId, heartbeat);
+    } catch (RaftLogIOException e) {
+      corruptSource.onReadFailure(e, StoredLog.of(getServer()));
+      throw e;
+    }
+  }
+
+  private void recordSent(long callId, AppendEntriesRequestProto request) {
+    if (request.getEntriesCount() > 0) {
+      batchDelay.onEntriesSent();
+      slowLink.onSent(callId, request.getSerializedSize(), System.nanoTime());
+      lostAck.onSent(request.getEntries(0).getIndex());
+    } else {
+      heartbeats.onHeartbeatSent(callId);
+    }
+  }
+
+  // Step 4: sleep.
+
+  @Override
+  public long getWaitTimeMs() {
+    long batchMillis = batchDelay.millisLeft();
+    if (batchMillis > 0) {
+      return Math.min(batchMillis, Math.max(MIN_IDLE_WAIT_MILLIS, getHeartbeatWaitTimeMs()));
+    }
+    return hasAppendEntries()
+        ? super.getWaitTimeMs()
+        : Math.max(MIN_IDLE_WAIT_MILLIS, super.getWaitTimeMs());
+  }
+
+  @Override
+  public AwaitForSignal getEventAwaitForSignal() {
+    return lostWakeup;
+  }
+
+  // Calls from other threads.
+
+  /// Records a reply. The caller holds the [Leadership] lock.
+  void onReply(AppendEntriesReplyProto reply) {
+    long callId = reply.getServerReply().getCallId();
+    long now = System.nanoTime();
+    heartbeats.onReply(callId, now);
+    deadConnection.onResponse(getFollowerId());
+    if (!reply.getIsHearbeat()) {
+      slowLink.onReply(callId, now);
+    }
+    UncountedEntriesPatch.onReply(getFollower(), reply);
+  }
+
+  /// Ratis calls this when the follower has rejected entries, to find where to continue.
+  @Override
+  protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+    long next = super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+    lostAck.onRejected(next);
+    return next;
+  }
+
+  /// Sends this commit index without delay. The caller holds the [Leadership] lock.
+  void announceCommit(long index) {
+    lateCommit.expedite(index);
+    if (!lateCommit.hasSent(index)) {
+      notifyLogAppender();
+    }
+  }
+
+  HeartbeatTracker heartbeats() {
+    return heartbeats;
   }
 }

@@ -5,15 +5,18 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// The requests with entries that are on their way to one follower. Ratis forgets a request after
-/// three seconds, although it stays in the stream. On a slow link, it then queues duplicates behind
-/// the request, and blocks the thread that also sends the heartbeats.
+/// Tracks the requests with entries that are in flight to one follower. It limits their total size,
+/// the *window*, and times them out according to their size.
+///
+/// Ratis forgets a request after three seconds, although the request stays in the gRPC stream. On a
+/// slow link, Ratis then queues duplicates behind it, and blocks the thread that also sends the
+/// heartbeats.
 ///
 /// Thread-safe. Times are values of [System#nanoTime].
 final class SlowLinkPatch {
   /// The unacknowledged bytes at which further entries must wait. This is below 32 KiB, because
   /// once gRPC has buffered that much, the next send blocks, whatever its size.
-  private static final int CAPACITY_BYTES = 16 << 10;
+  private static final int WINDOW_BYTES = 16 << 10;
 
   private static final int MEBIBYTE = 1 << 20;
 
@@ -21,26 +24,26 @@ final class SlowLinkPatch {
 
   private final Deque<Request> requests = new ArrayDeque<>();
   private final long nanosPerMebibyte;
-  private long bytes;
+  private long bytesInFlight;
 
   /// When the oldest request was sent, or its predecessor was acknowledged if that was later.
   private long waitingSince;
 
   /// Doubles with each timeout, so that a link of any speed eventually delivers a request.
-  private long backoff = 1;
+  private long timeoutFactor = 1;
 
   /// @param timeout the initial time that a request gets for each mebibyte, or part of one
   SlowLinkPatch(Duration timeout) {
     this.nanosPerMebibyte = timeout.toNanos();
   }
 
-  synchronized boolean isEmpty() {
-    return requests.isEmpty();
+  synchronized boolean hasEntriesInFlight() {
+    return !requests.isEmpty();
   }
 
   /// Whether further entries must wait for a reply.
-  synchronized boolean isFull() {
-    return bytes >= CAPACITY_BYTES;
+  synchronized boolean isWindowFull() {
+    return bytesInFlight >= WINDOW_BYTES;
   }
 
   synchronized void onSent(long callId, int size, long now) {
@@ -48,7 +51,7 @@ final class SlowLinkPatch {
       waitingSince = now;
     }
     requests.add(new Request(callId, size));
-    bytes += size;
+    bytesInFlight += size;
   }
 
   /// Records the reply to a request with entries. A follower replies to them in order.
@@ -57,29 +60,31 @@ final class SlowLinkPatch {
       return; // The reply arrived on an earlier stream.
     }
     if (now - waitingSince <= initialTimeoutNanos()) {
-      backoff = 1;
+      timeoutFactor = 1;
     }
     while (!requests.isEmpty() && requests.element().callId() <= callId) {
-      bytes -= requests.remove().bytes();
+      bytesInFlight -= requests.remove().bytes();
     }
     waitingSince = now;
   }
 
   /// Forgets the requests of a stream that has ended.
-  synchronized void clear() {
+  synchronized void forgetRequests() {
     requests.clear();
-    bytes = 0;
+    bytesInFlight = 0;
   }
 
-  /// Returns whether the oldest request has timed out, in which case the stream must be ended.
-  synchronized boolean expire(long now) {
-    if (requests.isEmpty() || now - waitingSince <= backoff * initialTimeoutNanos()) {
+  /// Returns whether the oldest request has timed out. If so, this doubles the timeout, and the
+  /// caller must end the stream.
+  synchronized boolean expireIfOverdue(long now) {
+    if (requests.isEmpty() || now - waitingSince <= timeoutFactor * initialTimeoutNanos()) {
       return false;
     }
-    backoff *= 2;
+    timeoutFactor *= 2;
     return true;
   }
 
+  /// Returns the timeout of the oldest request, before any doubling.
   private long initialTimeoutNanos() {
     return nanosPerMebibyte * Math.ceilDiv(requests.element().bytes(), MEBIBYTE);
   }

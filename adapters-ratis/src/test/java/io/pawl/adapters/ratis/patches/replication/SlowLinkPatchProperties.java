@@ -28,7 +28,7 @@ final class SlowLinkPatchProperties {
     }
 
     assertThat(deliver(window, bytes, secondsPerRequest)).isTrue();
-    assertThat(window.isEmpty()).isTrue();
+    assertThat(window.hasEntriesInFlight()).isFalse();
   }
 
   @Example
@@ -46,15 +46,15 @@ final class SlowLinkPatchProperties {
   void a_large_request_fills_the_window_until_its_own_reply_arrives() {
     SlowLinkPatch window = new SlowLinkPatch(TIMEOUT);
     window.onSent(1, 100, now);
-    assertThat(window.isFull()).isFalse();
+    assertThat(window.isWindowFull()).isFalse();
     window.onSent(2, 1 << 20, now);
 
     window.onReply(0, now);
     window.onReply(1, now);
-    assertThat(window.isFull()).isTrue();
+    assertThat(window.isWindowFull()).isTrue();
 
     window.onReply(2, now);
-    assertThat(window.isFull()).isFalse();
+    assertThat(window.isWindowFull()).isFalse();
   }
 
   /// Sends a request, and returns whether its reply arrived before the stream was ended.
@@ -62,8 +62,8 @@ final class SlowLinkPatchProperties {
     window.onSent(++callId, bytes, now);
     for (int i = 0; i < seconds; i++) {
       now += SECOND;
-      if (window.expire(now)) {
-        window.clear();
+      if (window.expireIfOverdue(now)) {
+        window.forgetRequests();
         return false;
       }
     }
