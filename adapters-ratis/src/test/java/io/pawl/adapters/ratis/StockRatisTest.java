@@ -331,7 +331,7 @@ final class StockRatisTest {
 
   /// Ratis checks for the timeout only when the new node replies or the leader has been idle.
   @Test
-  @Justifies("the progress check in ObservedLeaderState.checkHealth")
+  @Justifies("the progress check in PatchedLeaderState.checkHealth")
   void adding_a_dead_node_does_not_time_out_while_the_leader_is_busy() throws Exception {
     Consumer<RaftProperties> shortTimeout =
         properties ->

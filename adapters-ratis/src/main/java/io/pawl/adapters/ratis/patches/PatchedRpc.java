@@ -41,7 +41,7 @@ public final class PatchedRpc implements RpcType {
   /// @param notReadyReason the reason why this member cannot lead, or empty if it can
   /// @param services registers additional gRPC services on the member port
   record Dependencies(
-      StaleReadPatch confirmation,
+      StaleReadPatch staleRead,
       Supplier<Optional<String>> notReadyReason,
       Optional<LogSettings.Tls> tls,
       NetworkThreads threads,
@@ -105,7 +105,7 @@ public final class PatchedRpc implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-      return dependencies.confirmation().appender(server, state, follower);
+      return dependencies.staleRead().newAppender(server, state, follower);
     }
   }
 }

@@ -2,26 +2,20 @@
 package io.pawl.adapters.ratis.patches.replication;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.pawl.adapters.ratis.timing.SharedTimer;
 import io.pawl.ports.support.Timers;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -31,18 +25,22 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
-/// One term in which this member is the leader. Runs the heartbeat rounds with which
-/// [StaleReadPatch] confirms that it still is.
+/// One term in which this member is the leader. It keeps the term's appenders, one per follower,
+/// and uses them to [confirm][#confirm] for [StaleReadPatch] that this member still leads.
+///
+/// A confirmation takes a [HeartbeatRound]. Only one round runs at a time, and the reads that
+/// arrive meanwhile share the next one. A round first sends heartbeats to just enough followers for
+/// a quorum. It *fans out* to the others only if one of those is slow or rejects a request.
+///
+/// Methods decide under this object's lock, and trigger heartbeats and complete reads after
+/// releasing it.
 final class Leadership {
-  /// How long a round waits before it involves all followers. Exceeds a typical LAN round trip.
+  /// How long a round waits before it fans out. Exceeds a typical LAN round trip.
   private static final long FAN_OUT_DELAY_MILLIS = 5;
 
   private static final Comparator<PatchedAppender> LATEST_REPLY_FIRST =
       Comparator.<PatchedAppender>comparingLong(appender -> appender.heartbeats().lastReplyNanos())
           .reversed();
-
-  /// Keeps an appender that fails at once from spinning.
-  private static final Executor AFTER_RESTART_DELAY = SharedTimer.after(Duration.ofMillis(50));
 
   private final RaftServer.Division division;
   private final LeaderState state;
@@ -51,15 +49,16 @@ final class Leadership {
   /// Every follower of this term, including those whose appender has stopped.
   private final Map<RaftPeerId, FollowerInfo> followers = new ConcurrentHashMap<>();
 
+  /// The appenders that are running.
   @GuardedBy("this")
   private final Map<RaftPeerId, PatchedAppender> appenders = new HashMap<>();
 
   /// Reads that arrived after the current round started.
   @GuardedBy("this")
-  private List<CompletableFuture<Boolean>> waiting = new ArrayList<>();
+  private List<CompletableFuture<Boolean>> queuedReads = new ArrayList<>();
 
   @GuardedBy("this")
-  private @Nullable Round current;
+  private @Nullable HeartbeatRound currentRound;
 
   Leadership(RaftServer.Division division, LeaderState state) {
     this.division = division;
@@ -72,11 +71,11 @@ final class Leadership {
   }
 
   /// Creates an appender for a follower, replacing any previous one.
-  synchronized LogAppender appender(FollowerInfo follower) {
+  synchronized LogAppender newAppender(FollowerInfo follower) {
     PatchedAppender appender =
         new PatchedAppender(
             division,
-            new ObservedLeaderState(state, this::onReply, this::onFailure),
+            new PatchedLeaderState(state, this::onReply, this::onFailure),
             follower,
             this::onStop);
     appenders.put(follower.getId(), appender);
@@ -84,20 +83,8 @@ final class Leadership {
     return appender;
   }
 
-  /// Replaces a failed appender on another thread, because Ratis may be waiting for the appender's
-  /// thread under the server's lock.
-  private void onFailure(LogAppender appender) {
-    AFTER_RESTART_DELAY.execute(() -> replace(appender));
-  }
-
-  private void replace(LogAppender failed) {
-    FollowerInfo follower = failed.getFollower();
-    synchronized (division) {
-      // Otherwise the term, the join or the membership has ended.
-      if (appenderOf(follower).equals(Optional.of(failed))) {
-        FailedAppenderPatch.replace(state, failed, () -> appenderOf(follower));
-      }
-    }
+  private void onFailure(LogAppender failed) {
+    FailedAppenderPatch.replaceLater(state, failed, () -> appenderOf(failed.getFollower()));
   }
 
   private synchronized Optional<LogAppender> appenderOf(FollowerInfo follower) {
@@ -125,36 +112,33 @@ final class Leadership {
 
   /// Completes with true once a quorum has acknowledged requests sent after this call, or with
   /// false if none does so within the maximum election timeout.
-  ///
-  /// Only one round of heartbeats runs at a time. Reads that arrive during a round share the next
-  /// one.
   CompletableFuture<Boolean> confirm() {
     CompletableFuture<Boolean> read = new CompletableFuture<>();
     synchronized (this) {
       if (appenders.isEmpty()) {
         return CompletableFuture.completedFuture(false);
       }
-      waiting.add(read);
+      queuedReads.add(read);
     }
     startRound();
     return read;
   }
 
-  /// Sends heartbeats to just enough followers for a quorum, and to the rest if those are slow.
+  /// Starts a round for the queued reads, unless one is running.
   private void startRound() {
-    Round round;
+    HeartbeatRound round;
     List<PatchedAppender> targets;
     synchronized (this) {
-      if (current != null || waiting.isEmpty()) {
+      if (currentRound != null || queuedReads.isEmpty()) {
         return;
       }
       RaftConfiguration members = division.getRaftConf();
-      round = new Round(waiting, appenders.values(), members, division.getId());
-      waiting = new ArrayList<>();
-      current = round;
+      round = new HeartbeatRound(queuedReads, appenders.values(), members, division.getId());
+      queuedReads = new ArrayList<>();
+      currentRound = round;
       // Prefer recent responders, which skips members that are down or installing a snapshot.
       targets =
-          idleAppenders()
+          appendersWithoutPendingHeartbeat()
               .sorted(LATEST_REPLY_FIRST)
               // The leader plus half of the members is a quorum.
               .limit(members.getCurrentPeers().size() / 2)
@@ -162,78 +146,80 @@ final class Leadership {
     }
     targets.forEach(LogAppender::triggerHeartbeat);
     Timers.schedule(() -> onSlowRound(round), FAN_OUT_DELAY_MILLIS, TimeUnit.MILLISECONDS);
-    round.result.thenAccept(confirmed -> finishRound(round, confirmed));
+    round.result().thenAccept(confirmed -> finishRound(round, confirmed));
 
-    if (round.firstCallIds.isEmpty()) {
-      round.result.complete(false);
+    if (round.startedWithoutAppenders()) {
+      round.result().complete(false);
     }
   }
 
-  /// Extends an unfinished round to all followers. Its timeout starts only now, which saves most
-  /// rounds a timer.
-  private void onSlowRound(Round round) {
-    if (round.result.isDone()) {
+  /// Fans out an unfinished round. Its timeout starts only now, which saves most rounds a timer.
+  private void onSlowRound(HeartbeatRound round) {
+    if (round.result().isDone()) {
       return;
     }
     Timers.completeOnTimeout(
-        round.result, false, division.properties().maxRpcTimeoutMs(), TimeUnit.MILLISECONDS);
+        round.result(), false, division.properties().maxRpcTimeoutMs(), TimeUnit.MILLISECONDS);
     fanOut(round);
   }
 
   @GuardedBy("this")
-  private Stream<PatchedAppender> idleAppenders() {
+  private Stream<PatchedAppender> appendersWithoutPendingHeartbeat() {
     return appenders.values().stream()
         .filter(appender -> !appender.heartbeats().isHeartbeatPending());
   }
 
-  private void fanOut(Round round) {
+  private void fanOut(HeartbeatRound round) {
     List<PatchedAppender> others;
     synchronized (this) {
-      if (current != round) {
+      if (currentRound != round) {
         return;
       }
-      others = idleAppenders().filter(round::needsHeartbeat).toList();
+      others = appendersWithoutPendingHeartbeat().filter(round::needsHeartbeat).toList();
     }
     others.forEach(LogAppender::triggerHeartbeat);
   }
 
-  /// Completes the reads in arrival order.
-  private void finishRound(Round round, boolean confirmed) {
-    List<CompletableFuture<Boolean>> reads = new ArrayList<>(round.reads);
+  /// Starts the next round, and completes this round's reads in arrival order. A failed round also
+  /// fails the queued reads.
+  private void finishRound(HeartbeatRound round, boolean confirmed) {
+    List<CompletableFuture<Boolean>> reads = new ArrayList<>(round.reads());
     synchronized (this) {
-      current = null;
+      currentRound = null;
       if (!confirmed) {
-        reads.addAll(waiting);
-        waiting = new ArrayList<>();
+        reads.addAll(queuedReads);
+        queuedReads = new ArrayList<>();
       }
     }
     startRound();
     reads.forEach(read -> read.complete(confirmed));
   }
 
-  /// Called for every follower reply, except those that carry a higher term.
+  /// Passes a reply to its appender, and counts it in the current round. Called for every reply,
+  /// except those that carry a higher term.
   private void onReply(LogAppender appender, AppendEntriesReplyProto reply) {
-    Round round;
+    HeartbeatRound round;
     boolean isSuccess;
-    boolean isComplete;
+    boolean hasQuorum;
     boolean needsHeartbeat;
     synchronized (this) {
       PatchedAppender registered = appenders.get(appender.getFollowerId());
       if (registered != appender) {
-        return;
+        return; // The appender has been stopped or replaced.
       }
       registered.onReply(reply);
-      round = current;
+      round = currentRound;
       if (round == null) {
         return;
       }
       isSuccess = reply.getResult() == AppendResult.SUCCESS;
-      isComplete = isSuccess && round.recordAck(registered, reply.getServerReply().getCallId());
-      needsHeartbeat = !isComplete && round.needsHeartbeat(registered);
+      hasQuorum = isSuccess && round.recordAck(registered, reply.getServerReply().getCallId());
+      needsHeartbeat = !hasQuorum && round.needsHeartbeat(registered);
     }
-    if (isComplete) {
-      round.result.complete(true);
+    if (hasQuorum) {
+      round.result().complete(true);
     } else if (needsHeartbeat) {
+      // Ratis can drop a trigger while it is sending entries, so each reply repeats the trigger.
       appender.triggerHeartbeat();
     } else if (!isSuccess) {
       fanOut(round);
@@ -243,69 +229,16 @@ final class Leadership {
   /// Ratis stops a single appender to replace it, and all of them when the term ends. Once none is
   /// left, the current round cannot succeed.
   private void onStop(LogAppender appender) {
-    Round round;
+    HeartbeatRound round;
     synchronized (this) {
       appenders.remove(appender.getFollowerId(), appender);
       if (!appenders.isEmpty()) {
         return;
       }
-      round = current;
+      round = currentRound;
     }
     if (round != null) {
-      round.result.complete(false);
-    }
-  }
-
-  /// Returns whether some members are a quorum. During joint consensus, that takes a majority of
-  /// both the old and the new configuration.
-  static boolean isQuorum(Set<RaftPeerId> ids, RaftConfiguration members) {
-    Collection<RaftPeer> previous = members.getPreviousPeers();
-    return isMajority(ids, members.getCurrentPeers())
-        && (previous.isEmpty() || isMajority(ids, previous));
-  }
-
-  private static boolean isMajority(Set<RaftPeerId> ids, Collection<RaftPeer> voters) {
-    return 2 * voters.stream().map(RaftPeer::getId).filter(ids::contains).count() > voters.size();
-  }
-
-  /// One round of heartbeats. All but `result` is guarded by the [Leadership] lock.
-  private static final class Round {
-    private final CompletableFuture<Boolean> result = new CompletableFuture<>();
-    private final List<CompletableFuture<Boolean>> reads;
-
-    /// For each appender, the first call ID sent after the reads arrived. An appender that is
-    /// missing from the map was created later, so all of its calls count.
-    private final Map<PatchedAppender, Long> firstCallIds = new HashMap<>();
-
-    private final Set<RaftPeerId> confirmedBy = new HashSet<>();
-    private final RaftConfiguration members;
-
-    Round(
-        List<CompletableFuture<Boolean>> reads,
-        Collection<PatchedAppender> appenders,
-        RaftConfiguration members,
-        RaftPeerId leader) {
-      this.reads = reads;
-      this.members = members;
-      appenders.forEach(appender -> firstCallIds.put(appender, appender.getCallId()));
-      confirmedBy.add(leader);
-    }
-
-    boolean recordAck(PatchedAppender appender, long callId) {
-      return callId >= firstCallId(appender)
-          && confirmedBy.add(appender.getFollowerId())
-          && isQuorum(confirmedBy, members);
-    }
-
-    /// Whether this follower has yet to be sent a heartbeat in this round. Ratis can drop a
-    /// heartbeat trigger while it is sending entries, so this is checked again on each reply.
-    boolean needsHeartbeat(PatchedAppender appender) {
-      return !confirmedBy.contains(appender.getFollowerId())
-          && !appender.heartbeats().hasSentSince(firstCallId(appender));
-    }
-
-    private long firstCallId(PatchedAppender appender) {
-      return firstCallIds.getOrDefault(appender, 0L);
+      round.result().complete(false);
     }
   }
 }

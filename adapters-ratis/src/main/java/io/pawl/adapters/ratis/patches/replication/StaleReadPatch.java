@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import io.pawl.adapters.ratis.replication.Followers;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -18,14 +19,18 @@ import org.apache.ratis.server.raftlog.RaftLog;
 ///
 /// Ratis contacts a quorum only once per commit index, so a deposed leader that has not yet heard
 /// of its successor could return stale data.
+///
+/// The confirmation needs the leader's appenders, so this class creates them, in one [Leadership]
+/// per term. For the same reason, it answers the adapter's other queries about the [Followers].
 public final class StaleReadPatch implements Followers {
   /// This member's most recent term as leader, which may have ended. Empty if it has never led.
   private volatile Optional<Leadership> latest = Optional.empty();
 
-  /// Creates the appender for a follower. A new `state` starts a new leadership.
-  public LogAppender appender(
+  /// Creates the appender for a follower. Ratis creates a `state` for each term that it leads, so a
+  /// new one starts a new [Leadership].
+  public LogAppender newAppender(
       RaftServer.Division division, LeaderState state, FollowerInfo follower) {
-    return leadershipFor(division, state).appender(follower);
+    return leadershipFor(division, state).newAppender(follower);
   }
 
   private synchronized Leadership leadershipFor(RaftServer.Division division, LeaderState state) {
@@ -73,10 +78,11 @@ public final class StaleReadPatch implements Followers {
 
   @Override
   public CompletableFuture<Boolean> confirm(RaftServer.Division division, RaftPeerId reader) {
-    // This must hold for a joint configuration too. A sole member that is renewing its
-    // configuration
-    // has no follower to send heartbeats to.
-    if (Leadership.isQuorum(ImmutableSet.of(reader, division.getId()), division.getRaftConf())) {
+    // Both members are known to have been in this term after the read arrived. The shortcut must
+    // cover joint configurations too: a sole member passes through one when it renews its
+    // configuration, and has no follower to send heartbeats to.
+    Set<RaftPeerId> confirmedBy = ImmutableSet.of(reader, division.getId());
+    if (HeartbeatRound.isQuorum(confirmedBy, division.getRaftConf())) {
       return CompletableFuture.completedFuture(true);
     }
     return latest.map(Leadership::confirm).orElse(CompletableFuture.completedFuture(false));

@@ -13,30 +13,32 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
-/// Forwards to Ratis' leader state and reports every AppendEntries reply to a listener.
-/// [Leadership] needs the replies to confirm reads, and Ratis does not expose them.
+/// Takes the place of Ratis' leader state for one appender, and forwards its calls, with these
+/// changes:
 ///
-/// It also makes Ratis notice that a joining node has died. Ratis checks for that only when the
-/// node replies or the leader is idle, so under load a dead node blocks all membership changes.
-final class ObservedLeaderState implements LeaderState {
+/// - It reports the follower's replies, which [Leadership] needs to confirm reads, and the
+///   appender's death. Ratis exposes neither.
+/// - It makes Ratis notice that a joining node has died: see [#checkHealth].
+/// - It skips work that serves only Ratis' own clients, which Pawl does not use.
+final class PatchedLeaderState implements LeaderState {
   private final LeaderState delegate;
-  private final BiConsumer<LogAppender, AppendEntriesReplyProto> listener;
+  private final BiConsumer<LogAppender, AppendEntriesReplyProto> onReply;
   private final Consumer<LogAppender> onFailure;
 
   /// @param onFailure must replace an appender that has died, in place of Ratis
-  ObservedLeaderState(
+  PatchedLeaderState(
       LeaderState delegate,
-      BiConsumer<LogAppender, AppendEntriesReplyProto> listener,
+      BiConsumer<LogAppender, AppendEntriesReplyProto> onReply,
       Consumer<LogAppender> onFailure) {
     this.delegate = delegate;
-    this.listener = listener;
+    this.onReply = onReply;
     this.onFailure = onFailure;
   }
 
   @Override
   public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
     delegate.onAppendEntriesReply(appender, reply);
-    listener.accept(appender, reply);
+    onReply.accept(appender, reply);
   }
 
   @Override
@@ -56,6 +58,8 @@ final class ObservedLeaderState implements LeaderState {
         .build();
   }
 
+  /// Also checks the progress of a joining node. Ratis does that only when the node replies or the
+  /// leader is idle, so under load a dead node would block all membership changes.
   @Override
   public void checkHealth(FollowerInfo follower) {
     delegate.checkHealth(follower);
