@@ -120,7 +120,7 @@ final class StockElectionsTest {
 
   /// A follower does not time out while it has an outstanding request.
   @Test
-  @Justifies("StaleConfigurationPatch.restartTimer")
+  @Justifies("SuspendedTimerPatch")
   void a_rejected_snapshot_chunk_stays_outstanding() throws Exception {
     try (TestFollower follower = new TestFollower(directory, new SlowDisk(), rpc::install);
         LeaderConnection leader = follower.connect()) {

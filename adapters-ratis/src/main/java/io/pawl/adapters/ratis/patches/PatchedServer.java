@@ -1,78 +1,51 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.patches;
 
-import io.pawl.adapters.ratis.authentication.Authenticator;
-import io.pawl.adapters.ratis.authentication.LogChain;
-import io.pawl.adapters.ratis.patches.election.StaleConfigurationPatch;
 import io.pawl.adapters.ratis.patches.reflection.Interceptor;
 import io.pawl.adapters.ratis.patches.reflection.Interceptor.Handler;
 import io.pawl.adapters.ratis.patches.reflection.Interceptor.Invocation;
 import io.pawl.adapters.ratis.patches.reflection.RatisMethod;
-import io.pawl.adapters.ratis.patches.replication.EarlyAckPatch;
-import io.pawl.adapters.ratis.patches.replication.SlowHeartbeatPatch;
-import io.pawl.adapters.ratis.patches.snapshot.EarlyConfigurationPatch;
-import io.pawl.adapters.ratis.patches.snapshot.PartialSnapshotPatch;
 import io.pawl.adapters.ratis.patches.snapshot.PathTraversalPatch;
 import io.pawl.ports.support.WarningLimit;
 import java.io.IOException;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
-import org.apache.ratis.util.function.CheckedSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes the place of the server behind Ratis' gRPC services, and passes incoming RPCs through the
-/// patches. It also has two patches of its own:
+/// Takes the place of the server behind Ratis' gRPC services, and decides which incoming RPCs are
+/// admitted. It passes appends, votes and snapshots on to a [PatchedDivision]. It refuses:
 ///
-/// - It rejects RPCs addressed to another member. Otherwise a new node would vote and acknowledge
+/// - An RPC that Raft does not need. Ratis also serves its admin and client APIs, so anyone who can
+///   connect could delete the log. An allowlist covers RPCs that future versions add.
+/// - An RPC that is addressed to another member. Otherwise a new node would vote and acknowledge
 ///   entries on behalf of the previous member at its address, and committed entries could be lost.
-/// - It allows only the RPCs that Raft needs. Ratis also serves its admin and client APIs, so
-///   anyone who can connect could delete the log. An allowlist covers RPCs that future versions
-///   add.
-///
-/// It also refuses an RPC while [#MAX_CONCURRENT_CALLS] others are in progress.
+/// - A snapshot chunk with a path that [PathTraversalPatch] does not expect.
+/// - Any RPC while [#MAX_CONCURRENT_CALLS] others are in progress.
 final class PatchedServer {
   private static final Logger LOG = LoggerFactory.getLogger(PatchedServer.class);
   private static final int MAX_CONCURRENT_CALLS = 32;
 
   private final RaftServer server;
   private final WarningLimit warnings = new WarningLimit();
-  private final Map<RaftGroupId, Group> groups = new ConcurrentHashMap<>();
+
+  /// Ratis supports several Raft groups per server, but a member has only one.
+  private final Map<RaftGroupId, PatchedDivision> divisions = new ConcurrentHashMap<>();
 
   /// Limits concurrent RPCs. Each occupies a thread, and they would otherwise pile up behind an RPC
   /// that waits for a hung disk.
-  private final Semaphore calls = new Semaphore(MAX_CONCURRENT_CALLS);
-
-  /// The patches of one Raft group. A member has only one group.
-  private static final class Group {
-    final RaftServer.Division division;
-    final EarlyAckPatch acks;
-    final StaleConfigurationPatch elections;
-    final PartialSnapshotPatch snapshots;
-
-    Group(RaftServer.Division division) {
-      this.division = division;
-      this.acks = new EarlyAckPatch(division::getRaftLog);
-      this.elections = new StaleConfigurationPatch(division);
-      this.snapshots = new PartialSnapshotPatch(division);
-    }
-  }
+  private final Semaphore callPermits = new Semaphore(MAX_CONCURRENT_CALLS);
 
   PatchedServer(RaftServer server) {
     this.server = server;
@@ -81,9 +54,9 @@ final class PatchedServer {
   /// Must be called once the divisions have started, and before the port is opened.
   void start() throws IOException {
     for (RaftGroupId id : server.getGroupIds()) {
-      Group group = new Group(server.getDivision(id));
-      group.elections.start();
-      groups.put(id, group);
+      PatchedDivision division = new PatchedDivision(server.getDivision(id));
+      division.start();
+      divisions.put(id, division);
     }
   }
 
@@ -103,81 +76,32 @@ final class PatchedServer {
 
   private Handler limited(Handler handler) {
     return invocation -> {
-      if (!calls.tryAcquire()) {
+      if (!callPermits.tryAcquire()) {
         throw new IOException("%s has too many requests in progress.".formatted(server.getId()));
       }
       try {
         return handler.handle(invocation);
       } finally {
-        calls.release();
+        callPermits.release();
       }
     };
   }
 
-  /// The log chain is checked inside the lock of [EarlyAckPatch], so that no other request can
-  /// change the log between that check and the append.
   private Object appendEntries(Invocation invocation) throws IOException {
     var request = invocation.firstArgument(AppendEntriesRequestProto.class);
-    Group group = requireOwnGroup(request.getServerRequest());
-    try {
-      return group.acks.append(request, () -> append(group.division, request));
-    } finally {
-      group.elections.followConfiguration();
-    }
+    return divisionFor(request.getServerRequest()).appendEntries(request);
   }
 
-  private CompletableFuture<AppendEntriesReplyProto> append(
-      RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
-    Optional<LogChain> chain = Authenticator.of(division).map(Authenticator::chain);
-    if (chain.isPresent()) {
-      chain.get().checkAppend(request);
-    }
-    return SlowHeartbeatPatch.append(server, request);
-  }
-
-  /// A disruptive pre-vote is refused first, because the lock's holder may be waiting for the disk.
-  /// Any other vote takes the lock, so that it cannot overlook entries that are being appended.
   private Object requestVote(Invocation invocation) throws IOException {
     var request = invocation.firstArgument(RequestVoteRequestProto.class);
-    Group group = requireOwnGroup(request.getServerRequest());
-    Optional<RequestVoteReplyProto> refusal = group.elections.refuseIfDisruptive(request);
-    if (refusal.isPresent()) {
-      return refusal.get();
-    }
-    return group.acks.exclusively(
-        request.getCandidateTerm(),
-        () -> group.elections.vote(request, () -> server.requestVote(request)));
+    return divisionFor(request.getServerRequest()).requestVote(request);
   }
 
-  /// The path is checked before anything is written. [PartialSnapshotPatch] wraps the installation,
-  /// so that it can clean up after any failure, and so that its periodic syncs do not hold the lock
-  /// that votes and appends need.
   private Object installSnapshot(Invocation invocation) throws IOException {
     var request = invocation.firstArgument(InstallSnapshotRequestProto.class);
-    Group group = requireOwnGroup(request.getServerRequest());
+    PatchedDivision division = divisionFor(request.getServerRequest());
     checkPath(request);
-    long term = request.getLeaderTerm();
-    CheckedSupplier<InstallSnapshotReplyProto, IOException> install =
-        () ->
-            group.acks.exclusively(
-                term, () -> EarlyConfigurationPatch.install(group.division, request));
-    boolean continues = false;
-    try {
-      InstallSnapshotReplyProto reply = group.snapshots.receive(request, install);
-      continues = expectsMoreChunks(request, reply);
-      return reply;
-    } finally {
-      group.elections.followConfiguration();
-      if (!continues) {
-        group.elections.restartTimer(term);
-      }
-    }
-  }
-
-  private static boolean expectsMoreChunks(
-      InstallSnapshotRequestProto request, InstallSnapshotReplyProto reply) {
-    return reply.getResult() == InstallSnapshotResult.SUCCESS
-        && !request.getSnapshotChunk().getDone();
+    return division.installSnapshot(request);
   }
 
   private void checkPath(InstallSnapshotRequestProto request) throws IOException {
@@ -206,16 +130,17 @@ final class PatchedServer {
   }
 
   /// Throws if the request is addressed to another member or cluster.
-  private Group requireOwnGroup(RaftRpcRequestProto request) throws IOException {
+  private PatchedDivision divisionFor(RaftRpcRequestProto request) throws IOException {
     checkRecipient(request);
     RaftGroupId id = ProtoUtils.toRaftGroupId(request.getRaftGroupId());
-    Group group = groups.get(id);
-    if (group == null) {
+    PatchedDivision division = divisions.get(id);
+    if (division == null) {
       throw new GroupMismatchException("%s is not in %s.".formatted(server.getId(), id));
     }
-    return group;
+    return division;
   }
 
+  /// Fails a method that is not on the allowlist: with a failed future if it is asynchronous.
   private CompletableFuture<?> reject(Invocation invocation) throws IOException {
     String method = invocation.methodName();
     if (warnings.permits(method)) {

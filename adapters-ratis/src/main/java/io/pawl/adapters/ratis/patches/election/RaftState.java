@@ -93,7 +93,7 @@ public final class RaftState {
   }
 
   /// Replaces a follower's election timer with a new one.
-  void restartFollower() throws IOException {
+  void restartElectionTimer() throws IOException {
     RatisMethod.SHUTDOWN_FOLLOWER_STATE.call(role);
     RatisMethod.START_FOLLOWER_STATE.call(role, division, "restart");
   }

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftServer;
@@ -91,8 +93,19 @@ public final class SlowVotePatch implements DivisionProperties {
     state.requirePreVotes();
   }
 
-  /// Whether this member is storing a vote, or waiting for slow voters. Never blocks.
-  boolean isElectionWaitingForDisk() {
+  /// Refuses a pre-vote that would disrupt an election which is only waiting for a disk. The reply
+  /// echoes the candidate's term. A later term would make the candidate write to its disk, and so
+  /// delay its vote in the current election. Never blocks.
+  public Optional<RequestVoteReplyProto> refuseIfDisruptive(RequestVoteRequestProto request) {
+    if (!request.getPreVote() || !isElectionWaitingForDisk()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        VoteReplies.replyTo(request, /* isGranted= */ false, request.getCandidateTerm()).build());
+  }
+
+  /// Whether this member is storing a vote, or waiting for slow voters.
+  private boolean isElectionWaitingForDisk() {
     return storingSince != null || (division.getInfo().isCandidate() && extensionMillis > 0);
   }
 

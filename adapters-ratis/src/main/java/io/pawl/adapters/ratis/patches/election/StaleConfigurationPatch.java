@@ -2,9 +2,6 @@
 package io.pawl.adapters.ratis.patches.election;
 
 import java.io.IOException;
-import java.util.Optional;
-import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -61,27 +58,6 @@ public final class StaleConfigurationPatch {
     }
   }
 
-  /// Restarts the election timer. Must be called when a snapshot transfer ends or fails. Ratis
-  /// suspends the timer while a request is outstanding, and two kinds of request stay outstanding
-  /// forever: a rejected chunk, and an append that a snapshot has replaced.
-  public void restartTimer(long leaderTerm) throws IOException {
-    synchronized (division) {
-      DivisionInfo info = division.getInfo();
-      if (info.isAlive() && info.isFollower() && info.getCurrentTerm() == leaderTerm) {
-        state.restartFollower();
-      }
-    }
-  }
-
-  /// Refuses a pre-vote that would disrupt an election which is only waiting for a disk. The reply
-  /// echoes the candidate's term. A later term would make the candidate write to its disk, and so
-  /// delay its vote in the current election. Never blocks.
-  public Optional<RequestVoteReplyProto> refuseIfDisruptive(RequestVoteRequestProto request) {
-    return SlowVotePatch.of(division)
-        .filter(votes -> request.getPreVote() && votes.isElectionWaitingForDisk())
-        .map(_ -> reply(request.getServerRequest(), false, request.getCandidateTerm()).build());
-  }
-
   /// Decides a vote.
   ///
   /// @param ratis decides instead if the configuration includes both the voter and the candidate
@@ -98,7 +74,7 @@ public final class StaleConfigurationPatch {
         state.follow(request.getCandidateTerm());
         state.voteFor(candidate);
       }
-      return reply(request.getServerRequest(), isGranted, division.getInfo().getCurrentTerm())
+      return VoteReplies.replyTo(request, isGranted, division.getInfo().getCurrentTerm())
           .setLastEntry(state.lastEntry().toProto())
           .build();
     }
@@ -146,18 +122,5 @@ public final class StaleConfigurationPatch {
     return isBeingRemoved && members.getLogEntryIndex() <= last.getIndex()
         ? TermIndex.valueOf(last.getTerm(), members.getLogEntryIndex() - 1)
         : last;
-  }
-
-  private static RequestVoteReplyProto.Builder reply(
-      RaftRpcRequestProto request, boolean isGranted, long term) {
-    return RequestVoteReplyProto.newBuilder()
-        .setServerReply(
-            RaftRpcReplyProto.newBuilder()
-                .setRequestorId(request.getRequestorId())
-                .setReplyId(request.getReplyId())
-                .setRaftGroupId(request.getRaftGroupId())
-                .setCallId(request.getCallId())
-                .setSuccess(isGranted))
-        .setTerm(term);
   }
 }
