@@ -3,7 +3,6 @@ package io.pawl.adapters.ratis.patches;
 
 import static java.util.Objects.requireNonNull;
 
-import io.pawl.adapters.ratis.patches.election.UnfitCandidatePatch;
 import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import io.pawl.adapters.ratis.patches.replication.StaleReadPatch;
 import io.pawl.adapters.ratis.patches.transport.UnsafeTrailerPatch;
@@ -87,8 +86,7 @@ public final class PatchedRpc implements RpcType {
       // shut them down.
       RatisField.CLIENT_EVENT_LOOPS.set(builder, dependencies.threads().eventLoops());
       UnsafeTrailerPatch.install(services);
-      return UnfitCandidatePatch.wrap(
-          services, server, patched::start, dependencies.notReadyReason());
+      return PatchedServices.wrap(services, server, patched::start, dependencies.notReadyReason());
     }
 
     private NettyServerBuilder customize(NettyServerBuilder builder) {
