@@ -10,9 +10,12 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.util.MemoizedSupplier;
 
-/// The private fields of Ratis that the patches read or replace.
+/// The private fields of Ratis that the patches read or replace. Each constant names a class,
+/// relative to `org.apache.ratis`, and a field's declaration. [RatisRelease] looks them all up at
+/// startup, so that a missing one is not discovered in the middle of an operation.
 @SuppressWarnings("ImmutableEnumChecker") // The supplier only caches a lookup.
 public enum RatisField {
+  // The server and its role.
   SERVER_LIFE_CYCLE("server.impl.RaftServerProxy", "LifeCycle lifeCycle"),
   SERVER_STATE("server.impl.RaftServerImpl", "ServerState state"),
   ROLE("server.impl.RaftServerImpl", "RoleInfo role"),
@@ -25,13 +28,17 @@ public enum RatisField {
   LEADER_STATE("server.impl.RoleInfo", "AtomicReference leaderState"),
   LEADER_THREAD("server.impl.LeaderStateImpl", "EventProcessor processor"),
   SKIP_PRE_VOTE("server.impl.LeaderElection", "boolean skipPreVote"),
-  LOG("server.impl.ServerState", "MemoizedSupplier log"),
+
+  // The thread that applies committed entries.
   UPDATER("server.impl.ServerState", "MemoizedSupplier stateMachineUpdater"),
   UPDATER_INDEX("server.impl.StateMachineUpdater", "RaftLogIndex appliedIndex"),
   UPDATER_LOG("server.impl.StateMachineUpdater", "RaftLog raftLog"),
   UPDATER_SIGNAL("server.impl.StateMachineUpdater", "AwaitForSignal awaitForSignal"),
   UPDATER_STOP_INDEX("server.impl.StateMachineUpdater", "AtomicReference stopIndex"),
   UPDATER_STATE("server.impl.StateMachineUpdater", "State state"),
+
+  // The log, and the thread that writes it.
+  LOG("server.impl.ServerState", "MemoizedSupplier log"),
   LOG_CACHE("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogCache cache"),
   LOG_EVICTION("server.raftlog.segmented.SegmentedRaftLog", "AwaitToRun cacheEviction"),
   LOG_WORKER("server.raftlog.segmented.SegmentedRaftLog", "SegmentedRaftLogWorker fileLogWorker"),
@@ -39,8 +46,8 @@ public enum RatisField {
   WORKER_RUNNING("server.raftlog.segmented.SegmentedRaftLogWorker", "boolean running"),
   WORKER_EXECUTOR(
       "server.raftlog.segmented.SegmentedRaftLogWorker", "ExecutorService workerThreadExecutor"),
-  APPEND_STREAM("grpc.server.GrpcLogAppender", "StreamObservers appendLogRequestObserver"),
-  PEER_CHANNELS("util.PeerProxyMap", "Map peers"),
+
+  // The timers and threads that all servers in the JVM share.
   TIMERS("util.TimeoutTimer", "List timers"),
   GRPC_RESOURCES("thirdparty.io.grpc.internal.SharedResourceHolder", "SharedResourceHolder holder"),
   GRPC_DESTROYER_FACTORY(
@@ -52,6 +59,10 @@ public enum RatisField {
   NETTY_TASK_DEADLINE(
       "thirdparty.io.netty.util.concurrent.ScheduledFutureTask", "long deadlineNanos"),
   NETTY_TASK_PERIOD("thirdparty.io.netty.util.concurrent.ScheduledFutureTask", "long periodNanos"),
+
+  // The connections to peers.
+  APPEND_STREAM("grpc.server.GrpcLogAppender", "StreamObservers appendLogRequestObserver"),
+  CLIENTS_BY_PEER("util.PeerProxyMap", "Map peers"),
   CLIENT_EVENT_LOOPS("grpc.server.GrpcServicesImpl$Builder", "EventLoopGroup clientWorkers"),
   CLIENTS("server.RaftServerRpcWithProxy", "Supplier proxiesSupplier"),
   CLIENT_FACTORY("util.PeerProxyMap", "CheckedFunction createProxy"),
@@ -66,7 +77,7 @@ public enum RatisField {
   private final Supplier<Field> field;
 
   RatisField(String owner, String declaration) {
-    field = Suppliers.memoize(() -> Members.field(owner, declaration));
+    field = Suppliers.memoize(() -> Lookup.field(owner, declaration));
   }
 
   Field resolve() {
@@ -74,7 +85,7 @@ public enum RatisField {
   }
 
   public Object getStatic() {
-    return get(resolve().getDeclaringClass());
+    return get(resolve().getDeclaringClass()); // A static field ignores its owner.
   }
 
   public Object get(Object owner) {
@@ -85,13 +96,15 @@ public enum RatisField {
     }
   }
 
-  /// Passes the value of a lazily initialized field through a function, once Ratis creates it.
+  /// Wraps a field that holds a lazy supplier, so that its value passes through `decorator` when
+  /// Ratis first asks for it.
   public void decorate(Object owner, UnaryOperator<Object> decorator) {
     Supplier<?> original = (Supplier<?>) get(owner);
     set(owner, MemoizedSupplier.valueOf(() -> decorator.apply(original.get())));
   }
 
-  /// Replaces a factory whose interface has one method, but is not public.
+  /// Replaces a field that holds a factory. Its interface must have one method, and is implemented
+  /// with a proxy because it is not public.
   public void setFactory(Object owner, Supplier<?> factory) {
     set(owner, Reflection.newProxy(resolve().getType(), (_, _, _) -> factory.get()));
   }

@@ -13,7 +13,9 @@ import java.lang.reflect.Method;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The methods and constructors of Ratis that Pawl selects by name.
+/// The methods and constructors of Ratis that the patches call or intercept by reflection. Each
+/// constant names a class, relative to `org.apache.ratis`, and a signature. [RatisRelease] looks
+/// them all up at startup.
 @SuppressWarnings("ImmutableEnumChecker") // The supplier only caches a lookup.
 public enum RatisMethod {
   // Methods that the patches call, although they are not public.
@@ -60,7 +62,7 @@ public enum RatisMethod {
   private final Supplier<Executable> method;
 
   RatisMethod(String owner, String signature) {
-    method = Suppliers.memoize(() -> Members.method(owner, signature));
+    method = Suppliers.memoize(() -> Lookup.method(owner, signature));
   }
 
   Executable resolve() {

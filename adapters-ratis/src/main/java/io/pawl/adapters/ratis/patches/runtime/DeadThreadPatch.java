@@ -9,8 +9,9 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.Daemon;
 import org.jspecify.annotations.Nullable;
 
-/// The threads of a Ratis server. Ratis does not notice when one of them dies, so the member would
-/// look alive, but never commit or stand for election again. This group fails its log instead.
+/// The thread group of a Ratis server, which fails the log when a vital thread dies. Ratis does not
+/// notice such a death, so the member would look alive, but never commit or stand for election
+/// again.
 public final class DeadThreadPatch extends ThreadGroup {
   private volatile RaftServer.@Nullable Division division;
 
@@ -49,10 +50,11 @@ public final class DeadThreadPatch extends ThreadGroup {
   /// when the member changes its role. It is fatal only in the current leader's event thread, which
   /// Ratis neither guards nor replaces.
   private static boolean isFatal(RaftServer.Division division, Thread thread, Throwable failure) {
-    return thread instanceof Daemon && (failure instanceof Error || isLeading(division, thread));
+    return thread instanceof Daemon
+        && (failure instanceof Error || isLeaderEventThread(division, thread));
   }
 
-  private static boolean isLeading(RaftServer.Division division, Thread thread) {
+  private static boolean isLeaderEventThread(RaftServer.Division division, Thread thread) {
     Object role = RatisField.ROLE.get(division);
     Object leader = ((AtomicReference<?>) RatisField.LEADER_STATE.get(role)).get();
     return leader != null && thread.equals(RatisField.LEADER_THREAD.get(leader));

@@ -32,10 +32,11 @@ public final class IncompleteShutdownPatch {
   /// directory is used again.
   private static void stopLeaderThread(RaftServer.Division division) {
     String name = division.getMemberId() + "-LeaderStateImpl";
-    // The group also has threads of shared pools, if one of the division's threads started them.
     ThreadGroup group = division.getThreadGroup();
+    // The count is only an estimate, and enumerate() omits the threads that do not fit.
     Thread[] threads = new Thread[2 * group.activeCount()];
     int count = group.enumerate(threads);
+    // The group also has threads of shared pools, if one of the division's threads started them.
     Arrays.stream(threads, 0, count)
         .filter(thread -> thread.getName().equals(name))
         .forEach(thread -> {

@@ -9,7 +9,9 @@ import java.lang.management.ManagementFactory;
 import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 
-/// Keeps the [SharedTimer] running until the last log in the JVM closes.
+/// Keeps the threads of [Timers] and [SharedTimer] running while any log in the JVM is open. When
+/// the last log closes, it runs the shared timer's pending tasks early, so that its threads can
+/// end.
 public final class SharedThreads {
   @GuardedBy("SharedThreads.class")
   private static int openLogs;
@@ -27,7 +29,6 @@ public final class SharedThreads {
 
   private static synchronized void release() throws MalformedObjectNameException {
     if (--openLogs == 0 && !isAnyServerRunning()) {
-
       SharedTimer.drain();
       // Drain again: when Ratis logs an expired timeout, it schedules another task to summarize
       // similar log lines.
@@ -35,7 +36,8 @@ public final class SharedThreads {
     }
   }
 
-  /// The application may run Ratis servers of its own, whose timeouts must not expire early.
+  /// The application may run Ratis servers of its own, whose timeouts must not expire early. Ratis
+  /// registers an MBean for each running server.
   private static boolean isAnyServerRunning() throws MalformedObjectNameException {
     ObjectName servers = new ObjectName("Ratis:service=RaftServer,*");
     return !ManagementFactory.getPlatformMBeanServer().queryNames(servers, null).isEmpty();

@@ -5,12 +5,13 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/// The Protobuf inside Ratis cannot initialize unless `sun.misc.Unsafe` may access memory. A JVM
-/// option denies that, and JEP 498 plans to make this the default.
+/// Checks that the JVM lets `sun.misc.Unsafe` access memory, without which the Protobuf library
+/// inside Ratis cannot initialize. A JVM option denies that access, and JEP 498 plans to deny it by
+/// default.
 public final class UnsafeAccess {
   private UnsafeAccess() {}
 
-  /// Makes Protobuf initialize now, so that its failure is not mistaken for that of a file.
+  /// Makes Protobuf initialize now, so that a failure is not later mistaken for a damaged file.
   ///
   /// @throws Fault `LOG_UNSUPPORTED` if it cannot
   public static void check() {

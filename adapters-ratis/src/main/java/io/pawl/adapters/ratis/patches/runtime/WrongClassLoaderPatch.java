@@ -3,13 +3,16 @@ package io.pawl.adapters.ratis.patches.runtime;
 
 import org.apache.ratis.util.ReflectionUtils;
 
-/// Ratis loads classes by name, always with the context class loader of the first thread that asked
-/// for one. That loader may see neither Ratis nor Pawl, as on the common pool in an executable jar
-/// of Spring Boot.
+/// Makes Ratis load classes with this adapter's class loader.
+///
+/// Ratis loads some classes by name, and always uses the context class loader of the first thread
+/// that did so. That loader may see neither Ratis nor Pawl, as on the common pool in an executable
+/// jar of Spring Boot.
 public final class WrongClassLoaderPatch {
   private WrongClassLoaderPatch() {}
 
-  /// Makes Ratis keep the loader of this adapter. Call it before any other use of Ratis.
+  /// Makes Ratis load its first class now, with the right loader. Call this before any other use of
+  /// Ratis.
   public static void pin() {
     Thread thread = Thread.currentThread();
     ClassLoader original = thread.getContextClassLoader();

@@ -13,7 +13,6 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.Timestamp;
 import org.apache.ratis.util.function.CheckedFunction;
 
@@ -26,6 +25,9 @@ import org.apache.ratis.util.function.CheckedFunction;
 /// class therefore opens *probes* to the same peer. If a probe connects first, the network has
 /// healed, and the channel is replaced again. If handshakes are merely slow, the replacement
 /// normally finishes first, because it started first.
+///
+/// [#refreshIfIdle] avoids a related delay, on a channel that has kept an old IP address but has no
+/// connection. Ratis' *client* for a peer has two channels, of which one is only for heartbeats.
 public final class DeadConnectionPatch {
   private static final List<RatisField> CHANNELS =
       List.of(RatisField.CHANNEL, RatisField.HEARTBEAT_CHANNEL);
@@ -78,12 +80,12 @@ public final class DeadConnectionPatch {
         });
   }
 
-  /// After a failure, gRPC reports that state during its backoff and all further attempts.
+  /// Once an attempt has failed, gRPC reports `TRANSIENT_FAILURE` even during its further attempts.
   private static boolean isTryingToConnect(ConnectivityState state) {
     return state == ConnectivityState.CONNECTING || state == ConnectivityState.TRANSIENT_FAILURE;
   }
 
-  /// Creates channels with the settings of Ratis' own. They connect only on request.
+  /// Creates a client with the same settings as Ratis' own. Its channels connect only on request.
   private Object newClient(RaftPeerId peer, String address) throws IOException {
     @SuppressWarnings("unchecked") // This is the field's declared type.
     var factory =
@@ -109,6 +111,7 @@ public final class DeadConnectionPatch {
     CHANNELS.forEach(field -> ((ManagedChannel) field.get(client)).shutdownNow());
   }
 
+  /// Replaces a channel that is still trying to connect, although a probe has succeeded.
   private synchronized void replaceIfOvertaken(RaftPeerId peer, ManagedChannel channel) {
     if (!channel.isShutdown()
         && isTryingToConnect(channel.getState(/* requestConnection= */ false))) {
@@ -134,8 +137,7 @@ public final class DeadConnectionPatch {
   /// IP address. A follower does not use its channels, so they would keep that address until the
   /// follower becomes the leader, and then wait for it to time out.
   public void refreshIfIdle(RaftPeerId peer) throws IOException {
-    PeerProxyMap<?> clients = rpc.getProxies();
-    Object client = clients.getProxy(peer);
+    Object client = rpc.getProxies().getProxy(peer);
     for (RatisField field : CHANNELS) {
       ManagedChannel channel = (ManagedChannel) field.get(client);
       if (channel.getState(/* requestConnection= */ false) == ConnectivityState.IDLE) {

@@ -10,9 +10,10 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.PeerProxyMap;
 
-/// Makes a server use each peer's latest address, where Ratis keeps the first one that it has seen.
-/// The only member of a cluster may change its address. A member that joins later replays both
-/// configurations, and could then never reach that member.
+/// Makes a server use each peer's latest address. Ratis keeps the first one that it has seen.
+///
+/// An address can change while its member is the only one in the cluster. A member that joins later
+/// replays the log, sees the old address first, and could then never reach that member.
 public final class StaleAddressPatch {
   private final GrpcServicesImpl rpc;
   private final Map<RaftPeerId, String> addresses = new HashMap<>();
@@ -23,14 +24,15 @@ public final class StaleAddressPatch {
 
   /// Records the peers of a configuration. Ratis connects to one when it first sends a request.
   public synchronized void update(Collection<RaftPeer> peers) {
-    PeerProxyMap<?> channels = rpc.getProxies();
+    PeerProxyMap<?> clients = rpc.getProxies();
     for (RaftPeer peer : peers) {
       String previous = addresses.put(peer.getId(), peer.getAddress());
       if (previous != null && !previous.equals(peer.getAddress())) {
-        channels.resetProxy(peer.getId());
-        ((Map<?, ?>) RatisField.PEER_CHANNELS.get(channels)).remove(peer.getId());
+        // The reset closes the client, but registers the old address again, so remove that too.
+        clients.resetProxy(peer.getId());
+        ((Map<?, ?>) RatisField.CLIENTS_BY_PEER.get(clients)).remove(peer.getId());
       }
     }
-    channels.addRaftPeers(peers);
+    clients.addRaftPeers(peers);
   }
 }

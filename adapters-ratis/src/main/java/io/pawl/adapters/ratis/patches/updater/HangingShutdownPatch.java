@@ -8,6 +8,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
+/// Keeps a shutdown from hanging after an entry has failed to apply.
+///
 /// A shutdown waits until Ratis' updater thread has applied all committed entries. If applying one
 /// fails during that wait, the thread neither applies the rest nor exits, and spins forever.
 ///
@@ -35,7 +37,8 @@ public final class HangingShutdownPatch {
         updater, Interceptor.wrap(RaftLog.class, log, Map.of(), exitIfFailed));
   }
 
-  /// The updater exits once it has applied the stop index, and the invalid index precedes all.
+  /// The updater exits once it has applied the entry at its stop index. This sets that index to -1,
+  /// which the updater has always reached.
   private static void allowExit(Object updater) {
     @SuppressWarnings("unchecked") // This is the field's declared type.
     var stopIndex = (AtomicReference<Long>) RatisField.UPDATER_STOP_INDEX.get(updater);

@@ -7,8 +7,11 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AwaitForSignal;
 
-/// Wakes one thread. Ratis' implementation loses a signal sent just before the wait. An appender
-/// then sleeps until its next periodic heartbeat, and the thread that applies entries for 100 ms.
+/// A signal that wakes one thread, even if it is sent just before that thread starts to wait.
+///
+/// Ratis' implementation loses such a signal. The leader's thread that replicates to a follower
+/// then sleeps until its next periodic heartbeat. The *updater*, the thread that applies committed
+/// entries, sleeps for 100 ms.
 public final class LostWakeupPatch extends AwaitForSignal {
   private final Semaphore signals = new Semaphore(0);
 
@@ -28,7 +31,8 @@ public final class LostWakeupPatch extends AwaitForSignal {
     signals.release();
   }
 
-  /// Returns whether a signal has arrived since the previous call.
+  /// Waits for a signal, unless one has arrived since the previous call. Returns false on a
+  /// timeout.
   @Override
   public boolean await(long time, TimeUnit unit) throws InterruptedException {
     boolean signaled = signals.tryAcquire(time, unit);

@@ -5,8 +5,10 @@ import io.pawl.adapters.ratis.patches.reflection.RatisField;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLogIndex;
 
-/// After a restart, Ratis delivers entries from the last snapshot on. It would read a long log that
-/// the store already contains, while new entries and the reads behind them wait.
+/// Skips the entries that the state machine applied before a restart.
+///
+/// Ratis would deliver all entries since the last snapshot again. It would read a long log that the
+/// store already contains, while new entries and the reads behind them wait.
 public final class RedeliveryPatch {
   private RedeliveryPatch() {}
 

@@ -6,7 +6,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 
-/// Finds a division's `StateMachineUpdater`, which Ratis creates when the division starts.
+/// Gives the patches access to Ratis' `StateMachineUpdater`, the thread that applies committed
+/// entries. Ratis creates it when the division starts. Its class is not public, so it is an
+/// `Object` here.
 final class Updater {
   private Updater() {}
 

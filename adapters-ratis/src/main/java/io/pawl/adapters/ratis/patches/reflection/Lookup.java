@@ -15,29 +15,32 @@ import java.util.stream.Stream;
 /// Finds the fields and methods of Ratis' classes, or throws `LOG_UNSUPPORTED`. Classes are named
 /// relative to `org.apache.ratis`, and types by their simple names, because most of them are not
 /// public.
-final class Members {
-  private Members() {}
+final class Lookup {
+  private Lookup() {}
 
+  /// @param declaration the type and the name, as in `boolean running`
   static Field field(String owner, String declaration) {
     return find(
-        owner, declaration, Stream.of(load(owner).getDeclaredFields()), Members::declaration);
+        owner, declaration, Stream.of(load(owner).getDeclaredFields()), Lookup::declaration);
   }
 
-  /// A constructor has the name `new`.
+  /// @param signature the name and the parameter types, as in `initLogEntry(long, long)`. A
+  ///   constructor has the name `new`
   static Executable method(String owner, String signature) {
     Class<?> type = load(owner);
+    // A proxy also receives the methods that its interface inherits.
     Method[] methods = type.isInterface() ? type.getMethods() : type.getDeclaredMethods();
     return find(
         owner,
         signature,
         Stream.<Executable>concat(Stream.of(methods), Stream.of(type.getDeclaredConstructors())),
-        Members::signature);
+        Lookup::signature);
   }
 
   private static Class<?> load(String name) {
     try {
       return Class.forName(
-          "org.apache.ratis." + name, /* initialize= */ false, Members.class.getClassLoader());
+          "org.apache.ratis." + name, /* initialize= */ false, Lookup.class.getClassLoader());
     } catch (ClassNotFoundException e) {
       throw LogError.LOG_UNSUPPORTED.fault(e, "Ratis has no class %s.", name);
     }
