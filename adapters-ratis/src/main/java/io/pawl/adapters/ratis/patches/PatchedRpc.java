@@ -26,10 +26,13 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 
-/// Installs the patches of Ratis' RPCs. A custom RPC type is the only way to replace Ratis' log
-/// appender and the server behind its gRPC services.
+/// Ratis' gRPC transport with the patches installed. A custom RPC type is the only way to replace
+/// three parts of Ratis: [PatchedServer] receives requests, [PatchedServices] sends vote requests,
+/// and the appenders from [StaleReadPatch] send entries.
+///
+/// The transport also gets Pawl's TLS and network threads here.
 public final class PatchedRpc implements RpcType {
-  private static final String PARAMETER = Dependencies.class.getName();
+  private static final String DEPENDENCIES_KEY = Dependencies.class.getName();
   private static final long HANDSHAKE_TIMEOUT_SECONDS = 10;
 
   /// Ratis calls this constructor reflectively.
@@ -38,21 +41,22 @@ public final class PatchedRpc implements RpcType {
   /// The dependencies of the patches, which reach them through Ratis' [Parameters].
   ///
   /// @param notReadyReason the reason why this member cannot lead, or empty if it can
-  /// @param services registers additional gRPC services on the member port
+  /// @param addServices registers additional gRPC services on the member port
   record Dependencies(
       StaleReadPatch staleRead,
       Supplier<Optional<String>> notReadyReason,
       Optional<LogSettings.Tls> tls,
       NetworkThreads threads,
-      Consumer<NettyServerBuilder> services) {
+      Consumer<NettyServerBuilder> addServices) {
 
     Parameters parameters() {
       Parameters parameters = new Parameters();
-      parameters.put(PARAMETER, this, Dependencies.class);
+      parameters.put(DEPENDENCIES_KEY, this, Dependencies.class);
       return parameters;
     }
   }
 
+  /// Ratis stores this name in its properties, and creates its own instance from it.
   @Override
   public String name() {
     return PatchedRpc.class.getName();
@@ -60,7 +64,8 @@ public final class PatchedRpc implements RpcType {
 
   @Override
   public RpcFactory newFactory(Parameters parameters) {
-    return new Factory(parameters, requireNonNull(parameters.get(PARAMETER, Dependencies.class)));
+    return new Factory(
+        parameters, requireNonNull(parameters.get(DEPENDENCIES_KEY, Dependencies.class)));
   }
 
   /// Ratis creates one for each server.
@@ -96,7 +101,7 @@ public final class PatchedRpc implements RpcType {
             new ExpiringTls(MemberTls.serverContext(tls.context()), tls.clock()));
       }
       dependencies.threads().configure(builder);
-      dependencies.services().accept(builder);
+      dependencies.addServices().accept(builder);
       return builder.handshakeTimeout(HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 

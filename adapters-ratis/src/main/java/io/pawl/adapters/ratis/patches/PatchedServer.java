@@ -140,7 +140,7 @@ final class PatchedServer {
     return division;
   }
 
-  /// Fails a method that is not on the allowlist: with a failed future if it is asynchronous.
+  /// Fails a method that is not on the allowlist. An asynchronous one returns a failed future.
   private CompletableFuture<?> reject(Invocation invocation) throws IOException {
     String method = invocation.methodName();
     if (warnings.permits(method)) {

@@ -52,16 +52,17 @@ import org.jspecify.annotations.Nullable;
 /// The adapter's only way to the patches. Read its methods as if Ratis provided them: nothing
 /// behind them is needed to understand the adapter.
 ///
-/// An instance patches one member's server. The static methods need no state of their own.
+/// An instance patches one member's server. The static methods need no state of their own. A
+/// *division* is the part of a Ratis server that serves one Raft group, and a member has only one.
 public final class RatisPatches {
   private final LogSettings settings;
-  private final DeadThreadPatch threads;
-  private final StaleReadPatch reads = new StaleReadPatch();
-  private final BlockedStatusPatch status = new BlockedStatusPatch();
+  private final DeadThreadPatch deadThread;
+  private final StaleReadPatch staleRead = new StaleReadPatch();
+  private final BlockedStatusPatch blockedStatus = new BlockedStatusPatch();
 
   public RatisPatches(LogSettings settings) {
     this.settings = settings;
-    this.threads = new DeadThreadPatch(settings.self().id());
+    this.deadThread = new DeadThreadPatch(settings.self().id());
   }
 
   // Installing the patches, in the order of the calls.
@@ -72,11 +73,11 @@ public final class RatisPatches {
     SystemExitPatch.install();
   }
 
-  /// Checks the release of Ratis and the JVM, and patches what all of its servers in this JVM
-  /// share.
+  /// Checks that the patches support this release of Ratis and this JVM, and patches what all Ratis
+  /// servers in the JVM share.
   ///
   /// @throws Fault `LOG_UNSUPPORTED` if the patches were not written for this release, or the JVM
-  ///   denies them or Ratis an operation
+  ///   denies an operation that they or Ratis need
   public static void checkAndPatchJvm() {
     RatisRelease.check();
     UnsafeAccess.check();
@@ -102,18 +103,18 @@ public final class RatisPatches {
       NetworkThreads network,
       Consumer<NettyServerBuilder> services,
       Supplier<Optional<String>> notReadyReason) {
-    return new PatchedRpc.Dependencies(reads, notReadyReason, settings.tls(), network, services)
+    return new PatchedRpc.Dependencies(staleRead, notReadyReason, settings.tls(), network, services)
         .parameters();
   }
 
   /// Returns the group to build the server with. The log fails if a vital thread in it dies.
   public ThreadGroup threadGroup() {
-    return threads;
+    return deadThread;
   }
 
   /// Patches a division that has been built, but has not started yet.
   ///
-  /// @param directory the log's directory. Once its path leads elsewhere, every change fails
+  /// @param directory the log's directory. If it is moved or replaced, every change fails
   /// @param commitLimit supplies the last index that this member may commit
   /// @param onOpen called once Ratis has read the log, and before it votes or stands for election.
   ///   If it throws, the server does not start
@@ -122,13 +123,13 @@ public final class RatisPatches {
       FileIdentity directory,
       LongSupplier commitLimit,
       Consumer<RaftLog> onOpen) {
-    threads.watch(division);
+    deadThread.watch(division);
     HangingShutdownPatch.install(division);
     LostWakeupPatch.installInUpdater(division);
     RedeliveryPatch.install(division);
     SlowHeartbeatPatch.install(division);
     SlowVotePatch.install(division);
-    PatchedLog.install(division, directory, commitLimit, status, onOpen);
+    PatchedLog.install(division, directory, commitLimit, blockedStatus, onOpen);
   }
 
   /// Closes the division's server, whether or not it has started.
@@ -136,13 +137,14 @@ public final class RatisPatches {
     try {
       IncompleteShutdownPatch.close(division);
     } finally {
-      threads.unwatch();
+      deadThread.unwatch();
     }
   }
 
   // For the state machine.
 
-  /// Returns a transaction to append, which stores a replacement for its entry.
+  /// Wraps a transaction, so that the log stores `replace(entry)` instead of its entry. The
+  /// function runs once the entry has its term and index.
   public static TransactionContext storingAs(
       TransactionContext transaction, UnaryOperator<LogEntryProto> replace) {
     return MissingAppendHookPatch.wrap(transaction, replace);
@@ -167,14 +169,15 @@ public final class RatisPatches {
 
   /// Returns the log's last entry, or null if it is empty. Never blocks.
   public @Nullable TermIndex lastEntry() {
-    return status.lastEntry();
+    return blockedStatus.lastEntry();
   }
 
-  /// Returns whether an entry or an overdue vote is waiting for the disk. A vote counts only once
-  /// it is overdue, or a candidate could become ineligible just by storing its vote for itself.
-  /// Never blocks.
+  /// Returns whether an entry or an overdue vote is waiting for the disk. Never blocks.
+  ///
+  /// A vote counts only once it is overdue. If every vote counted, a candidate could become
+  /// ineligible just by storing its vote for itself.
   public boolean isWaitingForDisk(RaftServer.Division division) {
-    return status.isWaitingForDisk(division.getRaftLog())
+    return blockedStatus.isWaitingForDisk(division.getRaftLog())
         || SlowVotePatch.of(division).orElseThrow().isWriteOverdue();
   }
 
@@ -186,7 +189,7 @@ public final class RatisPatches {
   // The leader.
 
   public Followers followers() {
-    return reads;
+    return staleRead;
   }
 
   /// Starts a leadership transfer. The leader refuses writes until the result completes.

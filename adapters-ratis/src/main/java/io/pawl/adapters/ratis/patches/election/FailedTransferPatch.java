@@ -10,9 +10,9 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/// Ends a leadership transfer that has failed at once (RATIS-2834). Ratis replies to the request,
-/// but keeps it pending and sets no timeout. The leader then refuses every write for the rest of
-/// its term.
+/// Cleans up after a leadership transfer that fails immediately (RATIS-2834). Ratis replies to the
+/// request, but keeps the transfer pending and sets no timeout. The leader then refuses every write
+/// for the rest of its term.
 public final class FailedTransferPatch {
   private FailedTransferPatch() {}
 
@@ -25,7 +25,8 @@ public final class FailedTransferPatch {
         .whenComplete((_, _) -> clearIfReplied(division));
   }
 
-  /// A pending transfer without a reply is another one, which is still in progress.
+  /// Clears the pending transfer if it has been replied to. One without a reply belongs to another
+  /// request, and is still in progress.
   private static void clearIfReplied(RaftServer.Division division) {
     @SuppressWarnings("unchecked") // The type of its content is not public.
     var pending =

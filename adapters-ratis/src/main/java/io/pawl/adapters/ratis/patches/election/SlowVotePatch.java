@@ -21,9 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Gives voters with slow disks the time to store their votes.
 ///
-/// It extends Ratis' election timeout while a candidate waits for votes, and until the winner has
-/// applied its first entry. Followers and pre-votes wait for no disk and keep the usual timeout, so
-/// a failed leader or the end of a partition is noticed just as soon.
+/// A candidate [measures][#measure] how long it takes to store its own vote, and assumes that the
+/// voters are as slow, or as slow as one whose vote it [missed][#onMissedVote]. If the election
+/// timeout is too short for that, this class adds an *extension*, by taking the place of the
+/// properties from which Ratis reads its timeouts.
+///
+/// The extension applies while a candidate waits for votes, and until the winner has applied its
+/// first entry. Followers and pre-votes wait for no disk and keep the usual timeout, so a failed
+/// leader or the end of a partition is noticed just as soon.
 public final class SlowVotePatch implements DivisionProperties {
   /// How many disk writes an election allows time for: a voter's term, its vote, and one more as a
   /// margin.
@@ -38,8 +43,10 @@ public final class SlowVotePatch implements DivisionProperties {
   /// The extension for the latest round of requests, which is zero for a pre-vote.
   private volatile long extensionMillis;
 
+  /// When the current write of a vote started, or null if there is none.
   private volatile @Nullable Timestamp storingSince;
-  private volatile MissedVote missed = new MissedVote(0, Duration.ZERO);
+
+  private volatile MissedVote lastMissed = new MissedVote(0, Duration.ZERO);
 
   private record MissedVote(long term, Duration waited) {}
 
@@ -55,8 +62,8 @@ public final class SlowVotePatch implements DivisionProperties {
 
   /// Returns empty if the patch is not installed in the division.
   public static Optional<SlowVotePatch> of(RaftServer.Division division) {
-    return division.properties() instanceof SlowVotePatch timeout
-        ? Optional.of(timeout)
+    return division.properties() instanceof SlowVotePatch patch
+        ? Optional.of(patch)
         : Optional.empty();
   }
 
@@ -77,13 +84,15 @@ public final class SlowVotePatch implements DivisionProperties {
 
   /// Records that a member granted a pre-vote, but that its vote did not arrive in time.
   void onMissedVote(long term, Duration waited) {
-    missed = new MissedVote(term, waited);
+    lastMissed = new MissedVote(term, waited);
   }
 
+  /// Computes the extension for the votes that this candidate is about to request.
   private void prepareElection(Duration ownWrite) throws IOException {
     RaftState state = new RaftState(division);
-    boolean hadLeaderSince = state.lastEntry().getTerm() >= missed.term();
-    Duration slowest = hadLeaderSince ? ownWrite : Comparators.max(ownWrite, missed.waited());
+    // A missed vote is out of date once a leader has written an entry in that term or a later one.
+    boolean hadLeaderSince = state.lastEntry().getTerm() >= lastMissed.term();
+    Duration slowest = hadLeaderSince ? ownWrite : Comparators.max(ownWrite, lastMissed.waited());
     Duration needed = Comparators.min(slowest.multipliedBy(WRITES_PER_ELECTION), Timeouts.ELECTION);
     long extension = Math.max(0, needed.toMillis() - usual.minRpcTimeoutMs());
     nextExtensionMillis.set(extension);

@@ -14,9 +14,12 @@ import org.apache.ratis.server.raftlog.LogProtoUtils;
 /// A member that was once the only one can be rewound to that time by editing its disk, and then
 /// elects itself. If it could do so in the cluster's current term, that term would have two
 /// leaders, and Raft could not tell their entries apart.
+///
+/// A member that is alone therefore leads only in these *solo terms*, and a larger cluster only in
+/// the others. When the second member joins, the leader must be [reelected][#reelect].
 public final class SoloElectionPatch {
   /// Large enough that an election among several members rarely has to skip a term.
-  private static final long INTERVAL = 100;
+  private static final long SOLO_TERM_INTERVAL = 100;
 
   private final RaftServer.Division division;
   private final RaftState state;
@@ -33,20 +36,23 @@ public final class SoloElectionPatch {
     DivisionInfo info = division.getInfo();
     long term = info.getCurrentTerm();
     if (info.isCandidate() && isSolo(term) != isAlone()) {
-      state.advanceTerm(isAlone() ? (term / INTERVAL + 1) * INTERVAL : term + 1);
+      long justBeforeSoloTerm = (term / SOLO_TERM_INTERVAL + 1) * SOLO_TERM_INTERVAL;
+      state.advanceTerm(isAlone() ? justBeforeSoloTerm : term + 1);
     }
   }
 
-  /// Drops the old members from a joint configuration that adds the second member. Otherwise, Ratis
-  /// would elect the first member without the second one's vote. This does not change the quorum,
-  /// which is both members either way.
+  /// Makes the first member need the second one's vote, while that member is being added.
+  ///
+  /// The configuration is then *joint*: it lists both the previous and the new members. Ratis would
+  /// let a sole previous member elect itself, so this method drops the previous members, in memory.
+  /// That does not change the quorum, which is both members either way.
   public void requireVoteOfSecondMember() throws IOException {
     RaftConfiguration members = division.getRaftConf();
     if (members.getPreviousPeers().size() == 1 && !isAlone()) {
       LogEntryProto.Builder entry =
           LogProtoUtils.toLogEntryProto(members, null, members.getLogEntryIndex()).toBuilder();
       entry.getConfigurationEntryBuilder().clearOldPeers();
-      state.configure(List.of(entry.build()));
+      state.adoptConfigurations(List.of(entry.build()));
     }
   }
 
@@ -71,7 +77,7 @@ public final class SoloElectionPatch {
   }
 
   public static boolean isSolo(long term) {
-    return term % INTERVAL == 1;
+    return term % SOLO_TERM_INTERVAL == 1;
   }
 
   private boolean isAlone() {

@@ -15,9 +15,9 @@ import org.apache.ratis.util.function.CheckedSupplier;
 /// Makes a server take part in elections as Raft requires: it votes whatever its own configuration
 /// says, and stands for election exactly when that configuration includes it.
 ///
-/// A configuration is out of date whenever a server has missed a membership change. Ratis then
-/// refuses to vote, refuses to stand, or shuts down, and a running majority can be left without a
-/// leader for good.
+/// A configuration is a server's list of the members. It is out of date whenever the server has
+/// missed a membership change. Ratis then refuses to vote, refuses to stand, or shuts down, and a
+/// running majority can be left without a leader for good.
 public final class StaleConfigurationPatch {
   private final RaftServer.Division division;
   private final RaftState state;
@@ -30,6 +30,7 @@ public final class StaleConfigurationPatch {
     this.state = new RaftState(division);
   }
 
+  /// Lets a joining server vote. Ratis leaves it in the state `STARTING`, in which it refuses to.
   /// Must be called once the division has started, and before it receives a request.
   public void start() throws IOException {
     synchronized (division) {
@@ -40,6 +41,7 @@ public final class StaleConfigurationPatch {
     }
   }
 
+  /// Pauses elections if the configuration omits this server, and resumes them if it includes it.
   /// Must be called after every request that may have changed the configuration.
   public void followConfiguration() throws IOException {
     boolean mustPause = !isMember(division.getId());
@@ -47,8 +49,8 @@ public final class StaleConfigurationPatch {
       return;
     }
     synchronized (division) {
-      isPaused = !isMember(division.getId());
-      state.pauseElections(isPaused);
+      isPaused = !isMember(division.getId()); // It may have changed before the lock was taken.
+      state.setElectionsPaused(isPaused);
       DivisionInfo info = division.getInfo();
       if (info.isCandidate()) {
         // Become a follower again. A candidate that timed out while elections were paused stays
@@ -60,13 +62,15 @@ public final class StaleConfigurationPatch {
 
   /// Decides a vote.
   ///
-  /// @param ratis decides instead if the configuration includes both the voter and the candidate
+  /// @param ratisVote decides instead if the configuration includes both the voter and the
+  ///   candidate
   public RequestVoteReplyProto vote(
-      RequestVoteRequestProto request, CheckedSupplier<RequestVoteReplyProto, IOException> ratis)
+      RequestVoteRequestProto request,
+      CheckedSupplier<RequestVoteReplyProto, IOException> ratisVote)
       throws IOException {
     RaftPeerId candidate = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
     if (isMember(candidate) && isMember(division.getId())) {
-      return ratis.get();
+      return ratisVote.get();
     }
     synchronized (division) {
       boolean isGranted = !hasLeaderOtherThan(candidate) && qualifies(candidate, request);
@@ -116,11 +120,13 @@ public final class StaleConfigurationPatch {
   private TermIndex lastProtectedEntry() throws IOException {
     TermIndex last = state.lastEntry();
     RaftConfiguration members = division.getRaftConf();
+    // getPeer also finds the previous members of a joint configuration.
     boolean isBeingRemoved =
         members.getPeer(division.getId()) != null && !isMember(division.getId());
+    long removalIndex = members.getLogEntryIndex();
     // Every term starts with a configuration, so the entries around the latest one share its term.
-    return isBeingRemoved && members.getLogEntryIndex() <= last.getIndex()
-        ? TermIndex.valueOf(last.getTerm(), members.getLogEntryIndex() - 1)
+    return isBeingRemoved && removalIndex <= last.getIndex()
+        ? TermIndex.valueOf(last.getTerm(), removalIndex - 1)
         : last;
   }
 }

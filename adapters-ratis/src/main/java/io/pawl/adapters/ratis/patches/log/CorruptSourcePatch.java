@@ -14,7 +14,7 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.StateMachine;
 
-/// Tells the state machine when a leader finds corruption in the files that it replicates from.
+/// Fails a leader's log when the leader finds corruption in the files that it replicates from.
 /// Ratis would resend a corrupt snapshot, or reread a corrupt segment, forever.
 public final class CorruptSourcePatch {
   private final StateMachine stateMachine;
@@ -24,36 +24,37 @@ public final class CorruptSourcePatch {
   }
 
   /// Reports a snapshot whose content no longer matches its digest, and returns the fault.
-  public Fault onChanged(Path snapshot) {
+  public Fault onSnapshotChanged(Path snapshot) {
     if (stateMachine.getStateMachineStorage() instanceof SnapshotDirectory directory) {
       directory.markDamaged(snapshot);
     }
-    return report("The snapshot %s has changed on disk.".formatted(snapshot));
+    return reportDamagedSnapshot("The snapshot %s has changed on disk.".formatted(snapshot));
   }
 
   /// Reports a failure to authenticate a snapshot, if it proves that the snapshot is damaged.
-  public void onUnauthenticated(Fault failure) {
+  public void onAuthenticationFailure(Fault failure) {
     if (failure.sentinel() == LogError.SNAPSHOT_MALFORMED) {
       stateMachine.event().notifyLogFailed(failure, null);
     }
   }
 
-  /// Reports a missing snapshot, unless it was deleted because there is a newer one.
-  public void onMissing(SnapshotInfo snapshot) {
+  /// Reports a missing snapshot and throws the fault. Does nothing if the snapshot was deleted
+  /// because there is a newer one.
+  public void onSnapshotMissing(SnapshotInfo snapshot) {
     if (snapshot.equals(stateMachine.getStateMachineStorage().getLatestSnapshot())) {
-      throw report(
+      throw reportDamagedSnapshot(
           "The snapshot %s is missing.".formatted(snapshot.getFiles().getFirst().getPath()));
     }
   }
 
-  private Fault report(String detail) {
+  private Fault reportDamagedSnapshot(String detail) {
     Fault corruption = LogError.SNAPSHOT_MALFORMED.fault(detail);
     stateMachine.event().notifyLogFailed(corruption, null);
     return corruption;
   }
 
   /// Reports a failed read if it proves corruption. A read also fails if its entry was purged.
-  public void onReadFailure(RaftLogIOException failure, StoredLog log) {
+  public void onLogReadFailure(RaftLogIOException failure, StoredLog log) {
     if (Throwables.getCausalChain(failure).stream().anyMatch(ChecksumException.class::isInstance)) {
       stateMachine.event().notifyLogFailed(failure, null);
     } else if (Throwables.getRootCause(failure).getClass() == IOException.class) {

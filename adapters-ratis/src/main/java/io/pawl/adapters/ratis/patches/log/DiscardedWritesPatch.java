@@ -17,17 +17,19 @@ import org.apache.ratis.server.raftlog.RaftLog;
 /// fails on a segment that was never created, or leaves one behind that was never deleted, and the
 /// discarded appends get no reply.
 ///
-/// The tasks run in order, so this patch queues one that does nothing, as a barrier.
+/// The tasks run in order, so this patch queues one that does nothing, as a barrier: a purge of no
+/// segments.
 public final class DiscardedWritesPatch {
   private DiscardedWritesPatch() {}
 
   /// Returns a future that completes once the files reflect every earlier change to the log.
   public static CompletableFuture<?> barrier(RaftLog log) throws IOException {
-    Object writer =
+    Object worker =
         RatisField.LOG_WORKER.get(log instanceof ForwardingLog patched ? patched.log : log);
     Object noSegments =
-        RatisMethod.NEW_SEGMENT_LIST.construct("barrier", /* toTruncate */ null, List.of());
-    Object task = requireNonNull(RatisMethod.QUEUE_PURGE.call(writer, noSegments));
+        RatisMethod.NEW_SEGMENT_LIST.construct(
+            "barrier", /* toTruncate */ null, /* toDelete */ List.of());
+    Object task = requireNonNull(RatisMethod.QUEUE_PURGE.call(worker, noSegments));
     return (CompletableFuture<?>) requireNonNull(RatisMethod.GET_TASK_FUTURE.call(task));
   }
 }

@@ -8,7 +8,8 @@ import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 
-/// Keeps the configurations among a leader's entries that overwrite others.
+/// Keeps a follower from forgetting a membership change, or *configuration*, that arrives in
+/// entries which overwrite part of its log.
 ///
 /// A Ratis follower adopts the configurations in a request before it appends the entries. If the
 /// append truncates the log, Ratis then drops every configuration from that index on, including
@@ -17,12 +18,12 @@ import org.apache.ratis.server.RaftServer;
 final class ForgottenConfigurationPatch {
   private ForgottenConfigurationPatch() {}
 
-  /// Must be called after an append that overlapped the log. `EarlyAckPatch` keeps a vote from
-  /// coming in between.
+  /// Must be called after appending entries that started before the end of the log. The lock of
+  /// `EarlyAckPatch` keeps this member from voting between that append and this call.
   static void adoptAgain(RaftServer.Division division, List<LogEntryProto> entries) {
     synchronized (division) {
       try {
-        new RaftState(division).configure(entries);
+        new RaftState(division).adoptConfigurations(entries);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Forwards the methods that [PatchedLog] leaves unchanged. Ratis calls them dozens of times per
 /// entry, which is too often for a dynamic proxy.
 abstract class ForwardingLog implements RaftLog {
+  /// Ratis' own log.
   final RaftLog log;
 
   ForwardingLog(RaftLog log) {

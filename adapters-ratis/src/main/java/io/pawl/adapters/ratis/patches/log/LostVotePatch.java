@@ -39,25 +39,26 @@ final class LostVotePatch {
     return durableVote.getTerm() >= division.getInfo().getCurrentTerm();
   }
 
-  /// Reads the term and vote, and rejects an implausible term, because the file is not
-  /// authenticated.
+  /// Reads the term and vote, and rejects an implausible term. Their file is not authenticated, but
+  /// the last entry is.
   ///
   /// A term that is far ahead of the last entry may be forged. Every other member would adopt it,
   /// and no election could succeed once their terms had overflowed. A term that is behind the last
   /// entry means that a later vote was lost.
   RaftStorageMetadata read(RaftLog log) throws IOException {
     RaftStorageMetadata vote = log.loadMetadata();
-    TermIndex last = log.getLastEntryTermIndex();
-    TermIndex authentic =
-        last == null ? division.getStateMachine().getLastAppliedTermIndex() : last;
-    long authenticTerm = authentic.getTerm();
-    // A state that was restored from a backup is at index 1, and has had no election yet.
-    boolean isRolledBack =
-        vote.getTerm() < authenticTerm && (last != null || authentic.getIndex() > 1);
-    if (isRolledBack || vote.getTerm() > authenticTerm + MAX_TERMS_WITHOUT_ENTRY) {
+    TermIndex lastInLog = log.getLastEntryTermIndex();
+    TermIndex lastEntry =
+        lastInLog == null ? division.getStateMachine().getLastAppliedTermIndex() : lastInLog;
+    // A new member has no entries, or only a restored backup at index 1. It may have seen no
+    // election yet, so its term may be behind that of the backup.
+    boolean isNewMember = lastInLog == null && lastEntry.getIndex() <= 1;
+    boolean isRolledBack = !isNewMember && vote.getTerm() < lastEntry.getTerm();
+    boolean isTooFarAhead = vote.getTerm() > lastEntry.getTerm() + MAX_TERMS_WITHOUT_ENTRY;
+    if (isRolledBack || isTooFarAhead) {
       throw LogError.VOTE_LOST.fault(
           "The stored term %s is corrupt: the last entry is from term %s.",
-          vote.getTerm(), authenticTerm);
+          vote.getTerm(), lastEntry.getTerm());
     }
     return vote;
   }
@@ -66,8 +67,9 @@ final class LostVotePatch {
   /// hold the server's lock, and could otherwise overwrite a later vote with its own.
   RaftStorageMetadata write() throws IOException {
     synchronized (division) {
+      // A candidate stores its new term before it requests votes, so every election passes here.
       new SoloElectionPatch(division).cancelElectionInWrongTerm();
-      RaftStorageMetadata vote = new RaftState(division).vote();
+      RaftStorageMetadata vote = new RaftState(division).termAndVote();
       if (vote.equals(durableVote)) {
         return vote; // The candidate has resent its request.
       }

@@ -12,8 +12,9 @@ import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.TransactionContext;
 
-/// Lets the state machine replace an entry once its term and index are known. Ratis assigns them
-/// after its last call to the state machine, by calling `initLogEntry` on the transaction.
+/// Lets the state machine replace an entry once its term and index are known, in order to add its
+/// MAC. Ratis assigns them after its last call to the state machine, by calling `initLogEntry` on
+/// the transaction.
 public final class MissingAppendHookPatch {
   private MissingAppendHookPatch() {}
 

@@ -21,22 +21,22 @@ public final class MissingSyncHookPatch implements StateMachine.DataApi {
   /// Ratis waits for the result after the sync, and before it acknowledges the entries.
   @Override
   public CompletableFuture<Void> flush(long index) {
-    return new Deferred(() -> mark.afterSync(index));
+    return new RunOnGet(() -> mark.afterSync(index));
   }
 
   /// Ratis calls this when it queues the truncation, and waits once the entries are gone.
   @Override
   public CompletableFuture<Void> truncate(long index) {
     mark.beforeTruncation(index);
-    return new Deferred(() -> mark.afterTruncation(index));
+    return new RunOnGet(() -> mark.afterTruncation(index));
   }
 
-  /// A task that runs on the one thread that waits for it. It is incomplete until then, so a Ratis
-  /// that waited in any other way would stall instead of skipping the task.
-  private static final class Deferred extends CompletableFuture<Void> {
+  /// A future that runs its task when [#get()] is called, which only one thread may do. If a later
+  /// release of Ratis waited in another way, it would stall, rather than silently skip the task.
+  private static final class RunOnGet extends CompletableFuture<Void> {
     private final CheckedRunnable<IOException> task;
 
-    Deferred(CheckedRunnable<IOException> task) {
+    RunOnGet(CheckedRunnable<IOException> task) {
       this.task = task;
     }
 

@@ -21,31 +21,36 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.util.function.CheckedSupplier;
 
-/// Takes the place of Ratis' log, and passes its calls through the patches in this package.
+/// Takes the place of Ratis' log, and passes its calls through the patches in this package. It also
+/// enforces three rules of its own:
+///
+/// - No entry is appended until the current term is stored.
+/// - Every change fails once the log's directory has been moved or replaced.
+/// - No entry is committed beyond a limit: see [#updateCommitIndex].
 public final class PatchedLog extends ForwardingLog {
   private final RaftServer.Division division;
   private final FileIdentity directory;
   private final LongSupplier commitLimit;
-  private final BlockedStatusPatch status;
-  private final LostVotePatch vote;
+  private final BlockedStatusPatch blockedStatus;
+  private final LostVotePatch lostVote;
 
   private PatchedLog(
       RaftLog log,
       RaftServer.Division division,
       FileIdentity directory,
       LongSupplier commitLimit,
-      BlockedStatusPatch status) {
+      BlockedStatusPatch blockedStatus) {
     super(log);
     this.division = division;
     this.directory = directory;
     this.commitLimit = commitLimit;
-    this.status = status;
-    this.vote = new LostVotePatch(division, directory);
+    this.blockedStatus = blockedStatus;
+    this.lostVote = new LostVotePatch(division, directory);
   }
 
   /// Wraps the log of a division that has not started yet, and that has a [SlowVotePatch].
   ///
-  /// @param directory the log's directory. Once its path leads elsewhere, every change fails
+  /// @param directory the log's directory. If it is moved or replaced, every change fails
   /// @param commitLimit supplies the last index that this member may commit
   /// @param onOpen called once Ratis has read the log, and before it votes or stands for election.
   ///   If it throws, the server does not start
@@ -53,12 +58,13 @@ public final class PatchedLog extends ForwardingLog {
       RaftServer.Division division,
       FileIdentity directory,
       LongSupplier commitLimit,
-      BlockedStatusPatch status,
+      BlockedStatusPatch blockedStatus,
       Consumer<RaftLog> onOpen) {
     RatisField.LOG.decorate(
         RatisField.SERVER_STATE.get(division),
         log ->
-            new PatchedLog((RaftLog) log, division, directory, commitLimit, status).start(onOpen));
+            new PatchedLog((RaftLog) log, division, directory, commitLimit, blockedStatus)
+                .start(onOpen));
   }
 
   private PatchedLog start(Consumer<RaftLog> onOpen) {
@@ -69,7 +75,7 @@ public final class PatchedLog extends ForwardingLog {
       throw e;
     }
     DeadWorkerPatch.watch(log, division.getStateMachine().event());
-    status.refresh(log);
+    blockedStatus.refresh(log);
     return this;
   }
 
@@ -77,17 +83,19 @@ public final class PatchedLog extends ForwardingLog {
   public RaftStorageMetadata loadMetadata() throws IOException {
     // Ratis calls this once, after it has read the log and before its first election.
     new SoloElectionPatch(division).requireVoteOfSecondMember();
-    return vote.read(log);
+    return lostVote.read(log);
   }
 
+  /// Stores the current term and vote, which may be newer than the argument.
   @Override
   public void persistMetadata(RaftStorageMetadata ignored) throws IOException {
     synchronized (division) {
-      SlowVotePatch.of(division).orElseThrow().measure(vote::write);
+      SlowVotePatch.of(division).orElseThrow().measure(lostVote::write);
     }
   }
 
-  /// Ratis would commit entries that overwrite others before they are synced.
+  /// Applies the commit limit. After a truncation, Ratis treats the new entries as synced up to the
+  /// old end of the log, and would commit them too early.
   @Override
   public boolean updateCommitIndex(long index, long term, boolean isLeader) {
     return log.updateCommitIndex(Math.min(index, commitLimit.getAsLong()), term, isLeader);
@@ -95,12 +103,12 @@ public final class PatchedLog extends ForwardingLog {
 
   @Override
   public CompletableFuture<Long> onSnapshotInstalled(long index) {
-    return writing(() -> log.onSnapshotInstalled(index));
+    return runChange(() -> log.onSnapshotInstalled(index));
   }
 
   @Override
   public CompletableFuture<Long> truncate(long index) {
-    return writing(
+    return runChange(
         () -> FailedTruncationPatch.truncate(log, index, division.getStateMachine().event()));
   }
 
@@ -112,19 +120,19 @@ public final class PatchedLog extends ForwardingLog {
 
   @Override
   public long append(long term, TransactionContext transaction) throws StateMachineException {
-    return appending(() -> log.append(term, transaction));
+    return runAppend(() -> log.append(term, transaction));
   }
 
   @Override
   public long append(long term, RaftConfiguration configuration) {
-    return appending(
+    return runAppend(
         () -> UnauthenticatedConfigurationPatch.append(division, log, term, configuration));
   }
 
   @Override
   public List<CompletableFuture<Long>> append(List<LogEntryProto> entries) {
     boolean overlaps = !entries.isEmpty() && entries.getFirst().getIndex() < log.getNextIndex();
-    List<CompletableFuture<Long>> writes = appending(() -> log.append(entries));
+    List<CompletableFuture<Long>> writes = runAppend(() -> log.append(entries));
     if (overlaps) {
       ForgottenConfigurationPatch.adoptAgain(division, entries);
     }
@@ -137,19 +145,21 @@ public final class PatchedLog extends ForwardingLog {
     log.close();
   }
 
-  private <T, X extends Exception> T appending(CheckedSupplier<T, X> append) throws X {
-    if (!vote.isTermDurable()) {
+  /// Runs an append as a [change][#runChange], after storing the current term if necessary.
+  private <T, X extends Exception> T runAppend(CheckedSupplier<T, X> append) throws X {
+    if (!lostVote.isTermDurable()) {
       try {
-        writing(vote::write);
+        runChange(lostVote::write);
       } catch (IOException e) {
         throw new UncheckedIOException("The current term is not durable.", e);
       }
     }
-    return writing(append);
+    return runChange(append);
   }
 
-  private <T, X extends Exception> T writing(CheckedSupplier<T, X> change) throws X {
-    return status.track(
+  /// Runs a change that may wait for the disk, and tracks it for [BlockedStatusPatch].
+  private <T, X extends Exception> T runChange(CheckedSupplier<T, X> change) throws X {
+    return blockedStatus.track(
         log,
         () -> {
           requireInPlace();
@@ -157,7 +167,8 @@ public final class PatchedLog extends ForwardingLog {
         });
   }
 
-  /// Ratis creates, renames and deletes segments by path, and would do so in another directory.
+  /// Fails the log if its directory has been moved or replaced. Ratis creates, renames and deletes
+  /// segments by path, and would do so in whichever directory is now at that path.
   private void requireInPlace() {
     try {
       directory.requireInPlace();

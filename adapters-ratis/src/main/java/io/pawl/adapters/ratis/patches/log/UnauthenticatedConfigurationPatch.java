@@ -10,9 +10,11 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/// Adds a link and a MAC to the configuration entries that the leader writes. Ratis appends those
-/// entries without consulting the state machine. Followers store them unchanged, both in the log
-/// and in `raft-meta.conf`.
+/// Authenticates the configuration entries that the leader writes, which list the members. Like any
+/// other entry, each gets a link to its predecessor (see `LogChain`) and a MAC.
+///
+/// The state machine adds those to the other entries, but Ratis appends configurations without
+/// consulting it. Followers store them unchanged, both in the log and in `raft-meta.conf`.
 final class UnauthenticatedConfigurationPatch {
   private UnauthenticatedConfigurationPatch() {}
 

@@ -16,16 +16,17 @@ public final class UnpurgedSegmentPatch {
 
   /// Closes the segment as Ratis does when it installs a snapshot. The next entry starts a new one.
   ///
+  /// @param patchedLog the division's [PatchedLog]
   /// @return the index of the last entry in the log
-  public static long close(RaftLog hooked) throws IOException {
-    SegmentedRaftLog log = (SegmentedRaftLog) ((ForwardingLog) hooked).log;
+  public static long close(RaftLog patchedLog) throws IOException {
+    SegmentedRaftLog log = (SegmentedRaftLog) ((ForwardingLog) patchedLog).log;
     AutoCloseableLock lock = log.writeLock();
     try (lock) {
       Object cache = RatisField.LOG_CACHE.get(log);
       if (RatisMethod.GET_OPEN_SEGMENT.call(cache) instanceof LogSegment open
           && Boolean.TRUE.equals(RatisMethod.HAS_ENTRIES.call(open))) {
         RatisMethod.CLOSE_LOG_SEGMENT.call(RatisField.LOG_WORKER.get(log), open);
-        RatisMethod.ROLL_OPEN_SEGMENT.call(cache, false);
+        RatisMethod.ROLL_OPEN_SEGMENT.call(cache, /* createNewOpen */ false);
       }
       return log.getNextIndex() - 1;
     }

@@ -15,8 +15,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.function.CheckedSupplier;
 
-/// Ensures that a follower acknowledges only entries that are durable in its log. Each group needs
-/// its own instance.
+/// Ensures that a follower acknowledges only entries that are durable in its log. Each Raft group
+/// needs its own instance.
 ///
 /// A Ratis follower acknowledges too early in three cases:
 ///
@@ -51,7 +51,8 @@ public final class EarlyAckPatch {
     this.log = log;
   }
 
-  /// Handles a request from a leader or candidate, excluding other such requests.
+  /// Handles a request from a leader or candidate under this object's lock, so that appends, votes
+  /// and snapshot chunks do not overlap.
   public synchronized <T> T exclusively(long requestTerm, CheckedSupplier<T, IOException> call)
       throws IOException {
     highestTerm = Math.max(highestTerm, requestTerm);
@@ -60,6 +61,8 @@ public final class EarlyAckPatch {
 
   /// Appends entries. The reply completes once they are durable, or fails if they are overwritten
   /// first.
+  ///
+  /// @param call passes the request to Ratis
   public CompletableFuture<AppendEntriesReplyProto> append(
       AppendEntriesRequestProto request,
       CheckedSupplier<CompletableFuture<AppendEntriesReplyProto>, IOException> call)
@@ -81,7 +84,9 @@ public final class EarlyAckPatch {
     CompletableFuture<AppendEntriesReplyProto> ratisReply =
         exclusively(request.getLeaderTerm(), call);
     CompletableFuture<?> earlier = earlierAppends;
-    earlierAppends = CompletableFuture.allOf(earlier, ratisReply.handle((_, _) -> true));
+    // Later appends wait for this one to end, but must not fail with it.
+    CompletableFuture<?> ended = ratisReply.handle((_, _) -> true);
+    earlierAppends = CompletableFuture.allOf(earlier, ended);
     TermIndex last = TermIndex.valueOf(request.getEntriesList().getLast());
     return ratisReply.thenCompose(reply ->
         reply.getResult() == AppendResult.SUCCESS
@@ -89,7 +94,7 @@ public final class EarlyAckPatch {
             : ratisReply);
   }
 
-  /// Completes with `reply` once the log is synced through `last`.
+  /// Completes with `reply` once the log is synced through `last`. It polls the flush index.
   private CompletableFuture<AppendEntriesReplyProto> whenSynced(
       TermIndex last, AppendEntriesReplyProto reply) {
     RaftLog raftLog = log.get();

@@ -20,10 +20,10 @@ public final class LateCommitPatch {
   private final long delayMillis;
 
   /// The highest commit index sent. If that request is lost, a periodic heartbeat repeats it.
-  private volatile long sent = RaftLog.INVALID_LOG_INDEX;
+  private volatile long sentIndex = RaftLog.INVALID_LOG_INDEX;
 
   /// The highest commit index that the follower is waiting for.
-  private volatile long awaited = RaftLog.INVALID_LOG_INDEX;
+  private volatile long awaitedIndex = RaftLog.INVALID_LOG_INDEX;
 
   LateCommitPatch(RaftProperties properties) {
     this.delayMillis = properties.getLong(DELAY_MILLIS_KEY, DEFAULT_DELAY_MILLIS);
@@ -31,20 +31,21 @@ public final class LateCommitPatch {
 
   /// Records that the follower is waiting for an index. Calls must not overlap.
   void expedite(long index) {
-    awaited = Math.max(awaited, index);
+    awaitedIndex = Math.max(awaitedIndex, index);
   }
 
   /// Only the appender's thread may call this.
   void onSent(long index) {
-    sent = Math.max(sent, index);
+    sentIndex = Math.max(sentIndex, index);
   }
 
   boolean hasSent(long index) {
-    return index <= sent;
+    return index <= sentIndex;
   }
 
   /// Returns how much longer a new commit index may wait for an entry to carry it.
   long millisLeft(Timestamp lastEntriesSentAt) {
-    return hasSent(awaited) ? delayMillis - lastEntriesSentAt.elapsedTimeMs() : 0;
+    boolean isFollowerWaiting = !hasSent(awaitedIndex);
+    return isFollowerWaiting ? 0 : delayMillis - lastEntriesSentAt.elapsedTimeMs();
   }
 }

@@ -4,15 +4,18 @@ package io.pawl.adapters.ratis.patches.replication;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.util.Timestamp;
 
-/// Resends entries whose acknowledgement was lost. Ratis recovers only with the next entry, which
-/// may never come because clients are waiting for this one.
+/// Resends entries to a follower if their acknowledgement was lost. Ratis recovers only with the
+/// next entry, which may never come because clients are waiting for this one.
+///
+/// The leader sends from the follower's *next index*, and has acknowledgements up to its *match
+/// index*. This patch resends by lowering the next index.
 final class LostAckPatch {
   private final FollowerInfo follower;
   private final long timeoutMillis;
 
-  /// The lowest index that this appender has sent, or that the follower has reported missing. It
-  /// never rises, because the match index already excludes what has been acknowledged.
-  private volatile long resendFrom = Long.MAX_VALUE;
+  /// The lowest index that this appender has sent, or that the follower has reported missing. A new
+  /// leader assumes that the follower has all earlier entries, so they are never resent.
+  private volatile long lowestResendIndex = Long.MAX_VALUE;
 
   private volatile Timestamp waitingSince = Timestamp.currentTime();
 
@@ -23,22 +26,22 @@ final class LostAckPatch {
 
   void onSent(long firstIndex) {
     waitingSince = Timestamp.currentTime();
-    resendFrom = Math.min(resendFrom, firstIndex);
+    lowestResendIndex = Math.min(lowestResendIndex, firstIndex);
   }
 
   /// Records that the follower lacks the entries from `nextIndex` on.
   void onRejected(long nextIndex) {
-    resendFrom = Math.min(resendFrom, nextIndex);
+    lowestResendIndex = Math.min(lowestResendIndex, nextIndex);
   }
 
-  /// Rewinds to the first unacknowledged entry, but not below [#resendFrom], because a new leader
-  /// assumes that the follower has the earlier entries. Call this only when no more replies can
-  /// arrive.
+  /// Rewinds to the first unacknowledged entry, if its reply is overdue. Call this only when no
+  /// more replies can arrive.
   void rewindIfOverdue() {
-    long next = Math.max(follower.getMatchIndex() + 1, resendFrom);
-    if (next < follower.getNextIndex() && waitingSince.elapsedTimeMs() > timeoutMillis) {
+    long firstUnacknowledged = Math.max(follower.getMatchIndex() + 1, lowestResendIndex);
+    boolean wasSent = firstUnacknowledged < follower.getNextIndex();
+    if (wasSent && waitingSince.elapsedTimeMs() > timeoutMillis) {
       waitingSince = Timestamp.currentTime();
-      follower.setNextIndex(next);
+      follower.setNextIndex(firstUnacknowledged);
     }
   }
 }

@@ -219,7 +219,7 @@ final class PatchedAppender extends GrpcLogAppender {
     try {
       return super.newAppendEntriesRequest(callId, heartbeat);
     } catch (RaftLogIOException e) {
-      corruptSource.onReadFailure(e, StoredLog.of(getServer()));
+      corruptSource.onLogReadFailure(e, StoredLog.of(getServer()));
       throw e;
     }
   }

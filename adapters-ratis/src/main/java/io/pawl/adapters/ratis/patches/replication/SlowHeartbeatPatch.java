@@ -11,7 +11,8 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 
 /// Lets a follower reply to a heartbeat on the thread that received it. Ratis hands every reply to
-/// its server executor, and each read on the leader waits for one.
+/// its server executor. That delays reads, because the leader waits for a heartbeat's reply before
+/// it serves one. This class wraps the executor, and runs a heartbeat's tasks directly.
 ///
 /// Replies to entries still need the handoff. They become ready on the thread that writes the log,
 /// which must not wait for the log's lock.

@@ -4,7 +4,10 @@ package io.pawl.adapters.ratis.patches.replication;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/// A request without a previous entry shows only that its own entries match the leader's log. A
+/// Keeps a follower from committing an entry that it has not matched against the leader's log.
+///
+/// A request normally names the entry before its own, which shows that the two logs match up to
+/// there. A request without that previous entry vouches only for its own entries, if it has any. A
 /// Ratis follower would commit one more, which may be left over from another leader.
 final class UnmatchedCommitPatch {
   private UnmatchedCommitPatch() {}

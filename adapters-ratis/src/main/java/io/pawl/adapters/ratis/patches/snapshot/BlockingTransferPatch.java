@@ -31,8 +31,10 @@ import org.slf4j.LoggerFactory;
 
 /// Sends snapshots to one follower, in place of Ratis' sender and in the same format.
 ///
-/// A transfer runs on its own thread while the appender continues with heartbeats. The follower
-/// therefore counts as alive for as long as it responds, however long the transfer takes.
+/// Ratis sends a snapshot on the *appender*, the leader's thread that replicates to the follower,
+/// and sends no heartbeats meanwhile. Here, a transfer runs on its own thread while the appender
+/// continues with heartbeats. The follower therefore counts as alive for as long as it responds,
+/// however long the transfer takes.
 ///
 /// Only the appender's thread may call this class.
 public final class BlockingTransferPatch implements AutoCloseable {
@@ -42,15 +44,15 @@ public final class BlockingTransferPatch implements AutoCloseable {
   private final GrpcLogAppender appender;
   private final RaftServer.Division server;
   private final FollowerInfo follower;
-  private final CorruptSourcePatch source;
-  private final DeadConnectionPatch reconnector;
+  private final CorruptSourcePatch corruptSource;
+  private final DeadConnectionPatch deadConnection;
 
   /// The term in which this member leads. It must not send chunks in any later term.
   private final long term;
 
   /// A transfer starts only if the follower has responded after this time, which shows that it is
-  /// alive.
-  private Timestamp notBefore = Timestamp.currentTime();
+  /// alive. A failed transfer moves the time into the future, to delay the retry.
+  private Timestamp needsResponseAfter = Timestamp.currentTime();
 
   private final ThreadOwner threads = new ThreadOwner();
   private @Nullable Transfer transfer;
@@ -60,15 +62,15 @@ public final class BlockingTransferPatch implements AutoCloseable {
 
   public BlockingTransferPatch(
       GrpcLogAppender appender,
-      CorruptSourcePatch source,
-      DeadConnectionPatch reconnector,
+      CorruptSourcePatch corruptSource,
+      DeadConnectionPatch deadConnection,
       Duration chunkTimeout) {
     this.chunkTimeout = chunkTimeout;
     this.appender = appender;
     this.server = appender.getServer();
     this.follower = appender.getFollower();
-    this.source = source;
-    this.reconnector = reconnector;
+    this.corruptSource = corruptSource;
+    this.deadConnection = deadConnection;
     this.term = server.getInfo().getCurrentTerm();
   }
 
@@ -85,11 +87,13 @@ public final class BlockingTransferPatch implements AutoCloseable {
       transfer = null;
     }
     SnapshotInfo snapshot = server.getStateMachine().getLatestSnapshot();
-    // Call this even without a snapshot, so that Ratis lets a joining node proceed without one.
-    if (!appender.shouldInstallSnapshot(snapshot != null) || snapshot == null) {
+    // Ask even without a snapshot: as a side effect, Ratis lets a joining node proceed without one.
+    boolean needsSnapshot = appender.shouldInstallSnapshot(snapshot != null);
+    if (!needsSnapshot || snapshot == null) {
       return false;
     }
-    if (follower.getLastRpcResponseTime().compareTo(notBefore) > 0) {
+    boolean hasResponded = follower.getLastRpcResponseTime().compareTo(needsResponseAfter) > 0;
+    if (hasResponded) {
       transfer = new Transfer(snapshot);
       threads.start(ThreadRole.SNAPSHOT_TRANSFER, transfer);
     }
@@ -101,7 +105,7 @@ public final class BlockingTransferPatch implements AutoCloseable {
       follower.setSnapshotIndex(ended.snapshot.getIndex());
       follower.setAttemptedToInstallSnapshot();
     } else {
-      notBefore = Timestamp.currentTime().addTimeMs(RETRY_DELAY_MILLIS);
+      needsResponseAfter = Timestamp.currentTime().addTimeMs(RETRY_DELAY_MILLIS);
     }
   }
 
@@ -111,7 +115,7 @@ public final class BlockingTransferPatch implements AutoCloseable {
     threads.close();
   }
 
-  private InstallSnapshotRequestProto request(SnapshotChunkProto chunk) throws IOException {
+  private InstallSnapshotRequestProto requestFor(SnapshotChunkProto chunk) throws IOException {
     InstallSnapshotRequestProto.Builder request =
         InstallSnapshotRequestProto.newBuilder()
             .setServerRequest(
@@ -122,7 +126,7 @@ public final class BlockingTransferPatch implements AutoCloseable {
                         ProtoUtils.toRaftGroupIdProtoBuilder(server.getMemberId().getGroupId())))
             .setLeaderTerm(term)
             .setSnapshotChunk(chunk);
-    // Followers read the configuration from the last chunk.
+    // The last chunk carries the members, in an entry with a link and a MAC like one from the log.
     if (chunk.getDone()) {
       RaftConfiguration members = server.getRaftConf();
       LogEntryProto entry =
@@ -141,7 +145,6 @@ public final class BlockingTransferPatch implements AutoCloseable {
     private volatile boolean hasEnded;
 
     Transfer(SnapshotInfo snapshot) {
-
       this.snapshot = snapshot;
     }
 
@@ -168,12 +171,12 @@ public final class BlockingTransferPatch implements AutoCloseable {
       }
     }
 
-    /// Startup has authenticated only the first chunk of the snapshot that it found.
+    /// Authenticates the whole snapshot, because startup checks only its first chunk.
     private void authenticate() throws IOException {
       try {
         Authenticator.of(server).orElseThrow().authenticate(snapshot, _ -> checkCancelled());
       } catch (Fault fault) {
-        source.onUnauthenticated(fault);
+        corruptSource.onAuthenticationFailure(fault);
         throw fault;
       }
     }
@@ -188,16 +191,16 @@ public final class BlockingTransferPatch implements AutoCloseable {
       RaftProperties properties = server.getRaftServer().getProperties();
       int chunkSize =
           RaftServerConfigKeys.Log.Appender.snapshotChunkSizeMax(properties).getSizeInt();
-      try (SnapshotReader chunks = new SnapshotReader(snapshot, chunkSize, source);
+      try (SnapshotReader chunks = new SnapshotReader(snapshot, chunkSize, corruptSource);
           SnapshotStream stream =
               new SnapshotStream(
                   appender.getServerRpc().getProxies(), follower, properties, chunkTimeout)) {
         while (!stream.isInstalled()) {
-          stream.send(request(chunks.next()));
+          stream.send(requestFor(chunks.next()));
         }
       } catch (TimeoutException e) {
         // Heartbeats use another connection, so they do not reveal that this one is dead.
-        reconnector.reconnect(follower.getId());
+        deadConnection.reconnect(follower.getId());
         chunkTimeout = chunkTimeout.multipliedBy(2);
         throw e;
       }

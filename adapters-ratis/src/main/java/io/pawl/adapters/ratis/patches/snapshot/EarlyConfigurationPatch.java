@@ -38,7 +38,7 @@ public final class EarlyConfigurationPatch {
         .ifPresent(authenticator -> authenticator.chain().addConfiguration(configuration));
     StoredLog.of(division).configuration().write(configuration);
     synchronized (division) {
-      new RaftState(division).configure(List.of(configuration));
+      new RaftState(division).adoptConfigurations(List.of(configuration));
     }
   }
 }

@@ -57,7 +57,8 @@ public final class PartialSnapshotPatch {
       // Ratis declines the chunk without writing it.
       return install.get();
     }
-    Transfer transfer = chunk.getRequestIndex() == 0 ? start(request) : current;
+    boolean isFirstChunk = chunk.getRequestIndex() == 0;
+    Transfer transfer = isFirstChunk ? start(request) : current;
     if (transfer == null || !transfer.id().equals(chunk.getRequestId())) {
       throw new IOException("This snapshot transfer has been abandoned.");
     }
@@ -97,20 +98,20 @@ public final class PartialSnapshotPatch {
             chunk.getRequestId(), request.getLeaderTerm(), subject, Timestamp.currentTime());
     LOG.info("Receiving {}.", subject);
     current = transfer;
-    AFTER_A_SECOND.execute(() -> watch(transfer));
+    AFTER_A_SECOND.execute(() -> abandonWhenTermEnds(transfer));
     return transfer;
   }
 
-  /// Deletes an interrupted transfer once its term ends. Ratis does not report a broken stream, and
-  /// the next leader may send entries instead of a snapshot that would replace it.
-  private synchronized void watch(Transfer transfer) {
+  /// Checks once a second whether the transfer's term has ended, and then deletes its chunks. Ratis
+  /// does not report a broken stream, and the next leader may send no snapshot.
+  private synchronized void abandonWhenTermEnds(Transfer transfer) {
     if (!transfer.equals(current) || !division.getInfo().isAlive()) {
       return;
     }
     if (division.getInfo().getCurrentTerm() > transfer.term()) {
       abandon(transfer, "That leader's term has ended.");
     } else {
-      AFTER_A_SECOND.execute(() -> watch(transfer));
+      AFTER_A_SECOND.execute(() -> abandonWhenTermEnds(transfer));
     }
   }
 
@@ -130,7 +131,8 @@ public final class PartialSnapshotPatch {
   }
 
   /// Halts the member if an installation failed after pausing the state machine, because Ratis
-  /// would never resume it. A restart recovers, with either the old snapshot or the new one.
+  /// would never resume it. A restart recovers, with either the old snapshot or the new one. A
+  /// pause is normal while an installed snapshot is waiting to be loaded.
   private void haltIfHalfInstalled(Exception failure) {
     StateMachine machine = division.getStateMachine();
     if (!LostReloadPatch.isPending(division)

@@ -13,7 +13,8 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 /// overwrite any file that the process may write, such as its configuration or its code, and so
 /// obtain the KEK.
 ///
-/// This patch accepts only what a member sends: a UUID, and the name of the snapshot's position.
+/// This patch accepts only what a member sends: a UUID as the ID, and the name that follows from
+/// the term and index of the snapshot's last entry.
 public final class PathTraversalPatch {
   private static final Pattern UUID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
@@ -26,7 +27,7 @@ public final class PathTraversalPatch {
         && chunk.getFileChunksList().stream().allMatch(file -> file.getFilename().equals(expected));
   }
 
-  /// The name under which the snapshot that ends at a position is sent.
+  /// Returns the name under which a member sends the snapshot that ends at `last`.
   static String fileNameOf(TermIndexProto last) {
     return RaftStorageDirectory.STATE_MACHINE_DIR_NAME
         + "/"

@@ -26,21 +26,21 @@ final class SnapshotReader implements Closeable {
   private final SnapshotInfo snapshot;
   private final FileInfo file;
   private final int chunkSize;
-  private final CorruptSourcePatch source;
+  private final CorruptSourcePatch corruptSource;
   private final SectorReader in;
-  private int index;
+  private int chunkIndex;
   private long offset;
 
-  SnapshotReader(SnapshotInfo snapshot, int chunkSize, CorruptSourcePatch source)
+  SnapshotReader(SnapshotInfo snapshot, int chunkSize, CorruptSourcePatch corruptSource)
       throws IOException {
     this.snapshot = snapshot;
     this.file = snapshot.getFiles().getFirst();
     this.chunkSize = chunkSize;
-    this.source = source;
+    this.corruptSource = corruptSource;
     try {
       this.in = SectorReader.open(file.getPath());
     } catch (NoSuchFileException e) {
-      source.onMissing(snapshot);
+      corruptSource.onSnapshotMissing(snapshot);
       throw e;
     }
   }
@@ -53,31 +53,34 @@ final class SnapshotReader implements Closeable {
     boolean isTruncated = in.readNBytes(data, 0, data.length) < data.length;
     boolean isLast = offset + data.length == file.getFileSize();
     digest.update(data);
-    if (isTruncated
-        || in.hasBadSectorSince(offset)
-        || (isLast && !MD5Hash.newInstance(digest.digest()).equals(file.getFileDigest()))) {
-      throw source.onChanged(file.getPath());
+    if (isTruncated || in.hasBadSectorSince(offset) || (isLast && !hasExpectedDigest())) {
+      throw corruptSource.onSnapshotChanged(file.getPath());
     }
-    TermIndexProto last = snapshot.getTermIndex().toProto();
+    TermIndexProto lastEntry = snapshot.getTermIndex().toProto();
     SnapshotChunkProto chunk =
         SnapshotChunkProto.newBuilder()
             .setRequestId(transferId)
-            .setRequestIndex(index)
-            .setTermIndex(last)
+            .setRequestIndex(chunkIndex)
+            .setTermIndex(lastEntry)
             .setTotalSize(file.getFileSize())
             .setDone(isLast)
             .addFileChunks(
                 FileChunkProto.newBuilder()
-                    .setFilename(PathTraversalPatch.fileNameOf(last))
+                    .setFilename(PathTraversalPatch.fileNameOf(lastEntry))
                     .setFileDigest(ByteString.copyFrom(file.getFileDigest().getDigest()))
-                    .setChunkIndex(index)
+                    .setChunkIndex(chunkIndex)
                     .setOffset(offset)
                     .setData(UnsafeByteOperations.unsafeWrap(data))
                     .setDone(isLast))
             .build();
-    index++;
+    chunkIndex++;
     offset += data.length;
     return chunk;
+  }
+
+  /// Call this once, after the whole file has been read.
+  private boolean hasExpectedDigest() {
+    return MD5Hash.newInstance(digest.digest()).equals(file.getFileDigest());
   }
 
   @Override

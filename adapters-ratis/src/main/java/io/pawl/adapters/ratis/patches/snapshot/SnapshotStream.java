@@ -20,15 +20,17 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.function.CheckedSupplier;
 
-/// One InstallSnapshot call. It keeps a bounded number of chunks in flight, and fails as soon as
-/// the call does, a chunk is rejected, or the next reply is overdue. Its duration is unlimited.
+/// The streaming gRPC call that sends one snapshot to a follower. It keeps a bounded number of
+/// chunks in flight, and fails as soon as the call does, a chunk is rejected, or the next reply is
+/// overdue. Its duration is unlimited.
 final class SnapshotStream implements AutoCloseable {
   private final FollowerInfo follower;
-  private final int window;
+  private final int maxInFlight;
   private final Duration timeout;
   private final StreamObserver<InstallSnapshotRequestProto> requests;
 
-  /// The replies, followed by the end of the call, which throws.
+  /// Hands the replies from gRPC's threads to the sender. The end of the call is queued as a
+  /// supplier that throws.
   private final BlockingQueue<CheckedSupplier<InstallSnapshotResult, IOException>> replies =
       new LinkedBlockingQueue<>();
 
@@ -39,7 +41,7 @@ final class SnapshotStream implements AutoCloseable {
       PeerProxyMap<?> clients, FollowerInfo follower, RaftProperties properties, Duration timeout)
       throws IOException {
     this.follower = follower;
-    this.window = GrpcConfigKeys.Server.installSnapshotRequestElementLimit(properties);
+    this.maxInFlight = GrpcConfigKeys.Server.installSnapshotRequestElementLimit(properties);
     this.timeout = timeout;
     // Shares Ratis' channel, with its TLS settings, so that a `DeadConnectionPatch` covers both.
     Object stub = RatisField.ASYNC_STUB.get(clients.getProxy(follower.getId()));
@@ -51,13 +53,14 @@ final class SnapshotStream implements AutoCloseable {
     return isInstalled;
   }
 
-  /// Sends a chunk, and waits until there is room for the next or the snapshot is installed.
+  /// Sends a chunk, and waits until there is room for the next. After the last chunk, it waits
+  /// until the snapshot is installed.
   void send(InstallSnapshotRequestProto request)
       throws IOException, InterruptedException, TimeoutException {
     boolean isLast = request.getSnapshotChunk().getDone();
     requests.onNext(request);
     inFlight++;
-    while (!isInstalled && (isLast || inFlight >= window)) {
+    while (!isInstalled && (isLast || inFlight >= maxInFlight)) {
       InstallSnapshotResult result = nextReply();
       inFlight--;
       isInstalled =
