@@ -82,7 +82,7 @@ public final class AuthenticatedHistory {
   }
 
   /// Records the index at which the log starts once it is repaired.
-  public void startAt(long index) {
+  public void setFirstIndex(long index) {
     first = index;
   }
 
@@ -108,12 +108,11 @@ public final class AuthenticatedHistory {
     return terms.isEmpty() && previous == null;
   }
 
-  /// Returns the newest configuration among the entries and the configuration file.
-  ///
-  /// @param limit the highest index to consider
-  public Optional<LogEntryProto> newestConfiguration(long limit) {
+  /// Returns the newest configuration at or before an index, from the log or the configuration
+  /// file.
+  public Optional<LogEntryProto> newestConfigurationUpTo(long index) {
     return configurations().stream()
-        .filter(entry -> entry.getIndex() <= limit)
+        .filter(entry -> entry.getIndex() <= index)
         .max(Comparator.comparing(TermIndex::valueOf));
   }
 

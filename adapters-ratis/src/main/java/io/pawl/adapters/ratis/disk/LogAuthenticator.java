@@ -52,7 +52,7 @@ public final class LogAuthenticator {
   /// contains the key. The leader then sends both again. Until it does, the member uses the newest
   /// configuration in its log, and must rejoin if there is none. This does not help an attacker,
   /// who could just as well delete the file.
-  public AuthenticatedHistory finish() throws IOException {
+  public void verifyConfigurationFile() throws IOException {
     ConfigurationFile configuration = log.configuration();
     try {
       Optional<StoredEntry> entry = configuration.read();
@@ -65,9 +65,13 @@ public final class LogAuthenticator {
       } else {
         Files.deleteIfExists(configuration.file());
       }
-      return history;
     } catch (InvalidProtocolBufferException e) {
       throw LogError.LOG_DAMAGED.fault(e, "%s is corrupt.", configuration.file());
     }
+  }
+
+  /// Returns a summary of what has been authenticated.
+  public AuthenticatedHistory history() {
+    return history;
   }
 }

@@ -173,7 +173,7 @@ public final class LogInspection {
   }
 
   /// Returns the first index in the log once it is repaired, even if there is no such entry yet.
-  public long first() {
+  public long firstIndex() {
     return usable.isEmpty() ? held + 1 : usable.getFirst().first();
   }
 
@@ -219,8 +219,8 @@ public final class LogInspection {
 
   /// Removes everything but the usable entries, and saves the bytes removed from damaged segments
   /// in [DiscardedSegments]. The log must be complete, and a durable snapshot must cover the
-  /// entries before [#first]. If a crash interrupts the repair, the next inspection finds the same
-  /// usable entries.
+  /// entries before [#firstIndex]. If a crash interrupts the repair, the next inspection finds the
+  /// same usable entries.
   public void repair() throws IOException {
     Files.deleteIfExists(replacement());
     for (Segment segment : segments) {
@@ -249,7 +249,7 @@ public final class LogInspection {
             content.slice(stretch.map(Stretch::end).orElse(0L), content.size()));
     Path copy = log.discarded().keep(segment, cut);
     boolean isTornWrite =
-        segment.isOpen() && first() <= segment.first() && !withBadSector.contains(segment);
+        segment.isOpen() && firstIndex() <= segment.first() && !withBadSector.contains(segment);
     LOG.warn(
         isTornWrite
             ? "Cutting off a torn write, which was never acknowledged. {} Its bytes are kept in {}."

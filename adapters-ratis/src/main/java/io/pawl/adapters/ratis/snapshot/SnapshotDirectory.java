@@ -294,18 +294,22 @@ public final class SnapshotDirectory implements StateMachineStorage {
     LOG.info("Loaded {} in {} ms.", subject, start.elapsedTimeMs());
   }
 
-  /// Passes a snapshot to a reader. A damaged header can make a snapshot appear to need another KEK
-  /// or a newer release. Such a failure becomes `SNAPSHOT_MALFORMED` if the file no longer matches
-  /// its recorded digest.
+  /// Passes a snapshot to a reader, and [diagnoses][#diagnose] its failure.
   public static void read(Path file, Consumer<Path> reader) {
     try {
       reader.accept(file);
     } catch (Fault fault) {
-      if (HEADER_FAULTS.contains(fault.sentinel()) && hasChanged(file, /* pace= */ _ -> {})) {
-        throw LogError.SNAPSHOT_MALFORMED.fault(fault, "%s does not match its digest.", file);
-      }
-      throw fault;
+      throw diagnose(file, fault);
     }
+  }
+
+  /// Returns the fault to report for a snapshot that could not be read. A damaged header can make a
+  /// snapshot appear to need another KEK or a newer release. Such a failure becomes
+  /// `SNAPSHOT_MALFORMED` if the file no longer matches its recorded digest.
+  public static Fault diagnose(Path file, Fault fault) {
+    return HEADER_FAULTS.contains(fault.sentinel()) && hasChanged(file, /* pace= */ _ -> {})
+        ? LogError.SNAPSHOT_MALFORMED.fault(fault, "%s does not match its digest.", file)
+        : fault;
   }
 
   static boolean hasChanged(Path file, IntConsumer pace) {

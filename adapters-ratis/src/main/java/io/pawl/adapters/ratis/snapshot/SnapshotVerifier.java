@@ -41,7 +41,7 @@ public final class SnapshotVerifier {
   /// no recorded digest.
   ///
   /// @throws Fault `STORE_UNAVAILABLE` if it cannot be read, or another fault if it is unusable
-  public void accept(Path file, Predicate<AppliedEntry> isFromAnotherHistory) {
+  public void checkAtStartup(Path file, Predicate<AppliedEntry> isFromAnotherHistory) {
     AppliedEntry last =
         SnapshotDirectory.recordedDigest(file).isPresent()
             ? snapshots.peekSnapshot(file)

@@ -13,8 +13,8 @@ public final class RedeliveryPatch {
   private RedeliveryPatch() {}
 
   /// Makes a division that has not started yet resume after the last applied entry. Ratis saves a
-  /// configuration only when it delivers the entry, so `RaftDirectory.prepare` must already have
-  /// saved the last configuration among the skipped entries.
+  /// configuration only when it delivers the entry, so `LogRecovery` must already have saved the
+  /// last configuration among the skipped entries.
   public static void install(RaftServer.Division division) {
     Updater.onCreation(
         division,
