@@ -25,7 +25,7 @@ final class LostReplyTest {
   @TempDir Path directory;
 
   @Test
-  @Justifies("LocalLeader.abandonEarlierTerms")
+  @Justifies("EntrySubmitter.abandonEarlierTerms")
   void ratis_never_replies_to_the_write() throws IOException {
     try (TestLeader leader =
             new TestLeader(directory, 0, Duration.ofMillis(600), new StockRpc()::install);
