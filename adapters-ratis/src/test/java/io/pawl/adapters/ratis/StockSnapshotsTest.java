@@ -273,7 +273,7 @@ final class StockSnapshotsTest {
   }
 
   @Test
-  @Justifies("SnapshotDirectory.digestOf")
+  @Justifies("SnapshotDigests.compute")
   void the_digest_of_more_than_two_gibibytes_cannot_be_computed() throws IOException {
     File sparse = directory.resolve("snapshot.1_10").toFile();
     try (RandomAccessFile file = new RandomAccessFile(sparse, "rw")) {

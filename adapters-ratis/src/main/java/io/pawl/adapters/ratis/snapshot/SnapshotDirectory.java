@@ -1,34 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.snapshot;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.machine.LogPosition;
-import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.log.Applier;
 import io.pawl.ports.support.DurableFile;
 import io.pawl.ports.support.FileIdentity;
-import io.pawl.ports.support.SectorReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.MessageDigest;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -39,7 +30,6 @@ import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
-import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,24 +37,28 @@ import org.slf4j.LoggerFactory;
 
 /// This member's snapshots, stored where Ratis expects them. Each is a single engine-independent
 /// file named after its log position, and is renamed into place only once it is complete and
-/// durable, whether this member wrote it or received it.
+/// durable, whether this member wrote it or received it. Beside it lies its
+/// [digest][SnapshotDigests].
+///
+/// [#open] finds the latest snapshot, and this object keeps track of it from then on. [#newest] and
+/// the static methods go by the files alone, so they also work on a stopped member.
 public final class SnapshotDirectory implements StateMachineStorage {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotDirectory.class);
-  private static final int BUFFER_LENGTH = 1 << 16;
-  private static final int MD5_BYTES = 16;
+
+  /// The faults that damage to a snapshot's header can cause.
   private static final Set<Sentinel> HEADER_FAULTS =
       Set.of(KekError.KEK_MISMATCH, LogError.SNAPSHOT_VERSION_UNKNOWN);
 
-  /// Rejects leading zeros, so that each position has only one file name, and a new snapshot
-  /// overwrites an existing one at the same position. No snapshot ends at index 0, and such a file
-  /// would never be authenticated.
+  /// `snapshot.TERM_INDEX`. Rejects leading zeros, so that each position has only one file name,
+  /// and a new snapshot overwrites an existing one at the same position. No snapshot ends at index
+  /// 0, and such a file would never be authenticated.
   private static final Pattern NAME =
       Pattern.compile("snapshot\\.(0|[1-9]\\d{0,17})_([1-9]\\d{0,17})");
 
   private final Path directory;
   private final SnapshotInbox inbox;
 
-  /// Identifies the directory that [#open] found.
+  /// Identifies the group's directory as [#open] found it.
   private volatile Optional<FileIdentity> opened = Optional.empty();
 
   private volatile @Nullable SingleFileSnapshotInfo latest;
@@ -84,11 +78,11 @@ public final class SnapshotDirectory implements StateMachineStorage {
     open();
   }
 
-  /// Returns a scratch directory instead of the real one, because Ratis replaces this directory
-  /// when it installs a snapshot.
+  /// Returns a decoy instead of the real directory, because Ratis replaces whichever directory this
+  /// method returns when it installs a snapshot.
   @Override
   public File getSnapshotDir() {
-    return inbox.scratchDirectory().toFile();
+    return inbox.decoyDirectory().toFile();
   }
 
   /// Throws if another directory has taken the place of the one that was [opened][#open], for
@@ -106,8 +100,9 @@ public final class SnapshotDirectory implements StateMachineStorage {
     Optional<Path> newest = newest();
     if (newest.isPresent()) {
       Path file = newest.get();
-      Optional<MD5Hash> recorded = recordedDigest(file);
-      FileInfo info = new FileInfo(file, recorded.isPresent() ? recorded.get() : digestOf(file));
+      Optional<MD5Hash> recorded = SnapshotDigests.recorded(file);
+      FileInfo info =
+          new FileInfo(file, recorded.isPresent() ? recorded.get() : SnapshotDigests.compute(file));
       if (recorded.isEmpty()) {
         recordDigest(info);
       }
@@ -115,77 +110,29 @@ public final class SnapshotDirectory implements StateMachineStorage {
     }
   }
 
-  /// Returns the MD5 digest against which a snapshot is checked when it is sent or scrubbed, or
-  /// empty if that is missing, unreadable or [erased][#markDamaged].
-  static Optional<MD5Hash> recordedDigest(Path snapshot) {
-    try (InputStream in = Files.newInputStream(digestFileOf(snapshot))) {
-      byte[] digest = HexFormat.of().parseHex(new String(in.readNBytes(2 * MD5_BYTES), UTF_8));
-      return digest.length == MD5_BYTES
-          ? Optional.of(MD5Hash.newInstance(digest))
-          : Optional.empty();
-    } catch (IOException | IllegalArgumentException _) {
-      return Optional.empty();
-    }
-  }
-
   /// Only logs a failure, because a startup that finds no digest computes it.
   private static void recordDigest(FileInfo file) {
     try {
-      DurableFile.replace(
-          digestFileOf(file.getPath()), Bytes.utf8(file.getFileDigest().toString()));
+      SnapshotDigests.record(file);
     } catch (IOException e) {
       LOG.warn("Cannot record the digest of {}. Check the disk.", file.getPath(), e);
     }
   }
 
   /// Erases the recorded digest of a snapshot, so that the next startup authenticates the whole
-  /// file, and finds the damage again. The empty record remains, so that [#read] still finds a
-  /// mismatch.
+  /// file, and finds the damage again.
   public void markDamaged(Path snapshot) {
     try {
       requireInPlace();
       if (Files.exists(snapshot)) {
-        DurableFile.replace(digestFileOf(snapshot), Bytes.EMPTY);
+        SnapshotDigests.erase(snapshot);
       }
     } catch (IOException e) {
       LOG.warn("Cannot mark {} as damaged. Check the disk.", snapshot, e);
     }
   }
 
-  private static MD5Hash digestOf(Path file) throws IOException {
-    return digestOf(file, /* pace= */ _ -> {});
-  }
-
-  /// Ratis' own [MD5FileUtil#computeMd5ForFile] fails on a file of more than 2 GiB.
-  private static MD5Hash digestOf(Path file, IntConsumer pace) throws IOException {
-    MessageDigest digest = MD5FileUtil.newMD5();
-    byte[] buffer = new byte[BUFFER_LENGTH];
-    try (InputStream in = Files.newInputStream(file)) {
-      for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
-        digest.update(buffer, 0, length);
-        pace.accept(length);
-      }
-    }
-    return MD5Hash.newInstance(digest.digest());
-  }
-
-  private static Path digestFileOf(Path snapshot) {
-    return MD5FileUtil.getDigestFileForFile(snapshot.toFile()).toPath();
-  }
-
-  /// Returns whether a snapshot exists, and matches its digest.
-  static boolean isIntact(FileInfo file, IntConsumer pace) throws IOException {
-    try {
-      return digestOf(file.getPath(), pace).equals(file.getFileDigest());
-    } catch (IOException e) {
-      if (Files.notExists(file.getPath())
-          || SectorReader.findBadSector(file.getPath()).isPresent()) {
-        return false;
-      }
-      throw e;
-    }
-  }
-
+  /// Returns the last index that the latest snapshot covers, or -1 if there is none.
   public long latestIndex() {
     SingleFileSnapshotInfo snapshot = latest;
     return snapshot == null ? RaftLog.INVALID_LOG_INDEX : snapshot.getIndex();
@@ -203,7 +150,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     requireInPlace();
     for (Path old : newestFirst().stream().skip(1).toList()) {
       Files.deleteIfExists(old);
-      Files.deleteIfExists(digestFileOf(old));
+      Files.deleteIfExists(SnapshotDigests.fileOf(old));
     }
   }
 
@@ -219,7 +166,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
   /// Durably moves a finished snapshot into this directory. Does nothing if a snapshot at least as
   /// recent has been installed in the meantime.
   public void publish(Path file, LogPosition position) throws IOException {
-    MD5Hash digest = digestOf(file);
+    MD5Hash digest = SnapshotDigests.compute(file);
     moveIn(new FileInfo(file, digest), TermIndex.valueOf(position.term(), position.index()));
   }
 
@@ -231,8 +178,8 @@ public final class SnapshotDirectory implements StateMachineStorage {
   }
 
   private synchronized void moveIn(FileInfo file, TermIndex position) throws IOException {
-    SingleFileSnapshotInfo newest = latest;
-    if (newest != null && newest.getIndex() >= position.getIndex()) {
+    SingleFileSnapshotInfo current = latest;
+    if (current != null && current.getIndex() >= position.getIndex()) {
       return;
     }
     Path target =
@@ -241,7 +188,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     requireInPlace();
     DurableFile.createDirectories(directory);
     // Startup may replace a snapshot at the same position, whose digest must not survive a crash.
-    Files.deleteIfExists(digestFileOf(target));
+    Files.deleteIfExists(SnapshotDigests.fileOf(target));
     Files.move(file.getPath(), target, StandardCopyOption.ATOMIC_MOVE);
     DurableFile.sync(directory);
     FileInfo moved = new FileInfo(target, file.getFileDigest());
@@ -273,6 +220,8 @@ public final class SnapshotDirectory implements StateMachineStorage {
         .sorted(Comparator.comparing(SnapshotDirectory::positionOf).reversed())
         .toList();
   }
+
+  // Reading a snapshot file.
 
   /// Installs a snapshot, and checks it against its file name, which is not authenticated. Ratis
   /// trusts the name, and would skip the entries between the two positions.
@@ -307,19 +256,10 @@ public final class SnapshotDirectory implements StateMachineStorage {
   /// snapshot appear to need another KEK or a newer release. Such a failure becomes
   /// `SNAPSHOT_MALFORMED` if the file no longer matches its recorded digest.
   public static Fault diagnose(Path file, Fault fault) {
-    return HEADER_FAULTS.contains(fault.sentinel()) && hasChanged(file, /* pace= */ _ -> {})
+    return HEADER_FAULTS.contains(fault.sentinel())
+            && SnapshotDigests.contradictsRecord(file, /* pace= */ _ -> {})
         ? LogError.SNAPSHOT_MALFORMED.fault(fault, "%s does not match its digest.", file)
         : fault;
-  }
-
-  static boolean hasChanged(Path file, IntConsumer pace) {
-    try {
-      ByteSource recorded = MoreFiles.asByteSource(digestFileOf(file));
-      byte[] actual = digestOf(file, pace).toString().getBytes(UTF_8);
-      return !recorded.contentEquals(ByteSource.wrap(actual));
-    } catch (IOException _) {
-      return false;
-    }
   }
 
   /// Throws `SNAPSHOT_MALFORMED` unless a snapshot has the name of its last entry.
@@ -329,6 +269,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
     }
   }
 
+  /// Returns the position of a snapshot's last entry, according to its file name.
   public static TermIndex positionOf(Path file) {
     return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(file.toFile());
   }

@@ -21,21 +21,25 @@ import org.apache.ratis.util.MD5FileUtil;
 /// @param groupDirectory the Raft group's storage directory
 public record SnapshotInbox(Path groupDirectory) {
 
-  /// Returns a directory that Ratis may replace when a transfer completes. By default it replaces
-  /// the member's snapshot directory, in two renames without a sync, and deletes the old one.
-  Path scratchDirectory() {
+  /// Returns a decoy that Ratis is given as the member's snapshot directory. When a transfer
+  /// completes, Ratis replaces that directory with the transfer's, in two renames without a sync,
+  /// and deletes the old one. By then, [SnapshotDirectory#publishReceived] has already moved the
+  /// snapshot to the real directory.
+  ///
+  /// The decoy is named like a transfer, so [#clear] deletes it too.
+  Path decoyDirectory() {
     return root().resolve("snapshot-replaced");
   }
 
   /// Returns the snapshot whose last chunk Ratis has just written, with its verified digest.
   FileInfo received() throws IOException {
-    Path file = files().stream().collect(MoreCollectors.onlyElement());
+    Path file = snapshotFiles().stream().collect(MoreCollectors.onlyElement());
     return new FileInfo(file, MD5FileUtil.readStoredMd5ForFile(file.toFile()));
   }
 
   /// Syncs the chunks that have been written so far.
   public void sync() throws IOException {
-    for (Path file : files()) {
+    for (Path file : snapshotFiles()) {
       DurableFile.sync(file);
     }
   }
@@ -55,7 +59,8 @@ public record SnapshotInbox(Path groupDirectory) {
     return list(root(), "snapshot-*");
   }
 
-  private List<Path> files() throws IOException {
+  /// Lists the files of all transfers, without the digests that Ratis stores beside them.
+  private List<Path> snapshotFiles() throws IOException {
     List<Path> files = new ArrayList<>();
     for (Path transfer : transfers()) {
       files.addAll(list(transfer, "*"));

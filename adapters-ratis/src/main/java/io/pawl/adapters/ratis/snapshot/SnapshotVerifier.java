@@ -43,7 +43,7 @@ public final class SnapshotVerifier {
   /// @throws Fault `STORE_UNAVAILABLE` if it cannot be read, or another fault if it is unusable
   public void checkAtStartup(Path file, Predicate<AppliedEntry> isFromAnotherHistory) {
     AppliedEntry last =
-        SnapshotDirectory.recordedDigest(file).isPresent()
+        SnapshotDigests.recorded(file).isPresent()
             ? snapshots.peekSnapshot(file)
             : snapshots.verifySnapshot(file, _ -> {});
     SnapshotDirectory.requireNamedAfter(file, last.position());
@@ -81,7 +81,7 @@ public final class SnapshotVerifier {
   private boolean verify(SnapshotInfo snapshot, IntConsumer pace) throws IOException {
     FileInfo file = fileOf(snapshot);
     try {
-      if (!SnapshotDirectory.isIntact(file, pace)) {
+      if (!SnapshotDigests.isIntact(file, pace)) {
         throw changed(file.getPath());
       }
       authenticateIfAccepted(file.getPath(), pace);

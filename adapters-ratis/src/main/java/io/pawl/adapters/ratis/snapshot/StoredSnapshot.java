@@ -29,7 +29,8 @@ public record StoredSnapshot(Path file) {
   /// @param progress receives the number of bytes that have been read
   public void requireUnchanged(LongConsumer progress) {
     AtomicLong done = new AtomicLong();
-    if (SnapshotDirectory.hasChanged(file, length -> progress.accept(done.addAndGet(length)))) {
+    if (SnapshotDigests.contradictsRecord(
+        file, length -> progress.accept(done.addAndGet(length)))) {
       throw LogError.SNAPSHOT_MALFORMED.fault("%s does not match its digest.", file);
     }
   }
