@@ -17,7 +17,7 @@ final class AppliedIndex {
   private final Queue<Waiter> waiters =
       new PriorityQueue<>(Comparator.comparingLong(Waiter::index));
 
-  /// Changed under the lock.
+  /// Written under the lock, and read without it.
   private volatile long applied = RaftLog.INVALID_LOG_INDEX;
 
   private record Waiter(long index, CompletableFuture<Boolean> barrier) {}
@@ -26,7 +26,8 @@ final class AppliedIndex {
     return applied >= index;
   }
 
-  /// Completes the barrier with true once `index` is applied, unless it times out first.
+  /// Completes the barrier with true once `index` is applied. The caller may complete it sooner, on
+  /// a timeout, which removes it from the queue.
   void completeAt(long index, CompletableFuture<Boolean> barrier) {
     Waiter waiter = new Waiter(index, barrier);
     if (addIfAhead(waiter)) {
@@ -44,6 +45,7 @@ final class AppliedIndex {
         reached.add(waiters.remove());
       }
     }
+    // Outside the lock, because completing a barrier runs the code that waits for it.
     reached.forEach(waiter -> waiter.barrier().complete(true));
   }
 

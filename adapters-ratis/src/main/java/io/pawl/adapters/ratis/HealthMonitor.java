@@ -24,9 +24,11 @@ import org.slf4j.LoggerFactory;
 /// Replaces a leader that still sends heartbeats, but cannot do its work: the [SlownessDetector]
 /// finds it slow, the [StallDetector] finds that it cannot append, or the followers cannot connect
 /// to it. Raft alone would keep such a leader forever.
+///
+/// It runs on every member, and also describes the problems that it finds, for the member's status.
 final class HealthMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
-  private static final Duration RELAY_INTERVAL = Timeouts.TOLERANCE.dividedBy(4);
+  private static final Duration PING_INTERVAL = Timeouts.TOLERANCE.dividedBy(4);
 
   /// A thread that waits for the disk uses less CPU time than this between two samples.
   private static final Duration MIN_COMPUTING_TIME = Duration.ofMillis(1);
@@ -35,44 +37,44 @@ final class HealthMonitor implements AutoCloseable {
   private final RaftServer.Division division;
   private final RatisPatches patches;
   private final LocalLeader local;
-  private final Runnable relay;
+  private final Runnable pingLeader;
   private final ThreadOwner threads = new ThreadOwner();
   private final Executor thread = threads.pool(ThreadRole.LOG_HEALTH, 1);
   private volatile Verdict verdict = Verdict.ON_TIME;
 
   /// Why this member gave up the leadership, for as long as it counts as stalled.
-  private volatile Optional<String> stall = Optional.empty();
+  private volatile Optional<String> stallProblem = Optional.empty();
 
-  // Only the checks use these, and they never overlap.
-  private final SlownessDetector slowness = new SlownessDetector();
-  private final StallDetector stalls = new StallDetector();
+  // Only the checks use these fields, and no two checks overlap.
+  private final SlownessDetector slownessDetector = new SlownessDetector();
+  private final StallDetector stallDetector = new StallDetector();
   private Duration lastCpuTime = Duration.ZERO;
 
-  /// @param relay makes sure that the leader has had a recent request, without blocking
+  /// @param pingLeader shows the leader that this member can connect to it, without blocking
   HealthMonitor(
       LogStateMachine stateMachine,
       RaftServer.Division division,
       RatisPatches patches,
       LocalLeader local,
-      Runnable relay) {
+      Runnable pingLeader) {
     this.stateMachine = stateMachine;
     this.division = division;
     this.patches = patches;
     this.local = local;
-    this.relay = relay;
+    this.pingLeader = pingLeader;
   }
 
   /// Must be called once the log has started.
   void start() {
     repeat(this::checkProgress, SlownessDetector.SAMPLE_INTERVAL);
-    repeat(this::checkRelays, RELAY_INTERVAL);
+    repeat(this::checkConnections, PING_INTERVAL);
   }
 
   private void repeat(Runnable check, Duration interval) {
-    threads.repeat(thread, interval, interval, () -> run(check));
+    threads.repeat(thread, interval, interval, () -> runReportingFailures(check));
   }
 
-  private void run(Runnable check) {
+  private void runReportingFailures(Runnable check) {
     try {
       check.run();
     } catch (RuntimeException e) {
@@ -90,7 +92,7 @@ final class HealthMonitor implements AutoCloseable {
     return switch (verdict) {
       case SLOW_DISK, STEP_DOWN ->
           Optional.of("The disk is too slow for writes to meet their deadline. Check the device.");
-      case ON_TIME, SLOW_QUORUM -> stall;
+      case ON_TIME, SLOW_QUORUM -> stallProblem;
     };
   }
 
@@ -114,7 +116,7 @@ final class HealthMonitor implements AutoCloseable {
   }
 
   private void checkSlowness(Sample now) {
-    verdict = slowness.observe(now);
+    verdict = slownessDetector.observe(now);
     if (verdict == Verdict.STEP_DOWN) {
       LOG.warn("Stepping down as the leader, because the disk is too slow. Check the device.");
       local.stepDown();
@@ -123,15 +125,15 @@ final class HealthMonitor implements AutoCloseable {
 
   private void checkStall(Sample now) {
     Optional<String> cause = local.unservedWrite();
-    if (stalls.observe(now, /* hasWrite= */ cause.isPresent())) {
+    if (stallDetector.observe(now, /* hasWrite= */ cause.isPresent())) {
       String problem =
           "This member could not append to the log, so it gave up the leadership. %s If this recurs although the KEK is available, restart the node."
               .formatted(cause.orElseThrow());
       LOG.warn(problem);
-      stall = Optional.of(problem);
+      stallProblem = Optional.of(problem);
       local.stepDown();
-    } else if (!stalls.isOnProbation()) {
-      stall = Optional.empty();
+    } else if (!stallDetector.isOnProbation()) {
+      stallProblem = Optional.empty();
     }
   }
 
@@ -144,15 +146,16 @@ final class HealthMonitor implements AutoCloseable {
         info.getCurrentTerm(),
         /* hasLeader= */ info.getLeaderId() != null,
         isLeader,
-        activity(stateMachine.isApplying(committed)),
+        sampleActivity(stateMachine.isApplying(committed)),
         stateMachine.lastPosition(patches.lastEntry()).index(),
         isLeader ? local.followerHealth().replicatedWithoutLeader() : RaftLog.INVALID_LOG_INDEX,
         committed,
         RatisPatches.deliveredIndex(division));
   }
 
-  private Activity activity(boolean isApplying) {
-    Duration cpuTime = stateMachine.cpuTime();
+  /// Returns what this member is doing, judging by the CPU time used since the previous call.
+  private Activity sampleActivity(boolean isApplying) {
+    Duration cpuTime = stateMachine.applyingCpuTime();
     boolean hasComputed = cpuTime.minus(lastCpuTime).compareTo(MIN_COMPUTING_TIME) > 0;
     lastCpuTime = cpuTime;
     if (isApplying && hasComputed) {
@@ -161,15 +164,17 @@ final class HealthMonitor implements AutoCloseable {
     return isApplying || patches.isWaitingForDisk(division) ? Activity.WAITING : Activity.IDLE;
   }
 
-  /// Followers send the leader regular requests, so it can detect those that cannot connect.
-  private void checkRelays() {
+  /// On a follower, pings the leader. On the leader, looks for followers whose pings do not arrive,
+  /// and hands the leadership to one of them if they are a majority.
+  private void checkConnections() {
     if (!local.isReady()) {
       local.followerHealth().resetRelayTimeouts();
-      relay.run();
+      pingLeader.run();
       return;
     }
     Set<String> partitioned = local.followerHealth().followersUnableToRelay(Timeouts.TOLERANCE);
-    if (2 * partitioned.size() > division.getRaftConf().getCurrentPeers().size()) {
+    boolean isMajority = 2 * partitioned.size() > division.getRaftConf().getCurrentPeers().size();
+    if (isMajority) {
       LOG.warn(
           "Transferring leadership, because these members cannot connect to this one: {}. Check the firewall and the advertised address.",
           partitioned);

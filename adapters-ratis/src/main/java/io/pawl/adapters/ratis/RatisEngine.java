@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 /// Replicates a node's log with Apache Ratis.
 public final class RatisEngine implements LogEngine {
   static {
+    // This must precede any other use of Ratis, including that by an offline log.
     RatisPatches.prepareJvm();
   }
 

@@ -20,6 +20,7 @@ import org.apache.ratis.util.TimeDuration;
 
 /// Configures Ratis, with the reason for each departure from its defaults.
 final class RatisProperties {
+  /// After how many entries Ratis asks the state machine whether a snapshot is due.
   private static final long SNAPSHOT_CHECK_EVERY = 100;
 
   /// The minimum election timeout. The actual one is randomized, up to twice this value.
@@ -65,12 +66,12 @@ final class RatisProperties {
     // that still looks healthy.
     RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
     // By default, a leader that lost its quorum cannot be reelected for ten seconds, even if it has
-    // the only up-to-date log. A leader that is paused for longer than this also steps down. A
-    // standalone node need not, because it cannot have been replaced.
+    // the only up-to-date log. The same setting makes a leader step down after a longer pause of
+    // its JVM. A standalone node need not do that, because it cannot have been replaced.
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
         properties, isStandalone ? NEVER : millis(1000));
     // By default, a leader soon contacts an unreachable follower only every five seconds, which
-    // would delay one that has restarted.
+    // would delay one that has restarted. Each pair is a delay, and how many attempts use it.
     RaftServerConfigKeys.Log.Appender.setRetryPolicy(
         properties, "1ms,10, 100ms,600, 1s,1000000000");
     // By default, a joining node gets only three election timeouts to respond.
@@ -109,6 +110,7 @@ final class RatisProperties {
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
     // Purge entries even if an unreachable member still needs them. It will be sent a snapshot.
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
+    // By default, Ratis skips a purge of fewer than 1024 entries.
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
   }
 
@@ -116,11 +118,12 @@ final class RatisProperties {
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
     RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
         properties, SizeInBytes.valueOf("1MB"));
-    // A leader reconnects if no chunk is acknowledged for this long. It applies to entries too.
+    // A leader reconnects if no chunk is acknowledged for this long. The same timeout applies to
+    // entries.
     GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(
         properties, millis(Timeouts.TRANSFER.toMillis()));
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-    // This is only a polling interval. LogStateMachine decides when a snapshot is due, because
+    // This is only a polling interval. The Snapshotter decides when a snapshot is due, because
     // large entries call for one sooner.
     RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(
         properties,
@@ -130,6 +133,7 @@ final class RatisProperties {
     // A final snapshot would only delay shutdown, since the entries are in the log.
     RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
     RaftServerConfigKeys.Snapshot.setTriggerWhenRemoveEnabled(properties, false);
+    // By default, Ratis ignores a request for a snapshot within 1024 entries of the last one.
     RaftServerConfigKeys.Snapshot.setCreationGap(properties, 1);
   }
 

@@ -15,8 +15,12 @@ import org.jspecify.annotations.Nullable;
 /// Makes reads linearizable on any member: obtains a read index from the leader, and waits until
 /// this member has applied it.
 ///
-/// One request is in flight at a time. Reads that arrive in the meantime share the next round,
-/// because the leader may have chosen the current round's index before a write that they must see.
+/// Reads are grouped into *rounds*, each of which shares one request. One request is in flight at a
+/// time. Reads that arrive in the meantime join the next round, because the leader may have chosen
+/// the current round's index before a write that they must see.
+///
+/// A read's future completes with true once the read may proceed, and with false if the request
+/// fails or the timeout passes.
 final class ReadBarrier {
   private final Supplier<CompletableFuture<Long>> readIndex;
   private final AppliedIndex applied;
@@ -24,7 +28,7 @@ final class ReadBarrier {
 
   /// The round whose request has not been sent yet.
   @GuardedBy("this")
-  private @Nullable CompletableFuture<Boolean> next;
+  private @Nullable CompletableFuture<Boolean> nextRound;
 
   @GuardedBy("this")
   private boolean isInFlight;
@@ -37,6 +41,7 @@ final class ReadBarrier {
     this.timeoutMillis = timeout.toMillis();
   }
 
+  /// Waits until this member has applied every write that completed before this call.
   CompletableFuture<Boolean> await() {
     return joinNext().orElseGet(this::startRound);
   }
@@ -45,8 +50,8 @@ final class ReadBarrier {
     return applied.hasReached(index);
   }
 
-  /// Waits for a read index that the caller already has. Such a read joins no round, where it would
-  /// have to wait for whichever thread completes that round to get a CPU.
+  /// Waits for a read index that the caller already has. Such a read joins no round, so it does not
+  /// have to wait until the thread that completes the round gets a CPU.
   CompletableFuture<Boolean> awaitApplied(long index) {
     if (hasApplied(index)) {
       return CompletableFuture.completedFuture(true);
@@ -56,12 +61,16 @@ final class ReadBarrier {
     return Timers.completeOnTimeout(read, false, timeoutMillis, TimeUnit.MILLISECONDS);
   }
 
+  /// Returns a copy of the next round's future, unless there is no such round or it has timed out.
   private synchronized Optional<CompletableFuture<Boolean>> joinNext() {
-    return Optional.ofNullable(next).filter(round -> !round.isDone()).map(CompletableFuture::copy);
+    return Optional.ofNullable(nextRound)
+        .filter(round -> !round.isDone())
+        .map(CompletableFuture::copy);
   }
 
   private CompletableFuture<Boolean> startRound() {
-    // This may be an application's thread, and every later read depends on its request.
+    // This may be an application's thread with little stack left. If it overflowed while sending
+    // the request, every later read would wait for that request.
     StackReserve.LARGE.require();
     CompletableFuture<Boolean> round = new CompletableFuture<>();
     synchronized (this) {
@@ -69,7 +78,7 @@ final class ReadBarrier {
       if (startedMeanwhile.isPresent()) {
         return startedMeanwhile.get();
       }
-      next = round;
+      nextRound = round;
     }
     sendNext();
     // Set the timeout after sending, so that a round that completes immediately needs no timer.
@@ -86,7 +95,7 @@ final class ReadBarrier {
           // Serve this round first. Its callers often read again at once, and can then
           // share the next round with those who are waiting for it.
           try {
-            complete(sent, index);
+            completeWhenApplied(sent, index);
           } finally {
             clearInFlight();
             sendNext();
@@ -95,16 +104,17 @@ final class ReadBarrier {
         return;
       }
       clearInFlight();
-      complete(sent, index);
+      completeWhenApplied(sent, index);
     }
   }
 
+  /// Marks the next round as in flight, and returns it. Returns null if no round can be sent now.
   private synchronized @Nullable CompletableFuture<Boolean> takeNext() {
-    if (isInFlight || next == null) {
+    if (isInFlight || nextRound == null) {
       return null;
     }
-    CompletableFuture<Boolean> round = next;
-    next = null;
+    CompletableFuture<Boolean> round = nextRound;
+    nextRound = null;
     isInFlight = true;
     return round;
   }
@@ -113,7 +123,8 @@ final class ReadBarrier {
     isInFlight = false;
   }
 
-  private void complete(CompletableFuture<Boolean> round, CompletableFuture<Long> index) {
+  private void completeWhenApplied(
+      CompletableFuture<Boolean> round, CompletableFuture<Long> index) {
     if (index.isCompletedExceptionally()) {
       round.complete(false);
     } else {

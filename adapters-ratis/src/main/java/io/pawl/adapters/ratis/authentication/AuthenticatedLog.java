@@ -18,8 +18,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Adds a MAC to entries as the leader appends them, and verifies it as they are applied. Followers
-/// store the leader's bytes. Thread-safe.
+/// Adds an [EntryMac] to entries as the leader appends them, and verifies it as a running member
+/// applies them. Followers store the leader's bytes. Thread-safe.
 public final class AuthenticatedLog {
   private static final Logger LOG = LoggerFactory.getLogger(AuthenticatedLog.class);
   private static final Duration RETRY_DELAY = Duration.ofMillis(100);
@@ -52,10 +52,11 @@ public final class AuthenticatedLog {
     if (EntryMac.isPresent(entry)) {
       return verifyWhenKeyIsAvailable(entry);
     }
+    // The leader applies its own entries from memory, where they have no MAC yet. Only such an
+    // entry comes with the request that proposed it.
     if (transaction.getClientRequest() == null) {
       throw LogError.LOG_ENTRY_ALTERED.fault("The entry is not authenticated.");
     }
-    // The leader applies its own entries from memory, where they have no MAC yet.
     return entry.getStateMachineLogEntry().getLogData();
   }
 
@@ -67,7 +68,8 @@ public final class AuthenticatedLog {
         if (EntryMac.isAltered(fault)) {
           throw LogError.LOG_ENTRY_ALTERED.fault(fault.detail());
         }
-        // A failure of the KEK says nothing about the entry. The member keeps voting meanwhile.
+        // Retry only a failure of the KEK, which says nothing about the entry. The member keeps
+        // voting while it waits.
         if (!(fault.sentinel() instanceof KekError) || isClosing.getAsBoolean()) {
           throw fault;
         }

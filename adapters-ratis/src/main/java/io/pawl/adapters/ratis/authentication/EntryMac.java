@@ -18,9 +18,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 /// The MAC of an entry with proposals. Its `logData` holds an envelope with the MAC and the
 /// proposals, and a protobuf field unknown to Ratis marks it as such.
 ///
-/// The associated data is `link | group 16 | term u64 | index u64 | call_id u64 | type u8 |
-/// client_id`, so verification fails if the entry is moved or one of these fields is modified. The
-/// [Link] is empty if there is none.
+/// Besides the proposals, the MAC covers the entry's *context*, so verification fails if the entry
+/// is moved or one of these fields is modified. The [Link] is empty if there is none.
+///
+/// ```
+/// link | group 16 | term u64 | index u64 | call_id u64 | type u8 | client_id
+/// ```
 public final class EntryMac {
   /// Well above Ratis' own field numbers. It is part of the on-disk format, so never change it.
   private static final int MARKER_FIELD = 20_545;
@@ -28,6 +31,7 @@ public final class EntryMac {
   private static final UnknownFieldSet MARKER =
       UnknownFieldSet.newBuilder().mergeVarintField(MARKER_FIELD, 1).build();
 
+  /// The length of the context from `group` to `type`.
   private static final int FIXED_CONTEXT_LENGTH = 16 + 3 * Long.BYTES + 1;
 
   private static final Set<Sentinel> INTEGRITY_ERRORS =
@@ -39,7 +43,8 @@ public final class EntryMac {
     return entry.getStateMachineLogEntry().getUnknownFields().hasField(MARKER_FIELD);
   }
 
-  /// Whether any of the entry's data is stored outside the Raft log.
+  /// Whether any of the entry's data is stored outside the Raft log, where the MAC would not cover
+  /// it. Pawl writes no such entry.
   public static boolean hasExternalData(StateMachineLogEntryProto entry) {
     return entry.hasStateMachineEntry()
         || entry.getType() == StateMachineLogEntryProto.Type.DATASTREAM;

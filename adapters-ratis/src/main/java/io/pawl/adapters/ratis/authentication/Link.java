@@ -18,7 +18,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 /// ```
 ///
 /// Links detect a *fork*: a second history that a member writes after its disk was rolled back to a
-/// time when it was the only member.
+/// time when it was the only member. The first entries of a cluster have no link, which [#NONE]
+/// stands for. A *state* here is a member's store, identified by the last entry that it applied.
 ///
 /// @param lineage a random number that identifies a history. It changes whenever a member leads
 ///   alone, and therefore at the start of every fork. It is 0 for an entry without a link
@@ -27,7 +28,9 @@ public record Link(long lineage, Parent parent) {
 
   public static final Link NONE = new Link(NO_LINEAGE, new Parent(NO_LINEAGE, 0, 0, 0));
 
+  /// The number of the protobuf field. It is part of the on-disk format.
   private static final int FIELD = 20_547;
+
   private static final int LENGTH = 5 * Long.BYTES;
 
   /// The closest preceding entry that contains proposals. Configuration entries are skipped,
@@ -37,6 +40,7 @@ public record Link(long lineage, Parent parent) {
   ///   lineage. It is 0 if the parent has a lineage
   public record Parent(long lineage, long digest, long term, long index) {}
 
+  /// Returns an entry's own link, or [#NONE] if it has no well-formed one.
   public static Link of(LogEntryProto entry) {
     ByteBuffer in =
         ByteString.copyFrom(entry.getUnknownFields().getField(FIELD).getLengthDelimitedList())
@@ -47,7 +51,8 @@ public record Link(long lineage, Parent parent) {
         : new Link(lineage, new Parent(in.getLong(), in.getLong(), in.getLong(), in.getLong()));
   }
 
-  /// Returns the link that the entry after this one inherits.
+  /// Returns the link for the entry that follows another. A configuration entry is never a parent,
+  /// so it passes on its own link.
   static Link after(LogEntryProto entry) {
     Link own = of(entry);
     return own.isAbsent() || entry.hasConfigurationEntry()
@@ -81,6 +86,7 @@ public record Link(long lineage, Parent parent) {
       // only be checked against the state, when the entry is applied.
       return link.parent.lineage() == NO_LINEAGE;
     }
+    // An entry that starts a lineage inherits only the parent.
     return startsLineage(entry) ? link.parent.equals(inherited.parent) : link.equals(inherited);
   }
 

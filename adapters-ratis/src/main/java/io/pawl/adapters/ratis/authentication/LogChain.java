@@ -67,28 +67,36 @@ public final class LogChain {
 
   // The leader chooses the links.
 
-  /// Returns the link that the next entry inherits.
+  /// Returns the link that follows the last entry of the log, or the state if the log is empty.
   public Link tip() throws IOException {
     LogEntryProto last = log().get(log().getNextIndex() - 1);
     return last == null ? Link.after(applier.lastApplied()) : Link.after(last);
   }
 
-  /// Returns the link for the next entry with proposals. The caller holds the server's lock.
+  /// Returns the link for the next entry with proposals. That is the [#tip], except for the first
+  /// link of a cluster, which starts a lineage. The caller holds the server's lock.
   public Link next() throws IOException {
     Link tip = tip();
-    if (!tip.isAbsent() || clusterVersion.get().equals(ClusterVersion.INITIAL)) {
+    boolean needsFirstLink = tip.isAbsent() && !clusterVersion.get().equals(ClusterVersion.INITIAL);
+    if (!needsFirstLink) {
       return tip;
     }
     // The first link contains the digest of the state just before its entry. That digest is unknown
     // while earlier proposals have yet to be applied, so entries get no link until then.
     AppliedEntry state = applier.lastApplied();
-    for (long index = log().getNextIndex() - 1; index > state.position().index(); index--) {
+    return hasOnlyConfigurationsAfter(state.position().index())
+        ? withNewLineage(Link.after(state))
+        : Link.NONE;
+  }
+
+  private boolean hasOnlyConfigurationsAfter(long applied) throws IOException {
+    for (long index = log().getNextIndex() - 1; index > applied; index--) {
       LogEntryProto entry = log().get(index);
       if (entry == null || !entry.hasConfigurationEntry()) {
-        return Link.NONE;
+        return false;
       }
     }
-    return withNewLineage(Link.after(state));
+    return true;
   }
 
   /// Adds its link to the next entry, a configuration. The caller holds the server's lock.
@@ -97,8 +105,8 @@ public final class LogChain {
     // members at the same index, in another lineage.
     lineages.remove(ConfigurationId.of(LogProtoUtils.toRaftConfiguration(configuration)));
     Link next = next();
-    boolean isNew = !next.isAbsent() && Link.startsLineage(configuration);
-    return (isNew ? withNewLineage(next) : next).addTo(configuration);
+    boolean startsLineage = !next.isAbsent() && Link.startsLineage(configuration);
+    return (startsLineage ? withNewLineage(next) : next).addTo(configuration);
   }
 
   private static Link withNewLineage(Link link) {
@@ -118,7 +126,9 @@ public final class LogChain {
     // match, Ratis keeps the existing entry instead of the leader's.
     LogEntryProto previous = log().get(request.getEntries(0).getIndex() - 1);
     for (LogEntryProto entry : request.getEntriesList()) {
-      if (previous == null ? followsOtherState(entry) : !Link.follows(entry, previous)) {
+      boolean breaksChain =
+          previous == null ? followsOtherState(entry) : !Link.follows(entry, previous);
+      if (breaksChain) {
         throw refuse(entry.getIndex());
       }
       if (hasOtherTermAt(TermIndex.valueOf(entry))) {
@@ -134,7 +144,8 @@ public final class LogChain {
     problem = Optional.empty();
   }
 
-  /// Returns whether a request is stale, or its leader has yet to find where the logs differ.
+  /// Returns whether Ratis will decline a request anyway, because it is stale, or because its
+  /// leader has yet to find where the logs differ.
   private boolean isDeclinedByRatis(AppendEntriesRequestProto request) {
     return request.getLeaderTerm() < division.get().getInfo().getCurrentTerm()
         || request.getEntries(0).getIndex() <= log().getLastCommittedIndex()

@@ -40,7 +40,8 @@ public record ConfigurationFile(Path file) {
     }
   }
 
-  /// Makes the file durable after Ratis has written it. Ratis does not sync the directory.
+  /// Makes the file durable after Ratis has written it. Ratis renames the file into place, but does
+  /// not sync the directory.
   public void sync() throws IOException {
     DurableFile.sync(requireNonNull(file.getParent()));
   }

@@ -14,7 +14,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 /// The MAC of a configuration entry, which is stored in a protobuf field unknown to Ratis. It
 /// covers the group and the whole entry: its term, its index, its members and its [Link].
 public final class ConfigurationMac {
+  /// The number of the protobuf field. It is part of the on-disk format.
   private static final int FIELD = 20_546;
+
   private static final byte[] LABEL = "pawl.configuration.v1".getBytes(US_ASCII);
 
   private ConfigurationMac() {}
@@ -39,10 +41,12 @@ public final class ConfigurationMac {
         .toByteArray();
   }
 
+  /// Returns the bytes that the MAC covers. The entry is stripped of its unknown fields, because
+  /// the MAC is one of them. The link is another, so it is added separately.
   private static byte[] context(LogEntryProto entry, RaftGroupId group) {
-    LogEntryProto known =
+    LogEntryProto stripped =
         entry.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance()).build();
     return Bytes.concat(
-        Link.of(entry).encode(), LABEL, group.toByteString().toByteArray(), known.toByteArray());
+        Link.of(entry).encode(), LABEL, group.toByteString().toByteArray(), stripped.toByteArray());
   }
 }

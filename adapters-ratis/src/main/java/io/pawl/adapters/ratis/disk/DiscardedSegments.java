@@ -14,10 +14,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
-/// The bytes that the latest repairs have cut off segments, as evidence. Pawl never reads them.
-/// They are compressed, because most of a torn segment is padding.
+/// Keeps the bytes that the latest [repairs][LogInspection#repair] cut from segments, as evidence
+/// for an operator. Pawl never reads them. They are compressed, because most of a torn segment is
+/// padding.
 public record DiscardedSegments(Path directory) {
   private static final int MAX_FILES = 8;
+
+  /// `MILLIS-SEGMENT.gz`, so the names sort by age. Also matches the temporary file that a crash
+  /// during [DurableFile#replace] leaves behind.
   private static final String NAME = "\\d+-log_.*\\.gz(\\.pawl-tmp)?";
 
   /// Durably stores bytes of a segment, and returns their file.
@@ -41,12 +45,12 @@ public record DiscardedSegments(Path directory) {
     }
   }
 
-  private void deleteAllBut(int newest) throws IOException {
+  private void deleteAllBut(int newestCount) throws IOException {
     List<Path> older =
         MoreFiles.listFiles(directory).stream()
             .filter(file -> String.valueOf(file.getFileName()).matches(NAME))
             .sorted(Comparator.reverseOrder())
-            .skip(newest)
+            .skip(newestCount)
             .toList();
     for (Path file : older) {
       Files.delete(file);

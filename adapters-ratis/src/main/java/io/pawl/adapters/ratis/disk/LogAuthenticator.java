@@ -28,7 +28,8 @@ public final class LogAuthenticator {
     this.cipher = cipher;
   }
 
-  /// Authenticates the next entry, as [StoredEntry#verify] does.
+  /// Authenticates the next entry as [StoredEntry#verify] does, and checks that it was written
+  /// after the previous one.
   @CanIgnoreReturnValue
   public Optional<Bytes> verify(StoredEntry entry) {
     Optional<Bytes> content = entry.verify(log.group(), cipher);
@@ -56,7 +57,7 @@ public final class LogAuthenticator {
     ConfigurationFile configuration = log.configuration();
     try {
       Optional<StoredEntry> entry = configuration.read();
-      if (entry.flatMap(StoredEntry::requiredKey).filter(key -> !cipher.accepts(key)).isPresent()) {
+      if (entry.isPresent() && entry.get().needsUnknownKey(cipher)) {
         LOG.warn("Discarding {}, whose key this member does not have.", configuration.file());
         Files.delete(configuration.file());
       } else if (entry.isPresent()) {

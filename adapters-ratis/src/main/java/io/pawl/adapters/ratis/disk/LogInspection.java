@@ -32,8 +32,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides whether a stopped member still has every entry that it may have acknowledged. What
-/// damage means depends on where it is:
+/// Decides whether a stopped member still has every entry that it may have acknowledged, and if so,
+/// can [#repair] its log. What damage means depends on where it is:
 ///
 /// ```
 /// 0 ............... held ............... synced ............... end
@@ -44,6 +44,9 @@ import org.slf4j.LoggerFactory;
 /// `held` is the last index in the store or the snapshot, and `synced` is the last index known to
 /// have been synced. An entry in a bad sector counts as synced, because there is no evidence that
 /// it was a torn write.
+///
+/// Ratis needs a log without gaps, so only one series of consecutive, intact entries is *usable*:
+/// the one that includes `held`, or starts directly after it. A repair removes everything else.
 public final class LogInspection {
   /// Ratis syncs the log after at most this many entries.
   public static final int MAX_UNSYNCED_ENTRIES = 128;
@@ -51,8 +54,8 @@ public final class LogInspection {
   private static final Logger LOG = LoggerFactory.getLogger(LogInspection.class);
 
   private final StoredLog log;
-  private final long held;
-  private final OptionalLong mark;
+  private final long heldIndex;
+  private final OptionalLong syncMark;
   private final List<Segment> segments;
 
   /// The consecutive entries that can stay in the log, with at most one stretch per segment.
@@ -65,10 +68,11 @@ public final class LogInspection {
 
   private final Set<Path> torn = new TreeSet<>();
 
+  /// The last of the [#flaws], which an error cites, or empty if there is none.
   private String latestFlaw = "";
 
   /// The highest index of any intact entry, usable or not.
-  private long highest = -1;
+  private long highestIntact = -1;
 
   /// The highest index that is assumed to be in a bad sector.
   private long highestUnreadable = -1;
@@ -77,24 +81,24 @@ public final class LogInspection {
   /// starts at 0 includes the header.
   private record Stretch(Segment segment, long first, long last, long start, long end) {}
 
-  private LogInspection(StoredLog log, long held) throws IOException {
+  private LogInspection(StoredLog log, long heldIndex) throws IOException {
     this.log = log;
-    this.held = held;
-    this.mark = log.syncMark().read();
+    this.heldIndex = heldIndex;
+    this.syncMark = log.syncMark().read();
     this.segments = log.exists() ? log.segments() : List.of();
   }
 
   /// Reads a log, without changing it.
   ///
-  /// @param held the last index that the member has in its store or its snapshot, or -1
-  /// @param visitor receives the intact entries in order, up to the first loss after `held`
-  public static LogInspection of(StoredLog log, long held, Consumer<StoredEntry> visitor)
+  /// @param heldIndex the last index that the member has in its store or its snapshot, or -1
+  /// @param visitor receives the intact entries in order, up to the first loss after `heldIndex`
+  public static LogInspection of(StoredLog log, long heldIndex, Consumer<StoredEntry> visitor)
       throws IOException {
-    LogInspection inspection = new LogInspection(log, held);
+    LogInspection inspection = new LogInspection(log, heldIndex);
     for (Segment segment : inspection.segments) {
       inspection.read(segment, visitor);
     }
-    if (inspection.last() < held) {
+    if (inspection.last() < heldIndex) {
       // The log ends before the store does. Keeping it would leave a gap, which Ratis rejects.
       inspection.usable.clear();
     }
@@ -105,26 +109,34 @@ public final class LogInspection {
     try (SegmentReader reader = new SegmentReader(segment.file(), segment.first())) {
       End end;
       do {
-        long first = reader.nextIndex();
-        long start = reader.offset();
-        boolean continues = continuesUsable(segment, first);
-        boolean isUsable = continues || first <= held + 1;
-        end = reader.read(isUsable ? entry -> visitor.accept(new StoredEntry(entry)) : _ -> {});
-        long last = reader.nextIndex() - 1;
-        if (last >= first) {
-          highest = Math.max(highest, last);
-          if (isUsable) {
-            add(new Stretch(segment, first, last, start, end.offset()), continues);
-          }
-        }
-        if (isUsable && (end.finding() != Finding.COMPLETE || isMisnamed(segment, last))) {
-          recordFlaw(segment, end, last + 1);
-        }
-        if (end.finding() == Finding.INCOMPLETE) {
-          torn.add(segment.file());
-        }
+        end = readStretch(segment, reader, visitor);
       } while (end.finding() != Finding.COMPLETE && skipFlaw(segment, reader, end));
     }
+  }
+
+  /// Reads up to the next defect, or to the end of the segment.
+  private End readStretch(Segment segment, SegmentReader reader, Consumer<StoredEntry> visitor)
+      throws IOException {
+    long first = reader.nextIndex();
+    long start = reader.offset();
+    boolean continues = continuesUsable(segment, first);
+    // After a gap, entries are usable only if the member holds everything that precedes them.
+    boolean isUsable = continues || first <= heldIndex + 1;
+    End end = reader.read(isUsable ? entry -> visitor.accept(new StoredEntry(entry)) : _ -> {});
+    long last = reader.nextIndex() - 1;
+    if (last >= first) {
+      highestIntact = Math.max(highestIntact, last);
+      if (isUsable) {
+        addUsable(new Stretch(segment, first, last, start, end.offset()), continues);
+      }
+    }
+    if (isUsable && (end.finding() != Finding.COMPLETE || isMisnamed(segment, last))) {
+      recordFlaw(segment, end, last + 1);
+    }
+    if (end.finding() == Finding.INCOMPLETE) {
+      torn.add(segment.file());
+    }
+    return end;
   }
 
   /// Moves on to the next intact entry. Returns false if there is none.
@@ -133,20 +145,22 @@ public final class LogInspection {
     boolean hasMore = reader.skipToIntactEntry();
     if (end.finding() == Finding.UNREADABLE_ENTRY) {
       highestUnreadable = Longs.max(highestUnreadable, flawed, reader.nextIndex() - 1);
-      if (!hasMore && segment.isOpen() && mark.isEmpty()) {
+      if (!hasMore && segment.isOpen() && syncMark.isEmpty()) {
         // Without a sync mark, the end of the log is unknown. Assume that the bad sector hides an
         // entry that is in neither the store nor the snapshot.
-        highestUnreadable = Math.max(highestUnreadable, held + 1);
+        highestUnreadable = Math.max(highestUnreadable, heldIndex + 1);
       }
     }
     return hasMore;
   }
 
+  /// Returns whether an index directly follows the usable entries of an earlier segment. Within a
+  /// segment, a new stretch always follows damaged bytes, so it never continues the previous one.
   private boolean continuesUsable(Segment segment, long index) {
     return !usable.isEmpty() && last() + 1 == index && !usable.getLast().segment().equals(segment);
   }
 
-  private void add(Stretch stretch, boolean continues) {
+  private void addUsable(Stretch stretch, boolean continues) {
     if (!continues) {
       usable.clear();
     }
@@ -174,17 +188,19 @@ public final class LogInspection {
 
   /// Returns the first index in the log once it is repaired, even if there is no such entry yet.
   public long firstIndex() {
-    return usable.isEmpty() ? held + 1 : usable.getFirst().first();
+    return usable.isEmpty() ? heldIndex + 1 : usable.getFirst().first();
   }
 
   /// Returns the index up to which the member has every entry, or its effects.
   long last() {
-    return usable.isEmpty() ? held : usable.getLast().last();
+    return usable.isEmpty() ? heldIndex : usable.getLast().last();
   }
 
-  /// Returns the highest index that any evidence shows to have been synced.
-  private long synced() {
-    long synced = Longs.max(mark.orElse(-1), highest - MAX_UNSYNCED_ENTRIES, highestUnreadable);
+  /// Returns the highest index that any evidence shows to have been synced. That includes the names
+  /// of the segments, because Ratis syncs one before it closes it or starts the next.
+  private long syncedIndex() {
+    long synced =
+        Longs.max(syncMark.orElse(-1), highestIntact - MAX_UNSYNCED_ENTRIES, highestUnreadable);
     for (Segment segment : segments) {
       synced = Math.max(synced, segment.isOpen() ? segment.first() - 1 : segment.last());
     }
@@ -193,7 +209,7 @@ public final class LogInspection {
 
   /// Returns whether the member has every entry that it is known to have synced.
   boolean isComplete() {
-    return last() >= synced();
+    return last() >= syncedIndex();
   }
 
   /// Checks that the log [is complete][#isComplete].
@@ -205,10 +221,11 @@ public final class LogInspection {
     if (!isComplete()) {
       throw damaged(
           "Entry %s is corrupt or missing, but the log was synced up to entry %s."
-              .formatted(last() + 1, synced()));
+              .formatted(last() + 1, syncedIndex()));
     }
-    if (held > Longs.max(snapshotIndex, highest, mark.orElse(-1))) {
-      throw damaged("The log ends before entry %s, which was already applied.".formatted(held));
+    if (heldIndex > Longs.max(snapshotIndex, highestIntact, syncMark.orElse(-1))) {
+      throw damaged(
+          "The log ends before entry %s, which was already applied.".formatted(heldIndex));
     }
   }
 
@@ -222,7 +239,7 @@ public final class LogInspection {
   /// entries before [#firstIndex]. If a crash interrupts the repair, the next inspection finds the
   /// same usable entries.
   public void repair() throws IOException {
-    Files.deleteIfExists(replacement());
+    Files.deleteIfExists(replacementFile());
     for (Segment segment : segments) {
       Optional<Stretch> stretch =
           usable.stream().filter(it -> it.segment().equals(segment)).findAny();
@@ -236,7 +253,7 @@ public final class LogInspection {
       }
       DurableFile.sync(segment.file().resolveSibling("."));
     }
-    if (!mark.equals(OptionalLong.of(last()))) {
+    if (!syncMark.equals(OptionalLong.of(last()))) {
       log.syncMark().write(last());
     }
   }
@@ -258,8 +275,9 @@ public final class LogInspection {
         copy);
   }
 
-  /// Cuts off a torn write in place, which needs no disk space. A file with a bad sector is
-  /// replaced, so that it does not grow over that sector again.
+  /// Reduces a segment to a stretch, and renames it to match. If only the end is removed, the file
+  /// is truncated in place, which needs no disk space. A file with a bad sector is always replaced,
+  /// so that it does not grow over that sector again.
   private void reduceTo(Stretch stretch) throws IOException {
     Path file = stretch.segment().file();
     if (stretch.start() == 0 && !withBadSector.contains(stretch.segment())) {
@@ -270,15 +288,15 @@ public final class LogInspection {
       long start = Math.max(stretch.start(), StoredLog.SEGMENT_HEADER.length());
       ByteSource entries = MoreFiles.asByteSource(file).slice(start, stretch.end() - start);
       DurableFile.create(
-          replacement(), StoredLog.SEGMENT_HEADER.concat(Bytes.wrap(entries.read())));
-      Files.move(replacement(), file, ATOMIC_MOVE);
+          replacementFile(), StoredLog.SEGMENT_HEADER.concat(Bytes.wrap(entries.read())));
+      Files.move(replacementFile(), file, ATOMIC_MOVE);
     }
     Files.move(file, stretch.segment().fileFor(stretch.first(), stretch.last()), ATOMIC_MOVE);
   }
 
   /// Returns the temporary file for a rewrite. Its name must not start like a segment's, or Ratis
   /// would load it.
-  private Path replacement() {
+  private Path replacementFile() {
     return log.directory().resolve(StoredLog.SEGMENT_DIRECTORY).resolve("repaired-segment");
   }
 }

@@ -14,7 +14,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 /// running. This reader takes no lock and modifies nothing. It expects the server to append to,
 /// rename and purge segments at any time.
 public final class LogReader {
-  /// Each search for the next intact entry reads the rest of the segment.
+  /// Limits the cost of a [#salvage], because each search for the next intact entry reads the rest
+  /// of the segment.
   private static final int MAX_SALVAGED_FLAWS = 16;
 
   private final LogVisitor visitor;
@@ -58,24 +59,25 @@ public final class LogReader {
 
   /// Lists the directory again after each segment, because the files may have changed meanwhile.
   private void readAll(StoredLog log) throws IOException {
-    Optional<Segment> finished = Optional.empty();
+    Optional<Segment> lastRead = Optional.empty();
     while (true) {
       Optional<Segment> segment = log.segmentFrom(nextIndex);
-      if (segment.isEmpty() || segment.equals(finished)) {
+      if (segment.isEmpty() || segment.equals(lastRead)) {
         return;
       }
       try {
         reportGapBefore(segment.get(), log);
         readSegment(segment.get());
-        finished = segment;
+        lastRead = segment;
       } catch (NoSuchFileException _) {
         // Ratis has just purged the segment, or closed and thereby renamed it.
       }
     }
   }
 
-  /// Missing entries are either lost or purged. A purge removes the start of the log, so they are
-  /// lost if the log still has a segment that starts before them.
+  /// Reports the entries that are missing before a segment, unless they were purged meanwhile. A
+  /// purge removes the start of the log, so they are lost if the log still has a segment that
+  /// starts before them.
   private void reportGapBefore(Segment segment, StoredLog log) throws IOException {
     if (segment.first() > nextIndex && log.firstIndex().orElse(nextIndex) < nextIndex) {
       visitor.damaged(
@@ -88,17 +90,23 @@ public final class LogReader {
   private void readSegment(Segment segment) throws IOException {
     try (SegmentReader reader = new SegmentReader(segment.file(), segment.first())) {
       visitor.segment(segment.name());
-      End end = reader.read(this::visitIfNew);
-      long previous = -1;
-      while (segment.isOpen() && end.finding() == Finding.DAMAGED && end.offset() > previous) {
-        // The read may have raced with a write, which has finished by now.
-        previous = end.offset();
-        end = reader.read(this::visitIfNew);
-      }
+      End end = segment.isOpen() ? readWhileWritten(reader) : reader.read(this::visitIfNew);
       endOffset = end.offset();
       flawAt(end, segment, reader.nextIndex()).ifPresent(flaw -> visitor.damaged(endOffset, flaw));
       nextIndex = segment.isOpen() ? reader.nextIndex() : segment.last() + 1;
     }
+  }
+
+  /// A read that races with a write can see the unfinished entry as damage. Damage in an open
+  /// segment therefore counts only if a second read stops at the same offset.
+  private End readWhileWritten(SegmentReader reader) throws IOException {
+    End end = reader.read(this::visitIfNew);
+    long retriedAt = -1;
+    while (end.finding() == Finding.DAMAGED && end.offset() > retriedAt) {
+      retriedAt = end.offset();
+      end = reader.read(this::visitIfNew);
+    }
+    return end;
   }
 
   private void visitIfNew(LogEntryProto entry) {

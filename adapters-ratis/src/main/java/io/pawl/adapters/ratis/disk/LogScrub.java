@@ -5,13 +5,15 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.ports.log.LogCipher;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /// Rereads the entries, the configuration and the vote of a running member. Ratis seldom reads
-/// these files again, so damage would otherwise stay hidden until a restart needs them.
+/// these files again, so damage would otherwise stay hidden until a restart needs them. Entries are
+/// checked against their checksums, and must reach as far as the [SyncMark].
 public final class LogScrub implements LogVisitor {
   private final StoredLog log;
   private final LongSupplier snapshotIndex;
@@ -31,7 +33,8 @@ public final class LogScrub implements LogVisitor {
     this.pace = pace;
   }
 
-  /// Tries again after a failure, because a concurrent truncation can look like damage.
+  /// Throws a [Fault] if it finds damage. It first confirms the damage with a second pass, because
+  /// a concurrent truncation can look like damage.
   public void run() throws IOException {
     try {
       verify();
@@ -49,16 +52,20 @@ public final class LogScrub implements LogVisitor {
   }
 
   private void verifyEntries() throws IOException {
-    long synced = readMark();
+    long markBefore = readMark();
     lastIndex = RaftLog.INVALID_LOG_INDEX;
     LogReader.read(log, this);
-    long covered = snapshotIndex.getAsLong();
+    long inSnapshot = snapshotIndex.getAsLong();
     // A truncation during the pass lowers the mark.
-    long needed = Math.min(synced, readMark());
-    if (needed > covered && (lastIndex < needed || log.firstIndex().orElse(0) > covered + 1)) {
+    long synced = Math.min(markBefore, readMark());
+    if (synced > inSnapshot && !logSpans(inSnapshot + 1, synced)) {
       throw LogError.LOG_DAMAGED.fault(
-          "Entries up to %s are missing from %s.", needed, log.directory());
+          "Entries up to %s are missing from %s.", synced, log.directory());
     }
+  }
+
+  private boolean logSpans(long first, long last) throws IOException {
+    return lastIndex >= last && log.firstIndex().orElse(0) <= first;
   }
 
   private long readMark() throws IOException {
@@ -71,11 +78,10 @@ public final class LogScrub implements LogVisitor {
   /// be in a snapshot that is still being loaded.
   private void verifyConfiguration() throws IOException {
     try {
-      var _ =
-          log.configuration()
-              .read()
-              .filter(entry -> entry.requiredKey().map(cipher::accepts).orElse(true))
-              .flatMap(entry -> entry.verify(log.group(), cipher));
+      Optional<StoredEntry> entry = log.configuration().read();
+      if (entry.isPresent() && !entry.get().needsUnknownKey(cipher)) {
+        entry.get().verify(log.group(), cipher);
+      }
     } catch (InvalidProtocolBufferException _) {
       throw LogError.LOG_DAMAGED.fault("%s is corrupt.", log.configuration().file());
     }

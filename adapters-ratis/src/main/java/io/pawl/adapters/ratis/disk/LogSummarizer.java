@@ -20,16 +20,22 @@ import org.apache.ratis.util.ProtoUtils;
 public final class LogSummarizer {
   private LogPosition last = new LogPosition(0, 0);
   private List<RaftMember> members = List.of();
+
+  /// The previous members, if the configuration is a joint one.
   private List<RaftMember> oldMembers = List.of();
+
+  /// The index of the configuration that the two lists are from.
   private long configurationIndex;
-  private boolean isIntact = true;
+
+  /// False once a configuration or a position has turned out to be invalid.
+  private boolean isWellFormed = true;
 
   private LogSummarizer() {}
 
   /// Reads the whole log, given the position of the latest snapshot.
   public static LogSummary read(StoredLog log, Optional<TermIndex> snapshot) throws IOException {
     LogSummarizer summarizer = new LogSummarizer();
-    snapshot.ifPresent(position -> summarizer.advance(position.getTerm(), position.getIndex()));
+    snapshot.ifPresent(position -> summarizer.advanceLast(position.getTerm(), position.getIndex()));
     return summarizer.summarize(
         log, snapshot.map(TermIndex::getIndex).orElse(RaftLog.INVALID_LOG_INDEX));
   }
@@ -38,11 +44,16 @@ public final class LogSummarizer {
     try {
       log.configuration().read().ifPresent(this::adoptIfConfiguration);
     } catch (InvalidProtocolBufferException _) {
-      isIntact = false;
+      isWellFormed = false;
     }
     boolean isComplete =
-        log.exists() && LogInspection.of(log, snapshotIndex, this::add).isComplete();
-    return new LogSummary(last, members, oldMembers, isComplete && isIntact);
+        log.exists() && LogInspection.of(log, snapshotIndex, this::visit).isComplete();
+    return new LogSummary(last, members, oldMembers, isComplete && isWellFormed);
+  }
+
+  private void visit(StoredEntry entry) {
+    advanceLast(entry.term(), entry.index());
+    adoptIfConfiguration(entry);
   }
 
   private void adoptIfConfiguration(StoredEntry entry) {
@@ -55,7 +66,7 @@ public final class LogSummarizer {
       oldMembers = membersOf(configuration.getOldPeersList());
       configurationIndex = entry.index();
     } catch (IllegalArgumentException _) {
-      isIntact = false;
+      isWellFormed = false;
     }
   }
 
@@ -66,16 +77,11 @@ public final class LogSummarizer {
         .toList();
   }
 
-  private void advance(long term, long index) {
-    if (term < 0) {
-      isIntact = false;
+  private void advanceLast(long term, long index) {
+    if (term < 0) { // No leader writes such a term, and a LogPosition cannot hold it.
+      isWellFormed = false;
     } else if (index >= last.index()) {
       last = new LogPosition(term, index);
     }
-  }
-
-  private void add(StoredEntry entry) {
-    advance(entry.term(), entry.index());
-    adoptIfConfiguration(entry);
   }
 }

@@ -23,7 +23,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/// Reads one segment of a Ratis log.
+/// Reads one segment of a Ratis log, and tells a partially written entry from a damaged one. After
+/// damage, it can search the rest of the file for the next intact entry.
 ///
 /// ```
 /// segment: "RaftLog1" | entries | zero padding
@@ -34,6 +35,7 @@ final class SegmentReader implements Closeable {
 
   private static final int BUFFER_LENGTH = 1 << 16;
   private static final int LAST_BYTE_MASK = 0xff;
+  private static final long NO_ENTRY = -1;
 
   /// Exceeds the size of any segment that Ratis writes.
   private static final int MAX_SEGMENT_BYTES = 16 << 20;
@@ -55,9 +57,11 @@ final class SegmentReader implements Closeable {
 
   /// What a read has found after the last intact entry.
   enum Finding {
+    /// Only zero padding, or the end of the file.
     COMPLETE,
     /// The last entry was only partially written.
     INCOMPLETE,
+    /// Bytes that no interrupted write would leave behind.
     DAMAGED,
     /// A bad sector hides the next entry, or whether there is one.
     UNREADABLE_ENTRY,
@@ -97,6 +101,8 @@ final class SegmentReader implements Closeable {
     return file.hasBadSectorSince(offset) ? unreadable() : end.get();
   }
 
+  /// Locates a bad sector. A zero in place of the next entry's length means that the padding has
+  /// started, because [SectorReader] never substitutes zeros for a bad sector.
   private End unreadable() throws IOException {
     file.seek(offset);
     return file.read() == 0
@@ -111,6 +117,7 @@ final class SegmentReader implements Closeable {
     byte[] rest = file.readNBytes(MAX_SEGMENT_BYTES);
     for (int start = 0; start < rest.length; start++) {
       long index = indexOfEntryAt(rest, start);
+      // The expected entry counts only at a later offset, or reading would make no progress.
       if (index > nextIndex || (index == nextIndex && start > 0)) {
         offset += start;
         nextIndex = index;
@@ -130,23 +137,24 @@ final class SegmentReader implements Closeable {
     return isPartialWrite ? incomplete() : damaged("Not a Ratis log segment (bad magic number).");
   }
 
+  /// Visits one entry and returns empty, or returns why there is no further entry.
   private Optional<End> readEntry(DataInputStream in, Consumer<LogEntryProto> visitor)
       throws IOException {
     checksum.reset();
-    int first = in.read();
-    if (first <= 0) {
+    int firstByte = in.read();
+    if (firstByte <= 0) { // The padding, or the end of the file.
       return isAllZeros(in)
           ? Optional.of(new End(Finding.COMPLETE, offset, ""))
           : damaged("Unexpected data after the zero padding.");
     }
     byte[] message = {};
     try {
-      int length = CodedInputStream.readRawVarint32(first, in);
+      int length = CodedInputStream.readRawVarint32(firstByte, in);
       message = readMessage(in, length);
       int computed = (int) checksum.getValue();
       int stored = in.readInt();
       if (stored != computed) {
-        // Entries are written front to back, so a partial write always lacks the last byte.
+        // Entries are written front to back, over zeros, so a partial write leaves the last byte 0.
         boolean isPartialWrite = (stored & LAST_BYTE_MASK) == 0 && isAllZeros(in);
         return isPartialWrite
             ? incompleteOrCorrupt(message)
@@ -195,16 +203,17 @@ final class SegmentReader implements Closeable {
     return incomplete();
   }
 
-  /// Returns the index of the intact entry that starts at an offset, or -1 if there is none.
+  /// Returns the index of the intact entry that starts at an offset, or [#NO_ENTRY].
   private static long indexOfEntryAt(byte[] bytes, int start) throws IOException {
     if (bytes[start] == 0) {
-      return -1;
+      return NO_ENTRY;
     }
     CodedInputStream in = CodedInputStream.newInstance(bytes, start, bytes.length - start);
     try {
       int length = in.readRawVarint32();
       int maxLength = bytes.length - start - in.getTotalBytesRead() - Integer.BYTES;
       int checksummedLength = in.getTotalBytesRead() + length;
+      // Rule out most offsets cheaply: an entry starts with its term, followed by its index.
       boolean isPlausible =
           length > 0
               && length <= maxLength
@@ -212,15 +221,15 @@ final class SegmentReader implements Closeable {
               && in.readUInt64() > 0
               && in.readRawByte() == INDEX_TAG;
       if (!isPlausible) {
-        return -1;
+        return NO_ENTRY;
       }
       CRC32C expected = new CRC32C();
       expected.update(bytes, start, checksummedLength);
       return ByteBuffer.wrap(bytes).getInt(start + checksummedLength) == (int) expected.getValue()
           ? in.readUInt64()
-          : -1;
+          : NO_ENTRY;
     } catch (InvalidProtocolBufferException _) {
-      return -1;
+      return NO_ENTRY;
     }
   }
 
@@ -228,8 +237,9 @@ final class SegmentReader implements Closeable {
     return Optional.of(new End(Finding.INCOMPLETE, offset, ""));
   }
 
-  private Optional<End> damaged(String reason) {
-    return Optional.of(new End(Finding.DAMAGED, offset, reason.formatted(nextIndex)));
+  /// @param template the reason, in which `%s` stands for the index of the next entry
+  private Optional<End> damaged(String template) {
+    return Optional.of(new End(Finding.DAMAGED, offset, template.formatted(nextIndex)));
   }
 
   private static boolean isAllZeros(InputStream rest) throws IOException {

@@ -66,18 +66,24 @@ public final class StoredEntry {
                 .toList());
   }
 
-  /// The entry's data as it is stored: its proposals, behind their MAC.
+  /// The entry's data as it is stored: an envelope with the MAC and the proposals.
   public Bytes data() {
     return Bytes.wrap(body.getLogData().toByteArray());
   }
 
-  /// The key of the entry's MAC, which is also that of its sealed commands.
+  /// The key of the entry's MAC, which is also that of its sealed commands. Empty if the entry has
+  /// no well-formed MAC.
   public Optional<DekId> requiredKey() {
     Bytes envelope =
         entry.hasConfigurationEntry() ? Bytes.wrap(ConfigurationMac.of(entry)) : data();
     return MacEnvelope.decode(envelope) instanceof Decoded.Value(MacEnvelope mac)
         ? Optional.of(mac.dek())
         : Optional.empty();
+  }
+
+  /// Returns whether the entry names a key that the cipher does not have.
+  boolean needsUnknownKey(LogCipher cipher) {
+    return requiredKey().filter(key -> !cipher.accepts(key)).isPresent();
   }
 
   /// Authenticates the entry, and returns its encoded proposals. Returns empty for a configuration

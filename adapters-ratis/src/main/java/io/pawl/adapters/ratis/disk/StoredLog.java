@@ -33,11 +33,6 @@ public record StoredLog(Path directory) {
     return new StoredLog(division.getRaftStorage().getStorageDir().getRoot().toPath());
   }
 
-  /// Returns the files of the segments, in the order of their entries.
-  public List<Path> segmentFiles() throws IOException {
-    return segments().stream().map(Segment::file).toList();
-  }
-
   /// The id of the Raft group, which Ratis names the directory after.
   public UUID group() {
     return UUID.fromString(String.valueOf(directory.getFileName()));
@@ -68,6 +63,11 @@ public record StoredLog(Path directory) {
     return directory.resolve(SEGMENT_DIRECTORY).resolve("raft-meta.bootstrap");
   }
 
+  /// Returns the files of the segments, in the order of their entries.
+  public List<Path> segmentFiles() throws IOException {
+    return segments().stream().map(Segment::file).toList();
+  }
+
   /// Returns the first segment that may contain this index or a later one.
   Optional<Segment> segmentFrom(long index) throws IOException {
     return segments().stream().filter(segment -> segment.last() >= index).findFirst();
@@ -80,10 +80,13 @@ public record StoredLog(Path directory) {
         : OptionalLong.empty();
   }
 
-  /// Returns whether a segment ends before this index, judging by its name or by its successor.
+  /// Returns whether a segment ends before this index. Either its name says so, or a later segment
+  /// starts at or before the index.
   public boolean hasSegmentBefore(long index) throws IOException {
-    List<Segment> begun = segments().stream().filter(segment -> segment.first() <= index).toList();
-    return begun.size() > 1 || begun.stream().anyMatch(segment -> segment.last() < index);
+    List<Segment> startingByIndex =
+        segments().stream().filter(segment -> segment.first() <= index).toList();
+    return startingByIndex.size() > 1
+        || startingByIndex.stream().anyMatch(segment -> segment.last() < index);
   }
 
   /// Returns the size in bytes of the segments that may have entries after this index. A segment
@@ -95,7 +98,8 @@ public record StoredLog(Path directory) {
         .sum();
   }
 
-  /// Lists until the result is stable, because a listing can miss a file that is being renamed.
+  /// Returns the segments in order. Lists them until the result is stable, because a listing can
+  /// miss a file that is being renamed.
   List<Segment> segments() throws IOException {
     List<Segment> previous = listSegments();
     List<Segment> found = listSegments();

@@ -13,7 +13,8 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /// The file that records how far a log has been synced. It may lag behind the log, but is never
-/// ahead of it, so damage up to the mark cannot be a torn write.
+/// ahead of it, so damage up to the mark cannot be a torn write. [SyncMarkWriter] keeps it up to
+/// date while the log runs.
 ///
 /// ```
 /// index i64 | checksum u32 (CRC-32C of the index)
@@ -30,10 +31,12 @@ public record SyncMark(Path file) {
     try (InputStream in = SectorReader.open(file)) {
       content = in.readNBytes(LENGTH);
     }
-    return content.length == LENGTH
-            && encode(Longs.fromByteArray(content)).equals(Bytes.wrap(content))
-        ? OptionalLong.of(Longs.fromByteArray(content))
-        : OptionalLong.empty();
+    if (content.length != LENGTH) {
+      return OptionalLong.empty();
+    }
+    long index = Longs.fromByteArray(content);
+    boolean passesChecksum = encode(index).equals(Bytes.wrap(content));
+    return passesChecksum ? OptionalLong.of(index) : OptionalLong.empty();
   }
 
   /// Durably replaces the mark.
@@ -41,6 +44,7 @@ public record SyncMark(Path file) {
     DurableFile.replace(file, encode(index));
   }
 
+  /// Returns the content of the file for an index.
   public static Bytes encode(long index) {
     Bytes field = Bytes.wrap(Longs.toByteArray(index));
     return new ByteWriter().bytes(field).u32(field.crc32c()).toBytes();

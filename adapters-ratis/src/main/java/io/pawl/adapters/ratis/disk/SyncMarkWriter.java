@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class SyncMarkWriter implements Closeable {
   private static final Duration SYNC_DELAY = Duration.ofMillis(100);
 
-  private final SyncMark stored;
+  private final SyncMark markFile;
   private final Consumer<IOException> onFailure;
 
   private final ThreadOwner threads = new ThreadOwner();
@@ -59,17 +59,19 @@ public final class SyncMarkWriter implements Closeable {
   @GuardedBy("this")
   private final List<Long> limits = new ArrayList<>();
 
+  /// The lowest of the [#limits] when the mark was last written.
   private volatile long commitLimit = Long.MAX_VALUE;
 
-  public SyncMarkWriter(SyncMark stored, Consumer<IOException> onFailure) {
-    this.stored = stored;
+  /// @param onFailure receives the failures of a background sync, and of [#beforeTruncation]
+  public SyncMarkWriter(SyncMark markFile, Consumer<IOException> onFailure) {
+    this.markFile = markFile;
     this.onFailure = onFailure;
   }
 
   /// Opens the mark's file. Must be called before the log starts.
   public synchronized void open() throws IOException {
-    mark = stored.read().orElse(RaftLog.INVALID_LOG_INDEX);
-    file = new RandomAccessFile(stored.file().toFile(), "rw");
+    mark = markFile.read().orElse(RaftLog.INVALID_LOG_INDEX);
+    file = new RandomAccessFile(markFile.file().toFile(), "rw");
     // Starts the sync thread early, because the process may run out of threads later.
     scheduleSync();
   }
@@ -83,7 +85,7 @@ public final class SyncMarkWriter implements Closeable {
   /// stays limited until [#afterTruncation], because writes that were queued earlier would raise it
   /// again.
   public void beforeTruncation(long index) {
-    attempt(() -> {
+    runOrReport(() -> {
       addLimit(index - 1);
       file().getFD().sync();
     });
@@ -120,10 +122,11 @@ public final class SyncMarkWriter implements Closeable {
     scheduleSync();
   }
 
-  /// All writes until the sync starts share it. An idle log needs no sync, and so no timer.
+  /// Schedules a sync of the mark, unless one is already waiting to start and will cover this write
+  /// too. An idle log therefore has no timer.
   private synchronized void scheduleSync() {
     if (nextSync == null) {
-      nextSync = threads.after(SYNC_DELAY).thenRunAsync(() -> attempt(this::sync), thread);
+      nextSync = threads.after(SYNC_DELAY).thenRunAsync(() -> runOrReport(this::sync), thread);
     }
   }
 
@@ -149,7 +152,7 @@ public final class SyncMarkWriter implements Closeable {
     return requireNonNull(file);
   }
 
-  private void attempt(CheckedRunnable<IOException> action) {
+  private void runOrReport(CheckedRunnable<IOException> action) {
     try {
       action.run();
     } catch (IOException e) {

@@ -44,12 +44,21 @@ public record VoteFile(Path file) {
     try (InputStream in = SectorReader.open(file)) {
       content = new String(in.readNBytes(MAX_BYTES), UTF_8);
       properties.load(new StringReader(content));
-    } catch (NoSuchFileException | IllegalArgumentException _) {
+    } catch (NoSuchFileException _) {
       return false;
+    } catch (IllegalArgumentException _) {
+      return false; // The damage looks like a malformed Unicode escape, which Properties rejects.
     }
-    return (!content.startsWith(CHECKSUM_PREFIX)
-            || content.equals(withChecksum(content.substring(content.indexOf('\n') + 1))))
+    return passesChecksum(content)
         && Longs.tryParse(properties.getProperty("term", "")) != null
         && properties.containsKey("votedFor");
+  }
+
+  private static boolean passesChecksum(String content) {
+    if (!content.startsWith(CHECKSUM_PREFIX)) {
+      return true; // Ratis wrote this file.
+    }
+    String otherLines = content.substring(content.indexOf('\n') + 1);
+    return content.equals(withChecksum(otherLines));
   }
 }

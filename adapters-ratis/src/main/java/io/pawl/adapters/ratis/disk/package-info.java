@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Guards what Ratis writes to a member's log, and reads and authenticates those files.
+/// Reads, authenticates and repairs the files of a member's log, and records how far it is synced.
 @Internal
 @NullMarked
 package io.pawl.adapters.ratis.disk;

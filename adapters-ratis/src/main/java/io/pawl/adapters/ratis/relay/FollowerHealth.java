@@ -17,6 +17,10 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /// What a leader can tell about its followers, to decide whether one of them should lead instead:
 /// how much they have stored, and whether they can connect to it. Thread-safe. Never blocks.
+///
+/// The leader opens the connections that carry Raft's own messages. Only a relayed request shows
+/// that a follower can connect in the other direction, so an idle follower
+/// [pings][RemoteLeader#ping].
 public final class FollowerHealth {
   private final RaftServer.Division division;
   private final Followers followers;
@@ -34,7 +38,8 @@ public final class FollowerHealth {
     relayedAtNanos.put(follower, System.nanoTime());
   }
 
-  /// Returns the ids of the followers that reply to this leader, but have relayed nothing lately.
+  /// Returns the ids of the followers that reply to this leader, but have relayed nothing within
+  /// the timeout. A follower's timeout starts when a call of this method first finds it responsive.
   public Set<String> followersUnableToRelay(Duration timeout) {
     List<RaftPeerId> responsive = responsiveFollowers();
     // A follower that was down gets the full timeout when it returns.
@@ -59,10 +64,12 @@ public final class FollowerHealth {
   /// Returns the last index that a quorum without this member has stored, or -1 if too few
   /// followers respond to elect another leader.
   public long replicatedWithoutLeader() {
-    return responsiveFollowers().stream()
+    List<RaftPeerId> responsive = responsiveFollowers();
+    int quorum = division.getRaftConf().getCurrentPeers().size() / 2 + 1;
+    return responsive.stream()
         .map(followers::matchIndex)
         .sorted(Comparator.reverseOrder())
-        .skip(division.getRaftConf().getCurrentPeers().size() / 2)
+        .skip(quorum - 1)
         .findFirst()
         .orElse(RaftLog.INVALID_LOG_INDEX);
   }

@@ -16,7 +16,9 @@ public interface Leader {
   /// unless a quorum confirms the leadership.
   CompletableFuture<Long> readIndex();
 
+  /// Has the contract of [io.pawl.ports.log.LogMembership#join].
   CompletableFuture<Long> join(Applicant applicant);
 
+  /// Has the contract of [io.pawl.ports.log.LogMembership#remove].
   CompletableFuture<Void> remove(String id);
 }

@@ -57,6 +57,10 @@ import org.slf4j.LoggerFactory;
 /// not complete a joint consensus that a failed leader left unfinished: the next leader drops the
 /// old configuration. If two members changed at once, two leaders could then be elected in the same
 /// term, and acknowledged entries could be lost.
+///
+/// Two other operations must be ordered with these changes, and therefore pass through this class:
+/// an [upgrade][#admit] of the cluster version, and a [compaction][#whileNoNodeJoins]. It also
+/// [transfers the leadership][#transferTo] on request, as it does before removing the leader.
 final class MembershipChanges {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipChanges.class);
 
@@ -188,6 +192,8 @@ final class MembershipChanges {
     }
   }
 
+  // Upgrades.
+
   /// Refuses an upgrade if its member list is outdated, or the membership is changing. Once an
   /// upgrade is admitted, nodes that do not support its version can no longer join.
   synchronized Optional<Result> admit(Upgrade upgrade) {
@@ -234,7 +240,7 @@ final class MembershipChanges {
     }
     if (id.equals(division.getId())) {
       requireQuorum(current, remaining);
-      throw transferLeadership(remaining);
+      throw startHandover(remaining);
     }
     throw startChange(current, remaining);
   }
@@ -258,17 +264,17 @@ final class MembershipChanges {
   ///
   /// Blocks until the attempt has ended. It first waits for a change that is in progress, for as
   /// long as it takes to give up on an unreachable node.
-  void renew() {
+  void renewConfiguration() {
     // The failure of the earlier change is logged, and does not concern the renewal.
-    await(pending().exceptionally(_ -> null), Timeouts.JOIN.plus(Timeouts.TOLERANCE));
+    await(copyOfPending().exceptionally(_ -> null), Timeouts.JOIN.plus(Timeouts.TOLERANCE));
     synchronized (this) {
       List<RaftPeer> current = stableMembers();
-      submit(current, withAddresses(current, current.getFirst()));
+      submit(current, withToggledPriority(current));
     }
-    await(pending(), RENEWAL_TIMEOUT);
+    await(copyOfPending(), RENEWAL_TIMEOUT);
   }
 
-  private synchronized CompletableFuture<?> pending() {
+  private synchronized CompletableFuture<?> copyOfPending() {
     return pending.copy();
   }
 
@@ -279,7 +285,8 @@ final class MembershipChanges {
   // What all changes share.
 
   /// Returns the current members, provided that this member is the leader and no change is in
-  /// progress. Adding the second member ends with an election, which this method starts.
+  /// progress. A leader that was elected alone must be elected again once it leads others (ADR
+  /// 0087), so this method also starts that election.
   private List<RaftPeer> stableMembers() {
     if (!division.getInfo().isLeader() || !division.getInfo().isLeaderReady()) {
       throw LogError.NO_LEADER.fault("This member is not the leader.");
@@ -334,12 +341,18 @@ final class MembershipChanges {
     return members.stream().filter(member -> !member.getId().equals(removed)).toList();
   }
 
-  /// Replaces a member's addresses. Ratis ignores a new configuration with the same ids and
-  /// priorities, so this also toggles the priority of every member, which keeps them all equal.
   private static List<RaftPeer> withAddresses(List<RaftPeer> members, RaftPeer moved) {
+    return withToggledPriority(
+        members.stream()
+            .map(member -> member.getId().equals(moved.getId()) ? moved : member)
+            .toList());
+  }
+
+  /// Ratis ignores a new configuration with the same ids and priorities. To get one accepted, this
+  /// switches the priority of all members between 0 and 1, which keeps them all equal.
+  private static List<RaftPeer> withToggledPriority(List<RaftPeer> members) {
     int priority = 1 - members.getFirst().getPriority();
     return members.stream()
-        .map(member -> member.getId().equals(moved.getId()) ? moved : member)
         .map(member -> RaftPeer.newBuilder(member).setPriority(priority).build())
         .toList();
   }
@@ -353,8 +366,11 @@ final class MembershipChanges {
   private void requireQuorum(List<RaftPeer> current, List<RaftPeer> next) {
     long waited = millisSinceFirstRequest(next);
     Predicate<RaftPeer> hasResponded = member -> hasRespondedWithin(member, waited);
-    if (current.size() == 1
-        || 2 * next.stream().filter(current::contains).filter(hasResponded).count() > next.size()) {
+    if (current.size() == 1) {
+      return;
+    }
+    long responding = next.stream().filter(current::contains).filter(hasResponded).count();
+    if (2 * responding > next.size()) {
       return;
     }
     if (waited < QUORUM_TIMEOUT_MILLIS) {
@@ -403,7 +419,7 @@ final class MembershipChanges {
           division
               .getRaftServer()
               .setConfigurationAsync(request)
-              .whenComplete((reply, thrown) -> recordFailure(joiners, reply, thrown));
+              .whenComplete((reply, thrown) -> recordIfFailed(joiners, reply, thrown));
     } catch (IOException e) {
       LOG.info("Could not start the membership change.", e);
     }
@@ -413,7 +429,7 @@ final class MembershipChanges {
     return division.getMemberId().getGroupId();
   }
 
-  private void recordFailure(
+  private void recordIfFailed(
       List<RaftPeer> joiners, @Nullable RaftClientReply reply, @Nullable Throwable thrown) {
     Throwable failure = reply == null ? thrown : reply.getException();
     if (failure != null) {
@@ -426,9 +442,9 @@ final class MembershipChanges {
 
   // Leadership transfers.
 
-  /// Transfers leadership to the most up-to-date reachable member, which removes this one when the
-  /// caller retries.
-  private Fault transferLeadership(List<RaftPeer> others) {
+  /// Transfers leadership to the most up-to-date reachable member, and returns the fault that makes
+  /// the caller retry. The new leader then removes this member.
+  private Fault startHandover(List<RaftPeer> others) {
     RaftPeerId next = successorAmong(others.stream()).orElseThrow();
     pending = startTransfer(next);
     return LogError.NO_LEADER.fault("Leadership is being transferred to %s.", next);

@@ -8,7 +8,8 @@ import org.apache.ratis.protocol.RaftPeer;
 public final class RaftPeers {
   private RaftPeers() {}
 
-  /// Ratis replicates a peer's client address without using it.
+  /// Stores the member's HTTP address as the peer's client address, which Ratis replicates without
+  /// using it.
   public static RaftPeer peer(RaftMember member) {
     return RaftPeer.newBuilder()
         .setId(member.id())

@@ -24,13 +24,16 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
 /// A connection to one leader. Setting up a gRPC call costs more than the request that it carries,
-/// so a call can stay open for the next one. Each has at most one request in flight, which pairs
-/// responses with requests. Thread-safe.
+/// so a call can stay open for the next one. A call has at most one request in flight, so a
+/// response always belongs to the last request. Thread-safe.
 final class RelayChannel implements AutoCloseable {
   private final RaftMember leader;
   private final ManagedChannel channel;
   private final Stopwatch age = Stopwatch.createStarted();
-  private final Map<MethodDescriptor<Bytes, Bytes>, RelayCall> idle = new ConcurrentHashMap<>();
+
+  /// For each method, at most one open call that is waiting for a request.
+  private final Map<MethodDescriptor<Bytes, Bytes>, RelayCall> idleCalls =
+      new ConcurrentHashMap<>();
 
   /// @param tls null disables TLS
   RelayChannel(RaftMember leader, @Nullable SslContext tls, NetworkThreads threads) {
@@ -72,22 +75,24 @@ final class RelayChannel implements AutoCloseable {
   }
 
   private RelayCall acquire(MethodDescriptor<Bytes, Bytes> method) {
-    RelayCall call = idle.remove(method);
+    RelayCall call = idleCalls.remove(method);
     return call != null && call.isOpen()
         ? call
         : RelayCall.start(channel.newCall(method, CallOptions.DEFAULT));
   }
 
+  /// Keeps a call for the next request, unless another is already kept.
   private void release(MethodDescriptor<Bytes, Bytes> method, RelayCall call) {
-    if (idle.putIfAbsent(method, call) != null) {
+    if (idleCalls.putIfAbsent(method, call) != null) {
       call.cancel();
     } else if (channel.isShutdown()) {
+      // close() may have missed this call, which would keep the connection open.
       cancelIdle(method);
     }
   }
 
   private void cancelIdle(MethodDescriptor<Bytes, Bytes> method) {
-    RelayCall call = idle.remove(method);
+    RelayCall call = idleCalls.remove(method);
     if (call != null) {
       call.cancel();
     }
@@ -97,10 +102,10 @@ final class RelayChannel implements AutoCloseable {
   @Override
   public void close() {
     channel.shutdown();
-    idle.keySet().forEach(this::cancelIdle);
+    idleCalls.keySet().forEach(this::cancelIdle);
   }
 
-  /// Only the thread that has acquired a call may use it.
+  /// A gRPC stream that carries one request at a time. Only the thread that acquired it may use it.
   private static final class RelayCall extends ClientCall.Listener<Bytes> {
     private final ClientCall<Bytes, Bytes> call;
 

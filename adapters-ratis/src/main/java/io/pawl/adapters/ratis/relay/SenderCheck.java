@@ -25,6 +25,8 @@ final class SenderCheck {
   private static final WarningLimit WARNINGS = new WarningLimit();
 
   private final ServerCall<?, ?> call;
+
+  /// The node name in the peer's certificate, or empty without TLS.
   private final Optional<String> certifiedName;
 
   SenderCheck(ServerCall<?, ?> call) {
@@ -40,6 +42,7 @@ final class SenderCheck {
         || certifiedName.get().equals(RaftMember.nodeOf(request.sender()))) {
       return request;
     }
+    // The name comes from the peer, so escape it before it reaches a log or a message.
     String name = UrlEscapers.urlPathSegmentEscaper().escape(certifiedName.get());
     if (WARNINGS.permits(name)) {
       LOG.warn(

@@ -35,7 +35,7 @@ public final class LogCompactor {
   private final RunningLog log;
   private final RaftServer.Division division;
   private final Snapshotter snapshotter;
-  private final StoredLog stored;
+  private final StoredLog storedLog;
   private final CheckedSupplier<Long, IOException> closeSegment;
 
   /// @param closeSegment closes the log's open segment, and returns the index of its last entry
@@ -43,12 +43,12 @@ public final class LogCompactor {
       RunningLog log,
       RaftServer.Division division,
       Snapshotter snapshotter,
-      StoredLog stored,
+      StoredLog storedLog,
       CheckedSupplier<Long, IOException> closeSegment) {
     this.log = log;
     this.division = division;
     this.snapshotter = snapshotter;
-    this.stored = stored;
+    this.storedLog = storedLog;
     this.closeSegment = closeSegment;
   }
 
@@ -57,35 +57,48 @@ public final class LogCompactor {
     return snapshotter
         .needsEntryToPurge()
         .thenCompose(needed -> needed ? takeAfterNoop() : snapshotter.take())
-        .thenCompose(written -> snapshotter.purge(written, this::requestPurge));
+        .thenCompose(written -> snapshotter.purgeUpTo(written, this::requestPurge));
   }
 
   /// Implements [RunningLog#compact].
   public void compact() {
     try {
       long last = closeSegment.get();
-      // A snapshot can only end at a proposal, but the segment may end with a configuration.
-      // Appending a proposal lets the snapshot cover the whole segment, and keeps the log nonempty.
-      log.propose(NOOP).join();
-      if (!log.readBarrier().join() || takeSnapshot().join().index() <= last) {
-        throw LogError.NO_LEADER.fault("No entry could be committed after entry %s.", last);
-      }
+      takeSnapshotAfter(last);
       // Check that the segment is gone, because Ratis ignores a failure to rename or delete it.
-      if (stored.firstIndex().orElse(Long.MAX_VALUE) <= last) {
+      if (storedLog.firstIndex().orElse(Long.MAX_VALUE) <= last) {
         throw LogError.LOG_NOT_PURGED.fault("Entries up to %s remain.", last);
       }
-      DurableFile.sync(stored.directory().resolve(StoredLog.SEGMENT_DIRECTORY));
-      stored.discarded().clear();
-      SnapshotDirectory snapshots = new SnapshotDirectory(stored.directory());
-      snapshots.deleteOldSnapshots();
-      DurableFile.sync(snapshots.path());
+      DurableFile.sync(storedLog.directory().resolve(StoredLog.SEGMENT_DIRECTORY));
+      deleteOtherCopies();
     } catch (IOException e) {
-      throw LogError.LOG_FAILED.fault(e, "Cannot compact %s.", stored.directory());
+      throw LogError.LOG_FAILED.fault(e, "Cannot compact %s.", storedLog.directory());
     }
   }
 
-  /// Appends a no-op, and then takes a snapshot. The no-op's result is ignored, because even a
-  /// refused proposal may have advanced the log.
+  /// Takes a snapshot that ends after an index. A snapshot can only end at a proposal, but the
+  /// entry at that index may be a configuration, so this appends a proposal first. That also keeps
+  /// the log from becoming empty.
+  private void takeSnapshotAfter(long index) {
+    log.propose(NOOP).join();
+    boolean isCaughtUp = log.readBarrier().join();
+    if (!isCaughtUp || takeSnapshot().join().index() <= index) {
+      throw LogError.NO_LEADER.fault("No entry could be committed after entry %s.", index);
+    }
+  }
+
+  /// Deletes the other files that can hold old data: what repairs cut from the log, and the older
+  /// snapshots.
+  private void deleteOtherCopies() throws IOException {
+    storedLog.discarded().clear();
+    SnapshotDirectory snapshots = new SnapshotDirectory(storedLog.directory());
+    snapshots.deleteOldSnapshots();
+    DurableFile.sync(snapshots.path());
+  }
+
+  /// Appends a no-op, and then takes a snapshot. Ratis purges only for a new snapshot, and there
+  /// can be none without a new entry. The no-op's result is ignored, because even a refused
+  /// proposal may have advanced the log.
   private CompletableFuture<LogPosition> takeAfterNoop() {
     return log.propose(NOOP)
         .thenCompose(_ -> log.readBarrier())

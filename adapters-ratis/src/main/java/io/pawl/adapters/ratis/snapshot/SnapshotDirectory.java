@@ -256,10 +256,11 @@ public final class SnapshotDirectory implements StateMachineStorage {
   /// snapshot appear to need another KEK or a newer release. Such a failure becomes
   /// `SNAPSHOT_MALFORMED` if the file no longer matches its recorded digest.
   public static Fault diagnose(Path file, Fault fault) {
-    return HEADER_FAULTS.contains(fault.sentinel())
-            && SnapshotDigests.contradictsRecord(file, /* pace= */ _ -> {})
-        ? LogError.SNAPSHOT_MALFORMED.fault(fault, "%s does not match its digest.", file)
-        : fault;
+    boolean mayBeDamage = HEADER_FAULTS.contains(fault.sentinel());
+    if (mayBeDamage && SnapshotDigests.contradictsRecord(file, /* pace= */ _ -> {})) {
+      return LogError.SNAPSHOT_MALFORMED.fault(fault, "%s does not match its digest.", file);
+    }
+    return fault;
   }
 
   /// Throws `SNAPSHOT_MALFORMED` unless a snapshot has the name of its last entry.

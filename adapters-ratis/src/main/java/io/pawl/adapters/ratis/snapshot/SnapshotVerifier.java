@@ -27,10 +27,10 @@ public final class SnapshotVerifier {
   private final SnapshotDirectory directory;
   private final Snapshots snapshots;
 
-  /// The snapshot that startup has accepted, until all of it has been authenticated.
-  private volatile @Nullable Accepted accepted;
+  /// The snapshot that startup found usable, until all of it has been authenticated.
+  private volatile @Nullable PartlyAuthenticated fromStartup;
 
-  private record Accepted(Path file, AppliedEntry last) {}
+  private record PartlyAuthenticated(Path file, AppliedEntry last) {}
 
   public SnapshotVerifier(SnapshotDirectory directory, Snapshots snapshots) {
     this.directory = directory;
@@ -40,6 +40,7 @@ public final class SnapshotVerifier {
   /// Checks the snapshot that a member finds at startup. Reads only its first chunk, unless it has
   /// no recorded digest.
   ///
+  /// @param isFromAnotherHistory given the snapshot's last entry, returns true to reject it
   /// @throws Fault `STORE_UNAVAILABLE` if it cannot be read, or another fault if it is unusable
   public void checkAtStartup(Path file, Predicate<AppliedEntry> isFromAnotherHistory) {
     AppliedEntry last =
@@ -50,7 +51,7 @@ public final class SnapshotVerifier {
     if (isFromAnotherHistory.test(last)) {
       throw LogError.SNAPSHOT_MALFORMED.fault("It is from another history.");
     }
-    accepted = new Accepted(file, last);
+    fromStartup = new PartlyAuthenticated(file, last);
   }
 
   /// Rereads the latest snapshot, if there is one.
@@ -69,22 +70,22 @@ public final class SnapshotVerifier {
   /// @throws Fault `SNAPSHOT_MALFORMED` if the latest snapshot is damaged, forged or missing
   /// @throws IOException if the snapshot cannot be read, or is unusable and no longer the latest
   public void authenticate(SnapshotInfo snapshot, IntConsumer pace) throws IOException {
-    Accepted pending = accepted;
-    if (pending != null
-        && pending.file().equals(fileOf(snapshot).getPath())
-        && !verify(snapshot, pace)) {
+    PartlyAuthenticated pending = fromStartup;
+    boolean isFromStartup = pending != null && pending.file().equals(fileOf(snapshot).getPath());
+    if (isFromStartup && !verify(snapshot, pace)) {
       throw new IOException("A newer snapshot has replaced it.");
     }
   }
 
-  /// Returns false if a snapshot is unusable, but a newer one has replaced it in the meantime.
+  /// Reads a whole snapshot, and returns true if it is usable. Otherwise throws, unless a newer one
+  /// has replaced it in the meantime, in which case it returns false.
   private boolean verify(SnapshotInfo snapshot, IntConsumer pace) throws IOException {
     FileInfo file = fileOf(snapshot);
     try {
       if (!SnapshotDigests.isIntact(file, pace)) {
         throw changed(file.getPath());
       }
-      authenticateIfAccepted(file.getPath(), pace);
+      authenticateIfFromStartup(file.getPath(), pace);
       return true;
     } catch (Fault fault) {
       if (!snapshot.equals(directory.getLatestSnapshot())) {
@@ -97,19 +98,20 @@ public final class SnapshotVerifier {
     }
   }
 
-  /// The recorded digest proves nothing, because an attacker who forges a snapshot can forge its
-  /// digest too.
-  private void authenticateIfAccepted(Path file, IntConsumer pace) {
-    Accepted pending = accepted;
+  /// Authenticates the rest of the snapshot from startup. Its recorded digest proves nothing,
+  /// because an attacker who forges a snapshot can forge its digest too.
+  private void authenticateIfFromStartup(Path file, IntConsumer pace) {
+    PartlyAuthenticated pending = fromStartup;
     if (pending != null && pending.file().equals(file)) {
       // An authentic snapshot of another history may have been put in its place since startup.
       if (!snapshots.verifySnapshot(file, increments(pace)).equals(pending.last())) {
         throw changed(file);
       }
-      accepted = null;
+      fromStartup = null;
     }
   }
 
+  /// Converts reports of the total number of bytes read to the increments that `pace` expects.
   private static LongConsumer increments(IntConsumer pace) {
     AtomicLong previous = new AtomicLong();
     return total -> {

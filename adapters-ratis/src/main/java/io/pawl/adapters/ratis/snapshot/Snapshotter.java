@@ -35,6 +35,9 @@ import org.slf4j.LoggerFactory;
 ///    follower still needs those entries.
 ///
 /// Ratis drives these stages, by calling [#poll] as it applies entries.
+///
+/// Two smaller tasks share this state: installing a snapshot, which must not overlap with writing
+/// one, and estimating the disk space that snapshots need.
 public final class Snapshotter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Snapshotter.class);
   private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
@@ -65,7 +68,7 @@ public final class Snapshotter implements AutoCloseable {
   private final Executor executor = threads.pool(ThreadRole.SNAPSHOT, 1);
   private volatile boolean isClosed;
 
-  /// Held while a snapshot is written or read.
+  /// Held while a snapshot is written or installed.
   private final Object snapshotLock = new Object();
 
   private volatile @Nullable SingleFileSnapshotInfo reported;
@@ -84,8 +87,8 @@ public final class Snapshotter implements AutoCloseable {
   /// After a failure, the time until which only a request starts a snapshot. Guarded by `this`.
   private long retryAtNanos = System.nanoTime();
 
-  /// The snapshot that was started last. Guarded by `this`.
-  private CompletableFuture<LogPosition> running =
+  /// The snapshot that was started last. The initial value only has to be done. Guarded by `this`.
+  private CompletableFuture<LogPosition> lastStarted =
       CompletableFuture.failedFuture(new IllegalStateException("No snapshot has been started."));
 
   public Snapshotter(
@@ -134,6 +137,7 @@ public final class Snapshotter implements AutoCloseable {
     return reported;
   }
 
+  /// Returns 0 if no snapshot has been reported.
   private long reportedIndex() {
     SingleFileSnapshotInfo snapshot = reported;
     return snapshot == null ? 0 : snapshot.getIndex();
@@ -165,14 +169,19 @@ public final class Snapshotter implements AutoCloseable {
   public long poll(long appliedIndex) {
     SingleFileSnapshotInfo latest = directory.getLatestSnapshot();
     if (latest == null || latest.getIndex() <= reportedIndex()) {
-      if (isDueAt(appliedIndex) && applier.lastApplied().position().index() > 0) {
-        startUnlessRecentlyFailed();
-      }
+      startIfDue(appliedIndex);
     } else if (latest.getIndex() <= appliedIndex && mayPurge(latest, appliedIndex)) {
       report(latest);
       return latest.getIndex();
     }
     return RaftLog.INVALID_LOG_INDEX;
+  }
+
+  /// An empty store, which reports index 0, has nothing to write.
+  private void startIfDue(long appliedIndex) {
+    if (isDueAt(appliedIndex) && applier.lastApplied().position().index() > 0) {
+      startUnlessRecentlyFailed();
+    }
   }
 
   /// Returns whether the log since the last snapshot has too many entries or bytes.
@@ -229,7 +238,7 @@ public final class Snapshotter implements AutoCloseable {
   ///
   /// @param requestPoll asks Ratis to call [#poll]. It is repeated, because Ratis may answer with a
   ///   poll that began earlier, and a restarted member reports nothing until it has a leader
-  CompletableFuture<LogPosition> purge(LogPosition snapshot, Runnable requestPoll) {
+  CompletableFuture<LogPosition> purgeUpTo(LogPosition snapshot, Runnable requestPoll) {
     return CompletableFuture.supplyAsync(
         () -> {
           awaitPurge(snapshot.index(), requestPoll);
@@ -273,7 +282,7 @@ public final class Snapshotter implements AutoCloseable {
     }
   }
 
-  // Writing and reading.
+  // Writing and installing.
 
   private synchronized void startUnlessRecentlyFailed() {
     if (System.nanoTime() - retryAtNanos >= 0) {
@@ -283,13 +292,13 @@ public final class Snapshotter implements AutoCloseable {
 
   /// Starts a snapshot, unless one is in progress.
   private synchronized CompletableFuture<LogPosition> startIfIdle() {
-    if (running.isDone()) {
+    if (lastStarted.isDone()) {
       // A failure is recorded before the future completes, so that no snapshot starts in between.
-      running =
+      lastStarted =
           CompletableFuture.supplyAsync(this::write, executor)
               .exceptionallyCompose(this::onFailure);
     }
-    return running;
+    return lastStarted;
   }
 
   private synchronized CompletableFuture<LogPosition> onFailure(Throwable cause) {
@@ -320,7 +329,7 @@ public final class Snapshotter implements AutoCloseable {
   }
 
   /// Replaces the state with a snapshot, after waiting for any snapshot in progress.
-  public void read(Path snapshot) {
+  public void install(Path snapshot) {
     synchronized (snapshotLock) {
       SnapshotDirectory.install(snapshot, applier, snapshots::readSnapshot);
     }

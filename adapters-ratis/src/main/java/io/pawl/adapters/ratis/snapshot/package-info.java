@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Takes, stores, sends and receives the snapshots that replace purged entries.
+/// Takes, stores and verifies the snapshots that replace purged entries.
 @Internal
 @NullMarked
 package io.pawl.adapters.ratis.snapshot;

@@ -17,16 +17,18 @@ public final class SharedTimer {
   private static final int TIMEOUT_THREADS = TimeoutExecutor.MAXIMUM_POOL_SIZE;
 
   @GuardedBy("SharedTimer.class")
-  private static @Nullable Pending pending;
+  private static @Nullable Scheduler scheduler;
 
-  private record Pending(ThreadOwner threads, Executor timeouts) {
+  /// The threads, which exist from the first task until [#drain].
+  private record Scheduler(ThreadOwner threads, Executor timeouts) {
     void schedule(Runnable task, Duration delay, Executor executor) {
       threads
           .after(delay)
-          .whenComplete((_, drained) -> {
-            if (drained == null) {
+          .whenComplete((_, cancellation) -> {
+            if (cancellation == null) {
               executor.execute(task);
             } else {
+              // drain() has canceled the delay, so run the task at once.
               task.run();
             }
           });
@@ -37,34 +39,35 @@ public final class SharedTimer {
 
   /// Returns an executor that runs each task after a delay. The tasks may block.
   public static Executor after(Duration delay) {
-    return task -> pending().schedule(task, delay, Timers.WORKERS);
+    return task -> scheduler().schedule(task, delay, Timers.WORKERS);
   }
 
-  /// Runs one of Ratis' own timeouts. It has one for every request, so they share a few threads.
+  /// Runs one of Ratis' own timeouts. Ratis sets one for every request, so they share a pool of a
+  /// few threads.
   public static void scheduleTimeout(Runnable task, Duration delay) {
-    Pending current = pending();
+    Scheduler current = scheduler();
     current.schedule(task, delay, current.timeouts());
   }
 
-  private static synchronized Pending pending() {
-    if (pending == null) {
+  private static synchronized Scheduler scheduler() {
+    if (scheduler == null) {
       ThreadOwner threads = new ThreadOwner();
-      pending = new Pending(threads, threads.pool(ThreadRole.LOG_TIMEOUT, TIMEOUT_THREADS));
+      scheduler = new Scheduler(threads, threads.pool(ThreadRole.LOG_TIMEOUT, TIMEOUT_THREADS));
     }
-    return pending;
+    return scheduler;
   }
 
   /// Runs the pending tasks now, so that nothing waits for them in vain, and ends the threads.
   public static void drain() {
-    Pending drained = detach();
+    Scheduler drained = detach();
     if (drained != null) {
       drained.threads().close();
     }
   }
 
-  private static synchronized @Nullable Pending detach() {
-    Pending current = pending;
-    pending = null;
+  private static synchronized @Nullable Scheduler detach() {
+    Scheduler current = scheduler;
+    scheduler = null;
     return current;
   }
 }

@@ -6,26 +6,30 @@ import java.time.Duration;
 /// Decides whether log entries take too long for proposals to meet their deadlines, and whether
 /// another leader would do better.
 ///
+/// It times three [stages][Stage] of an entry: this member's disk, the commit, and on the leader,
+/// the followers. A slow commit with a healthy disk is blamed on the quorum. A leader with a slow
+/// disk steps down, unless it *distrusts* its followers, because they were recently slow too.
+///
 /// The verdict depends only on the samples, and time is measured by counting them. A paused process
 /// takes no samples, so a pause is not mistaken for a slow disk. Not thread-safe.
 public final class SlownessDetector {
   public static final Duration SAMPLE_INTERVAL = Timeouts.ENTRY.dividedBy(10);
 
-  // The two timeouts, as numbers of samples.
-  private static final long ENTRY = Timeouts.ENTRY.dividedBy(SAMPLE_INTERVAL);
-  private static final long TOLERANCE = Timeouts.TOLERANCE.dividedBy(SAMPLE_INTERVAL);
+  private static final long ENTRY_SAMPLES = Timeouts.ENTRY.dividedBy(SAMPLE_INTERVAL);
+  private static final long TOLERANCE_SAMPLES = Timeouts.TOLERANCE.dividedBy(SAMPLE_INTERVAL);
 
   /// After a slow entry, followers count as slow for this multiple of the time that they took, up
   /// to [#MAX_DISTRUST].
   private static final long DISTRUST_FACTOR = 8;
 
-  private static final long MAX_DISTRUST = 4 * TOLERANCE;
+  private static final long MAX_DISTRUST = 4 * TOLERANCE_SAMPLES;
 
   public enum Activity {
     IDLE,
     /// Using the CPU. This does not count as slowness, because another leader would be just as
     /// busy.
     COMPUTING,
+    /// Blocked on an entry. In a [Sample], that means waiting for the disk.
     WAITING
   }
 
@@ -41,6 +45,7 @@ public final class SlownessDetector {
   /// A member's state at one moment.
   ///
   /// @param activity what this member is doing to store or apply an entry
+  /// @param last the last index that this member has stored
   /// @param replicated on the leader, the last index that a quorum without it has stored, or -1 if
   ///   too few followers respond
   public record Sample(
@@ -66,13 +71,10 @@ public final class SlownessDetector {
   /// Must be called once per [#SAMPLE_INTERVAL].
   public Verdict observe(Sample now) {
     if (now.term() != term) {
-      term = now.term();
-      lastAtStartOfTerm = now.last();
-      followers = new Stage();
-      commit = new Stage();
-      hasSteppedDown = false;
+      startTerm(now);
     }
-    if (distrust > 0 && now.applied() > disk.position && now.applied() <= lastAtStartOfTerm) {
+    boolean isApplyingBacklog = now.applied() > disk.position && now.applied() <= lastAtStartOfTerm;
+    if (distrust > 0 && isApplyingBacklog) {
       // Keep treating the followers as slow. While a new leader applies its backlog, they get no
       // entry that would show their speed.
       distrust = MAX_DISTRUST;
@@ -84,6 +86,18 @@ public final class SlownessDetector {
     commit.observe(waitingIf(now.hasLeader() && awaitsCommit), now.committed());
     followers.observe(waitingIf(now.isLeader() && now.replicated() < now.last()), now.replicated());
     updateDistrust();
+    return judge(now);
+  }
+
+  private void startTerm(Sample now) {
+    term = now.term();
+    lastAtStartOfTerm = now.last();
+    followers = new Stage();
+    commit = new Stage();
+    hasSteppedDown = false;
+  }
+
+  private Verdict judge(Sample now) {
     if (!disk.isSlow) {
       return commit.isSlow ? Verdict.SLOW_QUORUM : Verdict.ON_TIME;
     }
@@ -105,13 +119,15 @@ public final class SlownessDetector {
   private void updateDistrust() {
     boolean isLeaderOnTime = disk.waited <= 1 && disk.lateness == 0;
     long remembered = isLeaderOnTime ? 0 : Math.max(0, distrust - 1);
-    long observed = 2 * followers.waited < ENTRY ? 0 : DISTRUST_FACTOR * followers.waited;
+    boolean areFollowersHealthy = 2 * followers.waited < ENTRY_SAMPLES;
+    long observed = areFollowersHealthy ? 0 : DISTRUST_FACTOR * followers.waited;
     distrust = Math.min(MAX_DISTRUST, Math.max(remembered, observed));
   }
 
-  /// Tracks the lateness of one step in processing entries. Time spent on late entries increases
-  /// the lateness, and idle time or timely entries reduce it. The stage becomes slow when its
-  /// lateness reaches the tolerance, and stays slow until the lateness is back at zero.
+  /// Tracks the lateness of one step in processing entries. An entry is *late* once it has waited
+  /// for [Timeouts#ENTRY]. Time spent on late entries increases the lateness, and idle time or
+  /// timely entries reduce it. The stage becomes slow when its lateness reaches the tolerance, and
+  /// stays slow until the lateness is back at zero.
   private static final class Stage {
     /// The last index that has passed this stage.
     private long position;
@@ -123,7 +139,8 @@ public final class SlownessDetector {
     private boolean isSlow;
 
     void observe(Activity activity, long newPosition) {
-      if (activity == Activity.IDLE || newPosition != position) {
+      boolean hasWaitEnded = activity == Activity.IDLE || newPosition != position;
+      if (hasWaitEnded) {
         if (!isLate()) {
           lateness = Math.max(0, lateness - Math.max(1, waited));
         }
@@ -133,14 +150,16 @@ public final class SlownessDetector {
       if (activity == Activity.WAITING) {
         waited++;
         if (isLate()) {
-          lateness = Math.min(TOLERANCE, lateness + (waited == ENTRY ? ENTRY : 1));
+          // When an entry becomes late, all of its wait so far counts.
+          long increase = waited == ENTRY_SAMPLES ? ENTRY_SAMPLES : 1;
+          lateness = Math.min(TOLERANCE_SAMPLES, lateness + increase);
         }
       }
-      isSlow = lateness == TOLERANCE || (isSlow && lateness > 0);
+      isSlow = lateness == TOLERANCE_SAMPLES || (isSlow && lateness > 0);
     }
 
     boolean isLate() {
-      return waited >= ENTRY;
+      return waited >= ENTRY_SAMPLES;
     }
   }
 }

@@ -3,8 +3,8 @@ package io.pawl.adapters.ratis.timing;
 
 import java.time.Duration;
 
-/// The timeouts that tell slow from failed. They all derive from a proposal's deadline, so that no
-/// delay is long enough to fail requests and yet too short to be noticed.
+/// The timeouts that tell slow from failed. All but [#CONNECT] derive from a proposal's deadline,
+/// so that no delay is long enough to fail requests and yet too short to be noticed.
 public final class Timeouts {
   /// How long a proposal waits for its result.
   public static final Duration PROPOSAL = Duration.ofSeconds(3);
@@ -13,7 +13,8 @@ public final class Timeouts {
   /// its follower's previous request, the one that the leader has in flight, and its own.
   public static final Duration ENTRY = PROPOSAL.dividedBy(3);
 
-  /// How long a member waits for the leader's response, or for a read barrier: two entries.
+  /// How long a member waits for the leader's response, or for a read barrier. That allows for the
+  /// entry that the leader has in flight, and one more.
   public static final Duration RELAY = ENTRY.multipliedBy(2);
 
   /// How long a fault may last before a member acts on it. By then, a proposal has timed out.
@@ -22,7 +23,7 @@ public final class Timeouts {
   /// How long a follower initially gets to receive and store a mebibyte.
   public static final Duration TRANSFER = TOLERANCE.multipliedBy(2);
 
-  /// How long storing a vote may take: two syncs, each just fast enough for a proposal.
+  /// How long storing a vote may take: two syncs, each of which may take as long as a proposal.
   public static final Duration VOTE = PROPOSAL.multipliedBy(2);
 
   /// The longest that a voter gets to store a term, and then its vote.

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The log's timeouts, its shared timers, and the detection of slow members. None of them depends
-/// on Ratis.
+/// The log's timeouts, its shared timers, and the detection of slow members.
 @Internal
 @NullMarked
 package io.pawl.adapters.ratis.timing;

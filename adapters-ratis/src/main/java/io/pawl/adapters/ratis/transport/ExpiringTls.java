@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -46,7 +47,7 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
   private final WarningLimit warnings = new WarningLimit();
 
   /// Limits the unfinished handshakes, because anyone can start one and make it buffer tens of
-  /// kilobytes.
+  /// kilobytes. At the limit, the oldest handshake of the address that has the most is closed.
   private final FairSet<InetAddress, Channel> handshakes = new FairSet<>(MAX_HANDSHAKES);
 
   public ExpiringTls(SslContext context, InstantSource clock) {
@@ -61,36 +62,14 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
 
   @Override
   public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
-    return new ChannelInboundHandlerAdapter() {
-      @Override
-      public void handlerAdded(ChannelHandlerContext context) {
-        context.pipeline().addAfter(context.name(), null, tls.newHandler(grpc));
-        Channel channel = context.channel();
-        InetAddress source = sourceOf(channel);
-        handshakes.add(source, channel).ifPresent(Channel::close);
-        channel.closeFuture().addListener(_ -> handshakes.remove(source, channel));
-      }
-
-      // gRPC has installed its TLS handler by the time the first bytes arrive.
-      @Override
-      public void channelRead(ChannelHandlerContext context, Object message) {
-        ChannelPipeline pipeline = context.pipeline();
-        SslHandler sslHandler = pipeline.get(SslHandler.class);
-        pipeline.addAfter(
-            pipeline.context(sslHandler).name(), null, new ExpiryCheck(sslHandler.engine()));
-        InetAddress peer = sourceOf(context.channel());
-        sslHandler.handshakeFuture().addListener(done -> logRefusal(peer, done.cause()));
-        pipeline.remove(this);
-        context.fireChannelRead(message);
-      }
-    };
+    return new ConnectionSetup(grpc);
   }
 
   private static InetAddress sourceOf(Channel channel) {
     return ((InetSocketAddress) channel.remoteAddress()).getAddress();
   }
 
-  private void logRefusal(InetAddress peer, @Nullable Throwable failure) {
+  private void logIfRefused(InetAddress peer, @Nullable Throwable failure) {
     if (failure instanceof SSLHandshakeException && warnings.permits(peer, failure.toString())) {
       LOG.warn("A TLS handshake from {} on the member port failed: {}", peer, failure.getMessage());
     }
@@ -101,7 +80,41 @@ public final class ExpiringTls implements InternalProtocolNegotiator.ProtocolNeg
     tls.close();
   }
 
-  /// Sits behind the TLS handler, so the handshake is complete before it receives data.
+  /// The first handler of a new connection. It adds gRPC's TLS handler and an [ExpiryCheck] to the
+  /// pipeline, and then removes itself.
+  private final class ConnectionSetup extends ChannelInboundHandlerAdapter {
+    private final GrpcHttp2ConnectionHandler grpc;
+
+    ConnectionSetup(GrpcHttp2ConnectionHandler grpc) {
+      this.grpc = grpc;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+      context.pipeline().addAfter(context.name(), null, tls.newHandler(grpc));
+      Channel channel = context.channel();
+      InetAddress source = sourceOf(channel);
+      Optional<Channel> evicted = handshakes.add(source, channel);
+      evicted.ifPresent(Channel::close);
+      channel.closeFuture().addListener(_ -> handshakes.remove(source, channel));
+    }
+
+    // gRPC has installed its TLS handler by the time the first bytes arrive.
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      ChannelPipeline pipeline = context.pipeline();
+      SslHandler sslHandler = pipeline.get(SslHandler.class);
+      pipeline.addAfter(
+          pipeline.context(sslHandler).name(), null, new ExpiryCheck(sslHandler.engine()));
+      InetAddress peer = sourceOf(context.channel());
+      sslHandler.handshakeFuture().addListener(done -> logIfRefused(peer, done.cause()));
+      pipeline.remove(this);
+      context.fireChannelRead(message);
+    }
+  }
+
+  /// Closes a connection whose certificate has expired. It sits behind the TLS handler, so the
+  /// first data that it receives also shows that the handshake has finished.
   private final class ExpiryCheck extends ChannelInboundHandlerAdapter {
     private final SSLEngine engine;
     private @Nullable Instant expiry;

@@ -9,8 +9,10 @@ public final class MessageLimits {
   /// Appending a larger one makes the leader step down.
   public static final int MAX_ENTRY_BYTES = ReplicatedLog.MAX_PROPOSAL_BYTES + (1 << 10);
 
+  /// The largest gRPC message, for Ratis' own requests and for relayed ones.
   public static final int MAX_MESSAGE_BYTES = 8 << 20;
 
+  /// How many proposals may wait for their batch to be sent, before more are refused.
   public static final int MAX_QUEUED_PROPOSALS = 4096;
 
   private MessageLimits() {}

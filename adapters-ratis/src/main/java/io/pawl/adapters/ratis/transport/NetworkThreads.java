@@ -24,7 +24,8 @@ import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory
 import org.apache.ratis.util.MemoizedSupplier;
 import org.apache.ratis.util.NettyUtils;
 
-/// The threads that serve all connections of one member.
+/// The threads that serve all connections of one member: event loops for I/O, and a pool for the
+/// calls that block.
 ///
 /// By default, gRPC shares its event loops across the JVM, and never stops them once a server has
 /// failed to start. Ratis' own settings would create a separate group for each direction, and those
@@ -36,8 +37,10 @@ public final class NetworkThreads implements AutoCloseable {
   private final MemoizedSupplier<EventLoopGroup> eventLoops =
       MemoizedSupplier.valueOf(NetworkThreads::newEventLoops);
 
-  /// Keeps gRPC from shutting down the pool for callbacks while a channel is being replaced.
-  private final Executor callbacks = SharedResourceHolder.get(GrpcUtil.SHARED_CHANNEL_EXECUTOR);
+  /// gRPC's own pool for callbacks, which it shuts down when no channel uses it. This reference
+  /// runs no task. It only keeps the pool alive while a channel is being replaced.
+  private final Executor retainedGrpcPool =
+      SharedResourceHolder.get(GrpcUtil.SHARED_CHANNEL_EXECUTOR);
 
   private final ThreadOwner owner = new ThreadOwner();
   private final Executor blockingCalls = owner.pool(ThreadRole.MEMBER_CALL, ThreadOwner.UNLIMITED);
@@ -61,6 +64,7 @@ public final class NetworkThreads implements AutoCloseable {
     return blockingCalls;
   }
 
+  /// Makes a server use these event loops.
   public void configure(NettyServerBuilder server) {
     server
         .channelType(NettyUtils.getServerChannelClass(eventLoops()))
@@ -69,6 +73,7 @@ public final class NetworkThreads implements AutoCloseable {
         .intercept(new QuietShutdown());
   }
 
+  /// Makes an outgoing connection use these event loops.
   public void configure(NettyChannelBuilder channel) {
     channel
         .channelType(NettyUtils.getSocketChannelClass(eventLoops()))
@@ -84,11 +89,12 @@ public final class NetworkThreads implements AutoCloseable {
           .awaitUninterruptibly(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
     owner.close();
-    SharedResourceHolder.release(GrpcUtil.SHARED_CHANNEL_EXECUTOR, callbacks);
+    SharedResourceHolder.release(GrpcUtil.SHARED_CHANNEL_EXECUTOR, retainedGrpcPool);
   }
 
-  /// A call's handler may still be running when the event loops stop. Whatever it then asks of its
-  /// connection is rejected, which gRPC would log as a severe error.
+  /// Suppresses a harmless error at shutdown. A call's handler may still be running when the event
+  /// loops stop. Whatever it then asks of its connection is rejected, which gRPC would log as a
+  /// severe error.
   private final class QuietShutdown implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Secures, limits and renews the connections between members.
+/// The TLS, the limits and the threads of the connections between members.
 @Internal
 @NullMarked
 package io.pawl.adapters.ratis.transport;

@@ -29,14 +29,14 @@ public final class RelayTarget implements FuzzTarget {
   @Override
   public List<Bytes> seeds() {
     Bytes join =
-        RelayProtocol.encode(
+        RelayProtocol.encodeApplicant(
             new Applicant(
                 new RaftMember("n2-2", "n2:7001", "n2:8001"), ClusterVersion.INITIAL, true));
     List<Bytes> seeds = new ArrayList<>();
     seeds.add(new RelayRequest(TestStates.CLUSTER, "n1-1", "n2-2", join).encode());
     seeds.add(RelayProtocol.refusal(new Fault(LogError.NO_LEADER, "")));
     for (GoldenHistory.Step step : GoldenHistory.allSteps()) {
-      seeds.add(RelayProtocol.response(RelayProtocol.encode(step.results())));
+      seeds.add(RelayProtocol.response(RelayProtocol.encodeResults(step.results())));
     }
     return seeds;
   }
@@ -45,11 +45,12 @@ public final class RelayTarget implements FuzzTarget {
   public void test(Bytes input) {
     decode(input, RelayRequest::read, RelayRequest::encode)
         .ifPresent(request ->
-            decode(request.arguments(), RelayProtocol::readApplicant, RelayProtocol::encode));
+            decode(
+                request.arguments(), RelayProtocol::readApplicant, RelayProtocol::encodeApplicant));
     try {
       List<Result> results =
           RelayProtocol.valueOf(input, in -> in.listToEnd(RelayProtocol::readResult));
-      assertThat(RelayProtocol.response(RelayProtocol.encode(results))).isEqualTo(input);
+      assertThat(RelayProtocol.response(RelayProtocol.encodeResults(results))).isEqualTo(input);
     } catch (Fault refusal) {
       assertThat(refusal.sentinel()).isNotNull();
     } catch (IllegalStateException malformed) {
