@@ -30,7 +30,7 @@ public sealed interface Backup permits SnapshotFile, Release5Backup {
   ///   lacks
   static Backup authenticate(Path file, Kek kek, LongConsumer progress) {
     Bytes start = SnapshotHeader.readStart(file);
-    return Release5Backup.startsWithHeader(start)
+    return Release5File.startsWithHeader(start)
         ? Release5Backup.verify(file, start, kek, progress)
         : SnapshotFile.verify(file, kek::unwrap, progress).requireSupported();
   }

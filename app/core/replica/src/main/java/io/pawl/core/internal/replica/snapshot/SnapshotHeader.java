@@ -60,7 +60,8 @@ record SnapshotHeader(ClusterId cluster, DekId key, WrappedDek wrapped, KekId ke
     return parse(file.toString(), readStart(file), SnapshotHeader::read);
   }
 
-  /// Runs the parser of a header, and ignores the ciphertext that follows.
+  /// Runs the parser of a header, and ignores the ciphertext that follows. [Release5File] uses this
+  /// with a parser of its own.
   static <T> T parse(String file, Bytes start, Function<ByteReader, T> parser) {
     return Decoded.parse(
             start,
