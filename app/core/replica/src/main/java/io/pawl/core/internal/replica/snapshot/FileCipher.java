@@ -162,6 +162,8 @@ final class FileCipher {
     private void readChunk() throws IOException {
       byte[] buffer = new byte[TAG_BYTES + CHUNK_BYTES];
       int length = ciphertext.readNBytes(buffer, 0, buffer.length);
+      // The last chunk is never full. If the plaintext fills its chunks exactly, an empty one
+      // follows.
       boolean isLast = length < buffer.length;
       byte[] chunk = isLast ? Arrays.copyOf(buffer, length) : buffer;
       try {

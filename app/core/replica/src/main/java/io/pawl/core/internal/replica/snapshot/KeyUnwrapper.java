@@ -7,7 +7,8 @@ import io.pawl.domain.seal.SecretBytes;
 import io.pawl.ports.kek.Kek;
 import java.util.Optional;
 
-/// Supplies the key of a snapshot, from a member's unwrapped keys or by asking the KEK.
+/// Supplies the storage key that the header of a snapshot or a store carries in wrapped form. It
+/// comes from a member's unwrapped keys, or from the KEK.
 @FunctionalInterface
 public interface KeyUnwrapper {
 

@@ -23,7 +23,8 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
-/// The plaintext of a snapshot or a backup.
+/// The plaintext of a snapshot or a backup. The static methods write it. An instance reads it from
+/// a file, and decrypts it on the way. An empty key ends the rows.
 ///
 /// ```
 /// rows, each: key_len u32 | key | row_len u32 | row
@@ -48,15 +49,15 @@ final class RowStream {
   }
 
   static void write(DataOutputStream out, Bytes key, Bytes row) {
-    write(out, key);
-    write(out, row);
+    writeBlob(out, key);
+    writeBlob(out, row);
   }
 
   static void writeEnd(DataOutputStream out) {
-    write(out, Bytes.EMPTY);
+    writeBlob(out, Bytes.EMPTY);
   }
 
-  private static void write(DataOutputStream out, Bytes bytes) {
+  private static void writeBlob(DataOutputStream out, Bytes bytes) {
     try {
       out.writeInt(bytes.length());
       ByteBuffer buffer = ByteViews.bufferOf(bytes);
@@ -118,6 +119,7 @@ final class RowStream {
   private static Bytes readBlob(DataInputStream in) throws IOException {
     int length = in.readInt();
     // Allocates as it reads, so even a wrong length takes no more memory than the file has bytes.
+    // A negative length reads nothing, and fails the check below.
     byte[] bytes = in.readNBytes(Math.max(length, 0));
     if (bytes.length != length) {
       throw new EOFException();
@@ -125,7 +127,8 @@ final class RowStream {
     return Bytes.wrap(bytes);
   }
 
-  /// Keeps the errors of the disk apart from failures of authentication.
+  /// Turns the errors of the disk into unchecked exceptions. An [IOException] from the decrypting
+  /// stream above it then means that the file is not authentic.
   private static final class UncheckedSource extends FilterInputStream {
     UncheckedSource(InputStream source) {
       super(source);
