@@ -30,8 +30,11 @@ import java.util.regex.Pattern;
 /// NUMBER/     the engine's files
 /// ```
 public final class DiskLocation implements StoreLocation {
-  private static final String CURRENT = "current";
+  private static final String CURRENT_FILE = "current";
   private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,17}");
+
+  /// More than the longest number, so that a file with anything after its number is corrupt.
+  private static final int MAX_READ_BYTES = 64;
 
   /// Stands for the current generation while there is none.
   private static final long NONE = 0;
@@ -39,10 +42,12 @@ public final class DiskLocation implements StoreLocation {
   private final Engine engine;
   private final Supplier<Path> directory;
 
-  /// Read only once, so that [#deleteOthers] spares the open generation even if the file is lost.
-  private volatile OptionalLong current = OptionalLong.empty();
+  /// The number in the file `current`, or empty until that has been read. It is not read again
+  /// while the store is open, so that [#deleteOthers] spares the open generation even if the file
+  /// is lost.
+  private volatile OptionalLong cachedNumber = OptionalLong.empty();
 
-  /// @param directory is asked before each use of the files, so that it can refuse once another
+  /// @param directory is asked before each use of the files, so that it can throw once another
   ///   directory has taken its place
   public DiskLocation(Engine engine, Supplier<Path> directory) {
     this.engine = engine;
@@ -51,7 +56,7 @@ public final class DiskLocation implements StoreLocation {
 
   @Override
   public Optional<WriterRegistryStore> openCurrent() {
-    current = OptionalLong.empty();
+    cachedNumber = OptionalLong.empty();
     Optional<Path> files = currentDirectory();
     if (files.isEmpty()) {
       requireNoGeneration();
@@ -67,7 +72,7 @@ public final class DiskLocation implements StoreLocation {
     try {
       if (!generationsIn(root).isEmpty()) {
         throw StoreError.STORE_CORRUPTED.fault(
-            "%s was lost, or the store's creation was interrupted.", root.resolve(CURRENT));
+            "%s was lost, or the store's creation was interrupted.", root.resolve(CURRENT_FILE));
       }
     } catch (IOException e) {
       throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot read %s: %s.", root, e);
@@ -82,29 +87,29 @@ public final class DiskLocation implements StoreLocation {
 
   /// Returns the directory of the current generation, if there is one.
   public Optional<Path> currentDirectory() {
-    long current = current();
-    if (current == NONE) {
+    long number = currentNumber();
+    if (number == NONE) {
       return Optional.empty();
     }
-    Path files = directoryOf(current);
+    Path files = directoryOf(number);
     if (Files.notExists(files)) {
       throw StoreError.STORE_CORRUPTED.fault("%s is missing.", files);
     }
     return Optional.of(files);
   }
 
-  private long current() {
-    if (current.isEmpty()) {
-      current = OptionalLong.of(readCurrent());
+  private long currentNumber() {
+    if (cachedNumber.isEmpty()) {
+      cachedNumber = OptionalLong.of(readCurrent());
     }
-    return current.getAsLong();
+    return cachedNumber.getAsLong();
   }
 
   private long readCurrent() {
-    Path file = directory.get().resolve(CURRENT);
-    // A bad sector reads as filler here, and so counts as corruption.
+    Path file = directory.get().resolve(CURRENT_FILE);
+    // SectorReader returns filler for a bad sector, which therefore counts as corruption.
     try (InputStream in = SectorReader.open(file)) {
-      String number = new String(in.readNBytes(Long.SIZE), US_ASCII);
+      String number = new String(in.readNBytes(MAX_READ_BYTES), US_ASCII);
       if (!NUMBER.matcher(number).matches()) {
         throw StoreError.STORE_CORRUPTED.fault("%s is corrupt.", file);
       }
@@ -122,22 +127,23 @@ public final class DiskLocation implements StoreLocation {
 
   @Override
   public WriterRegistryStore createNext() {
-    Path next = directoryOf(current() + 1);
-    change(_ -> DurableFile.createDirectories(next));
+    Path next = directoryOf(currentNumber() + 1);
+    changeFiles(_ -> DurableFile.createDirectories(next));
     return engine.open(next);
   }
 
   @Override
   public void switchToNext() {
-    long next = current() + 1;
-    change(root -> DurableFile.replace(root.resolve(CURRENT), Bytes.utf8(Long.toString(next))));
-    current = OptionalLong.of(next);
+    long next = currentNumber() + 1;
+    changeFiles(
+        root -> DurableFile.replace(root.resolve(CURRENT_FILE), Bytes.utf8(Long.toString(next))));
+    cachedNumber = OptionalLong.of(next);
   }
 
   @Override
   public void deleteOthers() {
-    Path current = directoryOf(current());
-    change(root -> {
+    Path current = directoryOf(currentNumber());
+    changeFiles(root -> {
       // The process that switched may have died before the switch was durable.
       DurableFile.sync(root);
       for (Path path : generationsIn(root)) {
@@ -151,12 +157,12 @@ public final class DiskLocation implements StoreLocation {
 
   @Override
   public void deleteAll() {
-    change(root -> Files.deleteIfExists(root.resolve(CURRENT)));
-    current = OptionalLong.of(NONE);
+    changeFiles(root -> Files.deleteIfExists(root.resolve(CURRENT_FILE)));
+    cachedNumber = OptionalLong.of(NONE);
     deleteOthers();
   }
 
-  private void change(FileChange change) {
+  private void changeFiles(FileChange change) {
     Path root = directory.get();
     try {
       change.applyTo(root);

@@ -36,6 +36,8 @@ import java.util.stream.LongStream;
 /// methods.
 final class Garbage {
   static final Bytes LISTS = Bytes.utf8("replaced:");
+
+  /// Sorts after the name of every list.
   static final Bytes END_OF_LISTS = Bytes.utf8("replaced;");
 
   private final WriterRegistryStore engine;
@@ -69,8 +71,8 @@ final class Garbage {
     return LISTS.concat(Rows.u64(lastTree));
   }
 
-  /// Takes no lock. The pin protects the tree only if that has not been replaced by the time that
-  /// this returns, which the caller must check.
+  /// Takes no lock, so a flush may replace the tree and delete its pages at the same time. The
+  /// caller must check afterwards that the tree has not been replaced.
   void pin(PageTree tree) {
     pins.add(tree.nextId());
   }
@@ -105,11 +107,14 @@ final class Garbage {
     return lists.size();
   }
 
-  /// Deletes what it can of the next few lists, and puts the rest at the end of the queue.
+  /// Deletes the pages of the next few lists, unless they are pinned. A list that has pages left
+  /// goes to the end of the queue.
   void collect(int maxLists) {
     Map<Bytes, Optional<Bytes>> deletions = new HashMap<>();
     for (int i = Math.min(maxLists, lists.size()); i > 0; i--) {
       Replaced list = lists.remove();
+      // Later trees lack these pages. Among the other pinned trees, only the newest matters,
+      // because it still has each of these pages that an older one has.
       long pinnedNextId = newestPinUpTo(list.lastTree());
       LongStream.Builder pinned = LongStream.builder();
       for (long id : list.ids()) {
@@ -134,14 +139,16 @@ final class Garbage {
   /// Deletes every page that a checkpoint does not have, when its store is opened: those that were
   /// replaced before it, and those that an unfinished flush wrote after it.
   void recover(PageTree checkpoint) {
-    Bytes firstUndone = nameOf(checkpoint.nextId());
+    Bytes firstListAfterCheckpoint = nameOf(checkpoint.nextId());
     engine.scanRange(
         LISTS,
         END_OF_LISTS,
         (name, list) -> {
           Map<Bytes, Optional<Bytes>> deletions = new HashMap<>();
           deletions.put(name, Optional.empty());
-          if (name.compareTo(firstUndone) < 0) {
+          // Spare the pages of a later list. It is from the unfinished flush, so the checkpoint may
+          // have them.
+          if (name.compareTo(firstListAfterCheckpoint) < 0) {
             LongBuffer ids = ByteBuffer.wrap(list.toArray()).asLongBuffer();
             while (ids.hasRemaining()) {
               deletions.put(Pager.nameOf(ids.get()), Optional.empty());

@@ -23,11 +23,14 @@ final class Generation {
     return pages;
   }
 
+  /// Whether this was the key ring when the generation was created.
   boolean beganWith(KeyRing ring) {
     return header.beganWith(ring);
   }
 
   /// Rereads the files, and authenticates the header and every page.
+  ///
+  /// @param pace see [LocalStore#scrub]
   void scrub(IntConsumer pace) {
     engine.verifyFiles(pace);
     if (!StoreHeader.readFrom(engine).equals(header)) {

@@ -26,6 +26,10 @@ import org.slf4j.LoggerFactory;
 ///
 /// A crash leaves one complete generation, and the next start deletes any other. Call these steps,
 /// and whatever else changes the generations, within [#withLock].
+///
+/// A rewrite fills the next generation with a [StoreCopy] while commits continue. This class
+/// therefore also holds that copy, and the *commit lock* under which its batches and the commits
+/// take turns.
 final class Generations {
   private static final Logger LOG = LoggerFactory.getLogger(Generations.class);
 
@@ -82,7 +86,7 @@ final class Generations {
     return current.filter(generation::equals).isPresent();
   }
 
-  /// Leaves no files if it fails, as it does on a full disk.
+  /// Creates an empty generation. If that fails, for example on a full disk, it leaves no files.
   Generation createNext(StoreHeader header, PageCipher cipher) {
     return ResourceStack.ownedBy(onFailure -> {
       onFailure.add(location::deleteOthers);
@@ -105,9 +109,13 @@ final class Generations {
     return copy;
   }
 
-  /// See [LocalStore#copiedBytes]. The code that fills the next generation adds to it.
-  AtomicLong copiedBytes() {
-    return copiedBytes;
+  /// See [LocalStore#copiedBytes].
+  long copiedBytes() {
+    return copiedBytes.get();
+  }
+
+  void addCopiedBytes(long bytes) {
+    copiedBytes.addAndGet(bytes);
   }
 
   /// Makes a complete and synced generation the current one. Commits pause only for the switch in
@@ -118,6 +126,7 @@ final class Generations {
     } catch (RuntimeException | Error e) {
       Fault fault = Halts.faultOf(e);
       // Either generation may now be the current one on disk, so keep both for the next start.
+      // Refusing all further steps ensures that none deletes either of them.
       isClosing = true;
       settings.onFailure().accept(fault);
       endCopy();

@@ -27,6 +27,7 @@ final class Memtable {
   private final int size;
   private final int heapBytes;
 
+  /// Creates the empty tree. It is its own two subtrees, so that no field is ever null.
   private Memtable() {
     this.left = this;
     this.change = new byte[0];
@@ -124,10 +125,12 @@ final class Memtable {
   /// Ascends from `start` inclusive, or descends from `start` exclusive.
   Iterator<Cell> scan(byte[] start, Direction direction) {
     boolean ascends = direction == Direction.ASCENDING;
+    // The next nodes to return, nearest first. The subtree beyond each one is visited after it.
     Deque<Memtable> unvisited = new ArrayDeque<>();
     for (Memtable node = this; !node.isEmpty(); ) {
       boolean isBelowStart = node.cell().compareKeyTo(start) < 0;
-      if (isBelowStart != ascends) {
+      boolean isInScan = ascends ? !isBelowStart : isBelowStart;
+      if (isInScan) {
         unvisited.push(node);
       }
       node = isBelowStart ? node.right : node.left;

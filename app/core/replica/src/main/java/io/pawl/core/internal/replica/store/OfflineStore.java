@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.replica.store;
 
-import com.google.common.primitives.Longs;
 import io.pawl.core.internal.replica.snapshot.KeyUnwrapper;
 import io.pawl.core.internal.replica.store.TreePage.Cell;
 import io.pawl.domain.fault.Fault;
@@ -17,8 +16,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// Reads the store of a member that is not running. Unlike a [PageStore], it cannot write, and it
-/// continues after damage. It holds only the pages on one path through the tree.
+/// Reads the store of a member that is not running, for an inspection. Without a key, it can [list
+/// the pages][#listPages]. With one, it can [walk the tree][#walkTree], and then holds only the
+/// pages on one path. Unlike a [PageStore], it cannot write, and it continues after damage.
 public final class OfflineStore {
   /// How often a listing resumes after a failure, before it gives up.
   private static final int MAX_FAILED_SCANS = 1000;
@@ -56,57 +56,16 @@ public final class OfflineStore {
     void unreadableRow(Fault cause);
   }
 
-  /// The storage key that the header names. This needs no key, so it is not authenticated.
+  /// The storage key that the header names. This needs no key, so the result is not authenticated.
   public DekId claimedKey() {
     return StoreHeader.readFrom(engine).key();
   }
 
   /// Passes the ID and the size of each readable page to the visitor. This needs no key.
   ///
-  /// An engine's scan ends at the first damage, and nothing tells how far that extends. So the
-  /// listing skips twice as many IDs after each failure, until a scan finds a page again.
+  /// @param onDamage is told once of each damaged stretch of IDs
   public void listPages(BiConsumer<Long, Integer> visitor, Consumer<Fault> onDamage) {
-    AtomicLong next = new AtomicLong();
-    long skipped = 1;
-    for (int failures = 0; failures < MAX_FAILED_SCANS && next.get() >= 0; failures++) {
-      long from = next.get();
-      try {
-        listPagesFrom(next, visitor);
-        return;
-      } catch (Fault fault) {
-        if (failures == 0 || next.get() > from) {
-          onDamage.accept(
-              fault.sentinel().fault(fault, "Cannot list page %s. %s", next, fault.detail()));
-          skipped = 1;
-        }
-        next.addAndGet(skipped);
-        skipped *= 2;
-      }
-    }
-  }
-
-  private void listPagesFrom(AtomicLong next, BiConsumer<Long, Integer> visitor) {
-    engine.scanRange(
-        Pager.nameOf(next.get()),
-        Pager.END_OF_PAGES,
-        (name, ciphertext) -> {
-          long id = idOf(name);
-          visitor.accept(id, ciphertext.length());
-          next.set(id + 1);
-          return true;
-        });
-  }
-
-  private static long idOf(Bytes name) {
-    int length = Pager.nameOf(0).length();
-    long id =
-        name.length() == length
-            ? Longs.fromByteArray(name.suffix(length - Long.BYTES).toArray())
-            : -1;
-    if (id < 0) {
-      throw StoreError.STORE_CORRUPTED.fault("A page has a malformed ID.");
-    }
-    return id;
+    new Listing(visitor, onDamage).run();
   }
 
   /// Counts the IDs in the lists of [Garbage]. This needs no key.
@@ -133,8 +92,55 @@ public final class OfflineStore {
         .ifPresent(root -> walk.visit(root, new Position(root.id(), Optional.empty(), 0)));
   }
 
-  /// One pass over a tree. Only a holder of the key can forge a page. Even so, a walk visits no
-  /// page twice, because it requires the keys to ascend.
+  /// One pass over the engine's pages, in the order of their IDs.
+  ///
+  /// An engine's scan ends at the first damage, and nothing tells how far that extends. So the
+  /// listing resumes at a later ID, and doubles the stride after each failure, until a scan finds a
+  /// page again.
+  private final class Listing {
+    private final BiConsumer<Long, Integer> visitor;
+    private final Consumer<Fault> onDamage;
+
+    /// Where the next scan starts. It overflows to a negative number beyond the highest possible
+    /// ID.
+    private long nextId;
+
+    Listing(BiConsumer<Long, Integer> visitor, Consumer<Fault> onDamage) {
+      this.visitor = visitor;
+      this.onDamage = onDamage;
+    }
+
+    void run() {
+      long stride = 1;
+      for (int failures = 0; failures < MAX_FAILED_SCANS && nextId >= 0; failures++) {
+        long firstId = nextId;
+        try {
+          engine.scanRange(Pager.nameOf(firstId), Pager.END_OF_PAGES, this::visit);
+          return;
+        } catch (Fault fault) {
+          boolean hasFoundPage = nextId > firstId;
+          boolean isNewDamage = failures == 0 || hasFoundPage;
+          if (isNewDamage) {
+            onDamage.accept(
+                fault.sentinel().fault(fault, "Cannot list page %s. %s", nextId, fault.detail()));
+            stride = 1;
+          }
+          nextId += stride;
+          stride *= 2;
+        }
+      }
+    }
+
+    private boolean visit(Bytes name, Bytes ciphertext) {
+      long id = Pager.idOf(name);
+      visitor.accept(id, ciphertext.length());
+      nextId = id + 1;
+      return true;
+    }
+  }
+
+  /// One pass over a tree. Even if a holder of the key has forged pages that point to each other,
+  /// the walk ends, because it limits the depth and requires the keys to ascend.
   private final class Walk {
     private final PageCipher cipher;
     private final TreeVisitor visitor;
@@ -184,9 +190,12 @@ public final class OfflineStore {
       }
     }
 
-    /// The first key in a page repeats the one that points to the page.
+    /// Requires the keys to ascend. Only the first key in a page may equal the previous one,
+    /// because it repeats the key that points to the page.
     private void advanceTo(Bytes key, boolean isFirstInPage) {
-      if (key.compareTo(lastKey) < (isFirstInPage ? 0 : 1)) {
+      int order = key.compareTo(lastKey);
+      boolean isInOrder = order > 0 || (order == 0 && isFirstInPage);
+      if (!isInOrder) {
         throw StoreError.STORE_CORRUPTED.fault("The keys in the store's tree are out of order.");
       }
       lastKey = key;

@@ -137,7 +137,8 @@ final class PageStore {
   /// Held for one step of a flush. It is fair, so a commit waits for one step of each thread.
   private final Lock flushLock = new ReentrantLock(/* fair= */ true);
 
-  /// The result of the last flush. Only a complete store writes it. Guarded by [#flushLock].
+  /// The tree after the last finished flush. Only a [complete][#complete] store writes it to the
+  /// engine. Guarded by [#flushLock].
   private PageTree checkpoint;
 
   /// False while a new store is being filled. Guarded by [#flushLock].
@@ -215,6 +216,7 @@ final class PageStore {
       try {
         return version.find(key, pager::read).map(part);
       } catch (Fault fault) {
+        // If the tree is still the latest, no flush can have deleted the page.
         if (isOpen() && latest.tree().equals(version.tree())) {
           throw report(fault);
         }
@@ -283,7 +285,7 @@ final class PageStore {
   /// @param changes the new value for each key, or `Optional.empty()` to remove the row
   void commit(Map<Bytes, Optional<Bytes>> changes) {
     requireOpen();
-    update(now -> new Version(with(changes, now.active()), now.frozen(), now.tree()));
+    update(now -> new Version(withChanges(now.active(), changes), now.frozen(), now.tree()));
   }
 
   private void update(UnaryOperator<Version> change) {
@@ -292,7 +294,7 @@ final class PageStore {
     }
   }
 
-  private static Memtable with(Map<Bytes, Optional<Bytes>> changes, Memtable memtable) {
+  private static Memtable withChanges(Memtable memtable, Map<Bytes, Optional<Bytes>> changes) {
     Memtable result = memtable;
     for (Map.Entry<Bytes, Optional<Bytes>> change : changes.entrySet()) {
       byte[] key = change.getKey().toArray();
@@ -313,8 +315,9 @@ final class PageStore {
     }
   }
 
-  /// How much of their limits the memtables use. One limit is the heap. The other is what a flush
-  /// would write, which matters in a large tree, where each change may fall into a different page.
+  /// How much of their limits the memtables use, where 1 means full. One limit is the heap. The
+  /// other is what a flush would write, which matters in a large tree, where each change may fall
+  /// into a different page.
   private double fullness() {
     Version now = latest;
     long heapBytes = now.memtableBytes();
@@ -341,9 +344,9 @@ final class PageStore {
 
   /// Finishes a flush that is due or under way, and deletes the pages that no reader needs.
   void flushIfDue() {
-    long next = finishedFlushes.get() + 1;
+    long targetCount = finishedFlushes.get() + 1;
     boolean hasMerged = true;
-    while (hasMerged && finishedFlushes.get() < next) {
+    while (hasMerged && finishedFlushes.get() < targetCount) {
       hasMerged = flushStep(() -> isFlushRequested || fullness() > FLUSH_THRESHOLD);
     }
     collectGarbage();
@@ -354,11 +357,12 @@ final class PageStore {
   /// @param checkCanceled may throw to give up
   void flush(Runnable checkCanceled) {
     // A flush that is under way does not include the active memtable, so another must follow it.
-    long last = withFlushLock(() -> finishedFlushes.get() + (latest.frozen().isEmpty() ? 1 : 2));
+    long targetCount =
+        withFlushLock(() -> finishedFlushes.get() + (latest.frozen().isEmpty() ? 1 : 2));
     boolean hasMerged = true;
-    while (hasMerged && finishedFlushes.get() < last) {
+    while (hasMerged && finishedFlushes.get() < targetCount) {
       checkCanceled.run();
-      hasMerged = flushStep(() -> finishedFlushes.get() < last);
+      hasMerged = flushStep(() -> finishedFlushes.get() < targetCount);
     }
   }
 
@@ -396,6 +400,8 @@ final class PageStore {
     update(now -> new Version(Memtable.EMPTY, now.active(), now.tree()));
   }
 
+  /// Merges the first changes of the frozen memtable into the tree. The step that empties that
+  /// memtable finishes the flush, and writes the checkpoint atomically with its pages.
   private void mergeSomeChanges() {
     Memtable frozen = latest.frozen();
     PageTree before = latest.tree();
@@ -416,8 +422,9 @@ final class PageStore {
     garbage.add(replaced);
     if (rest.isEmpty()) {
       advanceCheckpoint(after);
-      if (flushLimit != Long.MAX_VALUE) {
-        engine.sync();
+      boolean areFlushesLimited = flushLimit != Long.MAX_VALUE;
+      if (areFlushesLimited) {
+        engine.sync(); // See LocalStore.limitFlushes.
       }
     }
   }
@@ -497,7 +504,7 @@ final class PageStore {
     }
   }
 
-  /// Returns the first key that is left to scrub.
+  /// Scrubs a step's worth of rows, and returns the first key that is left, if any.
   private Optional<Bytes> scrubFrom(Bytes first, PageSource pages) {
     PageTree tree = withFlushLock(this::pinLatestTree);
     try {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///   It grows with every version, and so also identifies this one
 /// @param pageCount includes the pages of overflowing values
 record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
-  static final PageTree EMPTY = new PageTree(Optional.empty(), 1, 0);
+  static final PageTree EMPTY = new PageTree(Optional.empty(), /* nextId= */ 1, /* pageCount= */ 0);
 
   /// Returns the plaintext of pages.
   interface PageSource {
@@ -161,6 +161,7 @@ record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
 
     private List<Cell> mergeChildren(List<Cell> children, @Nullable Cell end) {
       List<Cell> merged = new ArrayList<>(children.size() + 1);
+      // Merged cells that are too few for a page, and are carried over to the next child.
       List<Cell> unwritten = new ArrayList<>();
       for (int i = 0; i < children.size(); i++) {
         Cell child = children.get(i);
@@ -204,7 +205,8 @@ record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
       return merged;
     }
 
-    /// Even a step whose first pages exceed its size merges one change, so that it progresses.
+    /// Whether this step merges another change below the given key. Even a step whose first pages
+    /// have used up its bytes merges one change, so that it makes progress.
     private boolean hasChangeBefore(@Nullable Cell end) {
       return (remainingBytes > 0 || lastChange == null)
           && changes.hasNext()
@@ -216,10 +218,11 @@ record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
       if (row.valueLength() <= pageBytes / 2) {
         return row;
       }
-      PageRef page = batch.write(row.inlineValue().toArray(), /* cache= */ false);
+      PageRef page = batch.write(row.inlineValue().toArray(), /* shouldCache= */ false);
       return Cell.overflow(row.key(), row.valueLength(), page);
     }
 
+    /// Reads a page that is being replaced, and counts it toward the size of the step.
     private TreePage take(PageRef ref) {
       byte[] plaintext = batch.take(ref);
       remainingBytes -= plaintext.length;
@@ -243,7 +246,7 @@ record PageTree(Optional<PageRef> root, long nextId, long pageCount) {
           bytes += TreePage.sizeOf(cells.get(to++));
         }
         TreePage page = TreePage.of(cells.subList(from, to));
-        PageRef ref = batch.write(page.bytes(), /* cache= */ wasCached || !page.isLeaf());
+        PageRef ref = batch.write(page.bytes(), /* shouldCache= */ wasCached || !page.isLeaf());
         parents.add(Cell.child(cells.get(from).key(), ref));
         unwrittenBytes -= bytes;
         from = to;

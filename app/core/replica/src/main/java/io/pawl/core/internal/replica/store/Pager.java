@@ -3,6 +3,7 @@ package io.pawl.core.internal.replica.store;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.primitives.Longs;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
@@ -54,6 +55,19 @@ final class Pager {
     return PAGES.concat(Rows.u64(id));
   }
 
+  /// The inverse of [#nameOf].
+  ///
+  /// @throws Fault `STORE_CORRUPTED` if the name has no valid ID
+  static long idOf(Bytes name) {
+    if (name.length() == PAGES.length() + Long.BYTES) {
+      long id = Longs.fromByteArray(name.suffix(PAGES.length()).toArray());
+      if (id >= 0) {
+        return id;
+      }
+    }
+    throw StoreError.STORE_CORRUPTED.fault("A page has a malformed ID.");
+  }
+
   /// Reads a page, and keeps it in the cache.
   byte[] read(PageRef ref) {
     byte[] page = cache.getIfPresent(ref);
@@ -96,7 +110,8 @@ final class Pager {
   }
 
   /// Returns the fault for a store that differs from what was written, although its engine has
-  /// noticed nothing. Its cause tells it from the corruption that an engine reports.
+  /// noticed nothing. Its cause is `INTEGRITY`, which distinguishes it from the corruption that an
+  /// engine reports.
   static Fault notAuthentic(String detail) {
     return new Fault(StoreError.STORE_CORRUPTED, detail, CoreError.INTEGRITY.fault(detail));
   }
@@ -117,23 +132,24 @@ final class Pager {
       return cache.policy().getIfPresentQuietly(ref) != null;
     }
 
-    /// Reads a page that the new tree will not have.
+    /// Reads a page, and [drops][#drop] it.
     byte[] take(PageRef ref) {
       drop(ref);
       return readOnce(ref);
     }
 
+    /// Records that the new tree will not have a page.
     void drop(PageRef ref) {
       replaced.add(ref);
     }
 
-    PageRef write(byte[] plaintext, boolean cache) {
+    PageRef write(byte[] plaintext, boolean shouldCache) {
       long id = nextId++;
       Bytes name = nameOf(id);
       byte[] ciphertext = cipher.encrypt(name, plaintext);
       written.put(name, Optional.of(Bytes.wrap(ciphertext)));
       PageRef ref = PageRef.to(id, ciphertext);
-      if (cache) {
+      if (shouldCache) {
         toCache.put(ref, plaintext);
       }
       return ref;

@@ -49,12 +49,13 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
       return source.read(ref);
     } catch (Fault fault) {
       // Another thread may have closed this view, and a missing page is then no sign of corruption.
-      version();
+      requireOpen();
       throw store.report(fault);
     }
   }
 
-  private PageStore.Version version() {
+  /// Returns the version that this view reads, or throws if the view or its store is closed.
+  private PageStore.Version requireOpen() {
     store.requireOpen();
     PageStore.Version version = pinned.get();
     if (version == null) {
@@ -69,7 +70,7 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
   }
 
   public Optional<FoundRow> find(Bytes key) {
-    return version().find(key, pages);
+    return requireOpen().find(key, pages);
   }
 
   @Override
@@ -81,7 +82,7 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
   public Iterator<FoundRow> rows(Range<Bytes> range, Direction direction) {
     Bytes bound = direction == Direction.ASCENDING ? range.lowerEndpoint() : range.upperEndpoint();
     byte[] start = bound.toArray();
-    PageStore.Version version = version();
+    PageStore.Version version = requireOpen();
     Iterator<Cell> changes =
         overlay(
             version.active().scan(start, direction),
@@ -90,7 +91,7 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
     Iterator<Cell> merged =
         overlay(changes, version.tree().scan(start, direction, pages), direction);
     return new AbstractIterator<>() {
-      private int skipped;
+      private int skippedRemovals;
 
       @Override
       protected @Nullable FoundRow computeNext() {
@@ -103,7 +104,7 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
           if (!cell.isRemoval()) {
             return row;
           }
-          if (++skipped == MAX_SKIPPED_REMOVALS) {
+          if (++skippedRemovals == MAX_SKIPPED_REMOVALS) {
             requestFlush.run();
           }
         }
@@ -112,7 +113,7 @@ public final class ReadView implements OrderedBytes, AutoCloseable {
     };
   }
 
-  /// Merges two scans. If both have a key, the newer one hides the older.
+  /// Merges two scans. If both have a key, the newer cell hides the older one.
   private static Iterator<Cell> overlay(
       Iterator<Cell> newerCells, Iterator<Cell> olderCells, Direction direction) {
     if (!newerCells.hasNext()) {

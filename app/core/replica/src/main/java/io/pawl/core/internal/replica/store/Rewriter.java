@@ -91,8 +91,8 @@ final class Rewriter {
   private void copyAndSwitch(StoreCopy copy, RewritePacer pacer) throws CanceledException {
     try {
       for (int batch = 1; !copy.hasCopiedAll(); batch++) {
-        boolean flushes = batch % StoreSizes.BATCHES_PER_FLUSH == 0;
-        runStep(copy, () -> copyBatch(copy, flushes));
+        boolean shouldFlush = batch % StoreSizes.BATCHES_PER_FLUSH == 0;
+        runStep(copy, () -> copyBatch(copy, shouldFlush));
         pacer.beforeBatch();
       }
       runStep(copy, () -> switchToTarget(copy));
@@ -120,16 +120,18 @@ final class Rewriter {
     });
   }
 
-  private void copyBatch(StoreCopy copy, boolean flushes) {
+  private void copyBatch(StoreCopy copy, boolean shouldFlush) {
     copy.requireNoFailure();
     generations.runWithCommitLock(
-        () -> generations.copiedBytes().addAndGet(copy.copyBatch(settings.sizes().stepBytes())));
-    if (flushes) {
+        () -> generations.addCopiedBytes(copy.copyBatch(settings.sizes().stepBytes())));
+    if (shouldFlush) {
       copy.target().pages().flush(generations::requireNotClosing);
     }
   }
 
-  /// No [LocalStore#sync] can intervene, so the target has all that was reported as durable.
+  /// Syncs the target, and makes it current. This holds the lock of the generations, so no
+  /// [LocalStore#sync] can come between the two. Every commit that was reported as durable is
+  /// therefore durable in the target too.
   private void switchToTarget(StoreCopy copy) {
     copy.requireNoFailure();
     copy.target().pages().complete(generations::requireNotClosing);

@@ -42,8 +42,9 @@ final class StoreCopy {
     return firstUncopiedKey.isEmpty();
   }
 
-  /// Copies the next rows, until they have about this size, and returns their size. It reads
-  /// through the memtables, or it would carry a removed row over to the new key.
+  /// Copies the next rows, until they have about this size, and returns their size. It reads the
+  /// source's memtables as well as its pages. A row whose removal has not been flushed yet would
+  /// otherwise reappear in the target.
   long copyBatch(int batchBytes) {
     try (ReadView view = source.pages().bulkView()) {
       Iterator<FoundRow> rows =
@@ -63,8 +64,8 @@ final class StoreCopy {
     }
   }
 
-  /// Repeats in the target a commit that the source has taken. A failure must not stop the member,
-  /// so it is kept for [#requireNoFailure].
+  /// Repeats in the target a commit that the source has taken. If the target cannot be flushed,
+  /// only the copy must fail and not the member, so the failure is kept for [#requireNoFailure].
   void mirror(Map<Bytes, Optional<Bytes>> changes) {
     target.pages().commit(Maps.filterKeys(changes, this::hasCopied));
     try {

@@ -6,16 +6,21 @@ import io.pawl.domain.fault.StoreError;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// How a store is used.
+/// A [LocalStore]'s sizes, its clock, and the way to tell its owner of a failure.
 ///
 /// @param onFailure told if the store is corrupt, or must be opened again. It must not block
 public record StoreSettings(StoreSizes sizes, Consumer<Fault> onFailure, LongSupplier nanoClock) {
-  /// For the store of a stopped member. Only the caller sees a failure.
+  /// For the store of a stopped member. Only the caller sees a failure, and the clock stands still,
+  /// so nothing times out.
   public static final StoreSettings OFFLINE =
-      new StoreSettings(StoreSizes.of(32 << 20, Long.MAX_VALUE), _ -> {}, () -> 0);
+      new StoreSettings(
+          StoreSizes.of(/* heapBytes= */ 32 << 20, /* diskBytes= */ Long.MAX_VALUE),
+          /* onFailure= */ _ -> {},
+          /* nanoClock= */ () -> 0);
 
-  /// Tells the owner if a fault means that the store has failed. Watching the store rather than the
-  /// outcome of requests means that no input from a client can pass for such a failure.
+  /// Tells the owner if a fault means that the store has failed. The store reports this itself. If
+  /// the owner inferred it from failed requests, a client's input could pass for a failure of the
+  /// store.
   void report(Fault fault) {
     if (fault.sentinel().isAnyOf(StoreError.STORE_UNAVAILABLE, StoreError.STORE_CORRUPTED)) {
       onFailure.accept(fault);

@@ -6,7 +6,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 /// The sizes of a store's parts, in bytes. None depends on the number of rows. They are not stored,
 /// so they may differ between members, and change at any restart.
 ///
-/// @param pageBytes a page takes between a half and one and a half times this much
+/// @param pageBytes the target size of a page. A page takes between a half and one and a half times
+///   as much
 /// @param stepBytes how much one step of a flush, a copy or a scrub handles
 /// @param memtableBytes the most heap for changes that are not in a page yet
 /// @param flushBytes the most bytes that a flush may write, and so add to the disk until it has
@@ -17,6 +18,8 @@ public record StoreSizes(
     int pageBytes, int stepBytes, long memtableBytes, long flushBytes, long heapBytes) {
   private static final int MIB = 1 << 20;
   private static final int PAGE_BYTES = 4096;
+  private static final int MIN_PAGE_BYTES = 64;
+  private static final int MAX_PAGE_BYTES = 16 << 10;
   private static final int PAGES_PER_STEP = 32;
   private static final long MAX_MEMTABLE_BYTES = 64 * MIB;
   static final long MIN_FLUSH_BYTES = MIB;
@@ -27,10 +30,14 @@ public record StoreSizes(
   static final int BATCHES_PER_FLUSH = 8;
 
   public StoreSizes {
-    checkArgument(pageBytes >= 64 && pageBytes <= 16 << 10, "Invalid page size %s.", pageBytes);
+    checkArgument(
+        pageBytes >= MIN_PAGE_BYTES && pageBytes <= MAX_PAGE_BYTES,
+        "Invalid page size %s.",
+        pageBytes);
   }
 
-  /// Returns the sizes for a member. Each part gets at least 1 MiB.
+  /// Returns the sizes for a member. The memtables may take two fifths of the heap, up to a limit.
+  /// The memtables, the cache and a flush each get at least 1 MiB.
   ///
   /// @param heapBytes for the cache and the memtables together
   /// @param diskBytes the disk space that is always free for a flush
