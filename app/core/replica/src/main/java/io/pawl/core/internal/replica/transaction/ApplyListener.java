@@ -13,9 +13,10 @@ public interface ApplyListener {
   /// For an applier that serves no transactions, such as that of an offline tool.
   ApplyListener NONE = new ApplyListener() {};
 
-  /// Runs the commit of a log entry's writes.
+  /// Wraps the commit of a log entry's writes to the store.
   ///
   /// @param results one for each proposal
+  /// @param commit changes the store. The listener must run it exactly once
   default void aroundCommit(
       List<Proposal> entry,
       List<Result> results,

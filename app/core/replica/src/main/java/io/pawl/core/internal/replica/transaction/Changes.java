@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// What a run wants to commit.
+/// What a [Run] wants to commit: its writes, and the reads that must still be current.
 ///
 /// @param writes the value for each key, or `Optional.empty()` to remove the row
 /// @param commitBytes an upper bound on the size of the encoded reads and writes
@@ -20,6 +20,7 @@ import java.util.SortedMap;
 public record Changes(
     List<Read> reads, SortedMap<Bytes, Optional<Bytes>> writes, int commitBytes, int readBytes) {
 
+  /// @param claim the ID of the transaction's claim, if it has one. The commit ends that claim
   public Commit toCommit(Optional<Long> claim) {
     List<Write> changed = new ArrayList<>();
     writes.forEach((key, value) -> changed.add(new Write(key, value)));

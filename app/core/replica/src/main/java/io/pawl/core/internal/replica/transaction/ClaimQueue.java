@@ -19,8 +19,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/// The [claims][Claim] that have not ended, in the order of the log. It decides only the order of
-/// attempts, so it can use a clock, and can differ between members. Thread-safe.
+/// The [claims][Claim] that have not ended, in the order of the log. A transaction that keeps
+/// conflicting claims its rows, and waits here for a *turn*, during which other transactions on
+/// those rows hold back. The queue decides only the order of attempts, and never the outcome of a
+/// commit. So it can use a clock, and can differ between members. Thread-safe.
 ///
 /// A claim's turn begins once no earlier claim conflicts with it, and ends with its commit. If the
 /// turn runs out instead, its node may be dead, so all of that node's claims end. However many
@@ -47,6 +49,7 @@ public final class ClaimQueue {
   @GuardedBy("this")
   private long nextNumber;
 
+  /// A claim in the queue.
   private static final class Place {
     final long number;
     final Claim claim;
@@ -58,6 +61,7 @@ public final class ClaimQueue {
     /// The places whose predecessor this is.
     final Set<Place> successors = new LinkedHashSet<>();
 
+    /// The timer that ends the turn, once that has begun.
     Optional<CompletableFuture<Void>> expiry = Optional.empty();
 
     Place(long number, Claim claim) {
@@ -70,7 +74,7 @@ public final class ClaimQueue {
     this.scheduler = scheduler;
   }
 
-  /// The turn to claim for a function whose last run took this long.
+  /// The length of the turn to claim for a function whose last run took this long.
   public static Duration turnFor(Duration run) {
     return Comparators.min(MIN_TURN.plus(run.multipliedBy(2)), MAX_TURN);
   }
@@ -86,7 +90,7 @@ public final class ClaimQueue {
     }
   }
 
-  /// Finds the claim that a place has to wait for.
+  /// Makes a place wait for the last earlier claim that conflicts with it, or else begins its turn.
   ///
   /// @param checkedFrom the claims from this number on are known not to hold it back. A place
   ///   therefore compares itself with each earlier one at most once
@@ -130,6 +134,7 @@ public final class ClaimQueue {
 
   /// Ends some claims, and begins the turns that they have held up.
   private synchronized void remove(List<Place> ended) {
+    // Remove them all first, so that no successor chooses one of them as its next predecessor.
     for (Place place : ended) {
       places.remove(place.number);
       byId.remove(place.claim.id());
@@ -138,6 +143,7 @@ public final class ClaimQueue {
     for (Place place : ended) {
       List.copyOf(place.successors).forEach(successor -> waitOrBeginTurn(successor, place.number));
     }
+    // Stop their timers, and release whoever still waits for their turns.
     for (Place place : ended) {
       place.expiry.ifPresent(timer -> timer.complete(null));
       place.turn.complete(null);

@@ -38,6 +38,8 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
     this.claims = new ClaimQueue(scheduler);
   }
 
+  /// Tells the readers and the triggers which of the application's rows have changed. Then queues
+  /// the entry's claims, and ends those whose transactions have committed.
   @Override
   public void aroundCommit(
       List<Proposal> entry,
@@ -59,13 +61,15 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
     Iterables.filter(accepted, Commit.class).forEach(it -> it.claim().ifPresent(claims::end));
   }
 
-  /// Makes every transaction and watch start over. Their readers are already failing.
+  /// Makes every transaction and watch start over. Their readers need no notice, because the store
+  /// fails the views of the state that it has replaced.
   @Override
   public void afterInstallation() {
     triggers.fireAll();
     claims.endAll();
   }
 
+  /// Identifies this node in its claims.
   public NodeId node() {
     return node;
   }
@@ -86,7 +90,8 @@ public final class LocalTransactions implements ApplyListener, AutoCloseable {
     return claims;
   }
 
-  /// The calls in progress are retried, so they continue once a repair has replaced the member.
+  /// Fails the reads in progress, and wakes whatever waits for a change or a turn. The calls then
+  /// retry, and so continue once a repair has replaced the member.
   @Override
   public void close() {
     readers.close();

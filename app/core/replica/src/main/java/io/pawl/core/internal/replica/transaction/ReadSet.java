@@ -14,14 +14,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The record of a run that cannot write. No commit has to list its reads, so it may read any
-/// number of rows, and needs to remember them only roughly.
+/// Tracks the reads of a [Run] that cannot write. No commit has to list its reads, so it may read
+/// any number of rows, and needs to remember them only roughly.
 final class ReadSet implements AccessTracker {
-  /// Beyond this, the merged ranges are widened, which leaves far fewer.
+  /// If more ranges than this are left after merging, they are [widened][Footprint#widened], which
+  /// leaves far fewer.
   private static final int MAX_RANGES = 64;
 
-  /// They may overlap. Only a watch ever asks for them, so they are merged only to limit their
-  /// number.
+  /// The keys that have been read. The ranges may overlap. Only a watch ever asks for them, so they
+  /// are merged only to limit their number.
   private List<Range<Bytes>> ranges = new ArrayList<>();
 
   @Override
@@ -45,7 +46,7 @@ final class ReadSet implements AccessTracker {
 
   private void add(Range<Bytes> range) {
     ranges.add(range);
-    // The margin keeps a run that has exactly the limit from merging after every read.
+    // Wait for twice the limit, or a run with exactly that many would merge after every read.
     if (ranges.size() > 2 * MAX_RANGES) {
       Footprint merged = Footprint.of(keysRead());
       boolean isTooLong = merged.ranges().size() > MAX_RANGES;

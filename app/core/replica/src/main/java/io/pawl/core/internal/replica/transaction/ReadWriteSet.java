@@ -25,8 +25,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// The record of a run that may write, by stored key. It enforces the [TransactionLimits]. If
-/// [#addWrite] throws, the recorded reads and writes are unchanged.
+/// Tracks the reads and writes of a [Run] that may write, and turns them into its [Changes]. It
+/// enforces the [TransactionLimits]. If [#addWrite] throws, the recorded reads and writes are
+/// unchanged.
 ///
 /// Scans that touch or overlap are merged, so each row counts once, however often it is read.
 final class ReadWriteSet implements AccessTracker {
@@ -46,6 +47,8 @@ final class ReadWriteSet implements AccessTracker {
   private final Set<Bytes> loaded = new HashSet<>();
 
   private final Reservation reservation;
+
+  // The sizes that Changes describes.
   private int commitBytes;
   private int readBytes;
 
@@ -62,7 +65,7 @@ final class ReadWriteSet implements AccessTracker {
   public void addLookup(Bytes key, Optional<Bytes> row) {
     if (!lookups.containsKey(key)) {
       row.ifPresent(it -> addLoaded(key, it.length()));
-      grow(sizeOf(key, Bytes.EMPTY), 0);
+      grow(sizeOf(key, Bytes.EMPTY), /* moreReadBytes= */ 0);
       lookups.put(key, Read.Row.of(key, row));
     }
   }
@@ -87,12 +90,14 @@ final class ReadWriteSet implements AccessTracker {
         : written.orElseThrow();
   }
 
-  /// Returns the key of the first row that a scan visits, and records the range up to it.
+  /// Returns the key of the first row that a scan visits, and records the range up to it. That is
+  /// the first known key, unless a part of the range before it has not been scanned. Such a gap may
+  /// hold an earlier row, so it is scanned first.
   private Optional<Bytes> firstKey(Readers.Reader reader, Range<Bytes> range, Direction direction) {
     while (true) {
       Optional<Bytes> known = direction.firstOf(knownKeys, range);
-      Range<Bytes> leading = known.map(key -> direction.covered(key, range)).orElse(range);
-      Optional<Range<Bytes>> gap = direction.firstOf(scanned.complement().subRangeSet(leading));
+      Range<Bytes> upToKnown = known.map(key -> direction.covered(key, range)).orElse(range);
+      Optional<Range<Bytes>> gap = direction.firstOf(scanned.complement().subRangeSet(upToKnown));
       if (gap.isEmpty()) {
         return known;
       }
@@ -110,14 +115,15 @@ final class ReadWriteSet implements AccessTracker {
     key.ifPresent(it -> addScannedRow(it, row.orElseThrow()));
   }
 
-  /// Adds a range that has not been scanned yet. It absorbs the ranges that it touches.
+  /// Adds a range that has not been scanned yet. It absorbs the ranges that it touches, so the
+  /// commit lists the bounds of the merged range instead of theirs.
   private void addScanned(Range<Bytes> range) {
     scanned.add(range);
     Range<Bytes> merged = requireNonNull(scanned.rangeContaining(range.lowerEndpoint()));
     long absorbed =
         sizeOf(Range.closedOpen(merged.lowerEndpoint(), range.lowerEndpoint()))
             + sizeOf(Range.closedOpen(range.upperEndpoint(), merged.upperEndpoint()));
-    grow(sizeOf(merged) - absorbed, 0);
+    grow(sizeOf(merged) - absorbed, /* moreReadBytes= */ 0);
   }
 
   private void addScannedRow(Bytes key, Bytes row) {
@@ -131,7 +137,7 @@ final class ReadWriteSet implements AccessTracker {
   /// Counts a stored row that the members will load, unless it has been counted.
   void addLoaded(Bytes key, int length) {
     if (!loaded.contains(key)) {
-      grow(0, sizeOf(key, Bytes.EMPTY) + length);
+      grow(/* moreCommitBytes= */ 0, sizeOf(key, Bytes.EMPTY) + length);
       loaded.add(key);
     }
   }
@@ -142,7 +148,7 @@ final class ReadWriteSet implements AccessTracker {
   }
 
   /// Reserves the memory for a value that may be written next.
-  void expect(Bytes value) {
+  void reserveFor(Bytes value) {
     reservation.growTo(
         Math.min(commitBytes + value.length(), TransactionLimits.MAX_COMMIT_BYTES), readBytes);
   }
@@ -150,7 +156,7 @@ final class ReadWriteSet implements AccessTracker {
   void addWrite(Bytes key, Optional<Bytes> value) {
     Optional<Bytes> earlier = writes.get(key);
     long replaced = earlier == null ? 0 : sizeOf(key, earlier.orElse(Bytes.EMPTY));
-    grow(sizeOf(key, value.orElse(Bytes.EMPTY)) - replaced, 0);
+    grow(sizeOf(key, value.orElse(Bytes.EMPTY)) - replaced, /* moreReadBytes= */ 0);
     writes.put(key, value);
     if (value.isPresent()) {
       knownKeys.add(key);
@@ -182,6 +188,7 @@ final class ReadWriteSet implements AccessTracker {
     return Read.Range.of(from, to, scannedRows.subMap(from, to));
   }
 
+  /// Adds to the sizes. Throws instead if that would exceed a limit, or if memory is short.
   private void grow(long moreCommitBytes, long moreReadBytes) {
     if (commitBytes + moreCommitBytes > TransactionLimits.MAX_COMMIT_BYTES) {
       throw CoreError.TRANSACTION_TOO_LARGE.fault(

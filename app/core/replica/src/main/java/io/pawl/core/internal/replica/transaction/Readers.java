@@ -58,20 +58,20 @@ public final class Readers {
   private static final int LARGE_VALUE_BYTES = 64 << 10;
 
   private final LocalStore store;
-  private final Semaphore loads = new Semaphore(MAX_CONCURRENT_LOADS);
+  private final Semaphore largeLoads = new Semaphore(MAX_CONCURRENT_LOADS);
 
-  private final Set<Reader> open = ConcurrentHashMap.newKeySet();
+  private final Set<Reader> openReaders = ConcurrentHashMap.newKeySet();
 
-  /// Only the applier changes it.
-  private volatile Changed latest = new Changed(0, Set.of(), 0);
+  /// The end of the list. Only the applier changes it.
+  private volatile EntryChanges latest = new EntryChanges(0, Set.of(), 0);
 
-  /// No reader expires before [Changed#totalBytes] exceeds this.
+  /// No reader expires before [EntryChanges#totalBytes] exceeds this.
   private final AtomicLong nextExpiryBytes = new AtomicLong(Long.MAX_VALUE);
 
   private volatile boolean isClosed;
 
   /// The keys of the application's rows that one log entry changed.
-  private static final class Changed {
+  private static final class EntryChanges {
     /// The revision after the entry.
     final long revision;
 
@@ -80,9 +80,9 @@ public final class Readers {
     /// The size of these changes and all earlier ones.
     final long totalBytes;
 
-    volatile @Nullable Changed next;
+    volatile @Nullable EntryChanges next;
 
-    Changed(long revision, Set<Bytes> keys, long totalBytes) {
+    EntryChanges(long revision, Set<Bytes> keys, long totalBytes) {
       this.revision = revision;
       this.keys = keys;
       this.totalBytes = totalBytes;
@@ -113,7 +113,7 @@ public final class Readers {
   }
 
   private void append(long revision, Set<Bytes> keys, long bytes) {
-    Changed appended = new Changed(revision, keys, latest.totalBytes + bytes);
+    EntryChanges appended = new EntryChanges(revision, keys, latest.totalBytes + bytes);
     latest.next = appended;
     latest = appended;
     if (appended.totalBytes > nextExpiryBytes.get()) {
@@ -123,11 +123,11 @@ public final class Readers {
 
   private void closeExpired(long totalBytes) {
     nextExpiryBytes.set(Long.MAX_VALUE);
-    for (Reader reader : open) {
+    for (Reader reader : openReaders) {
       if (totalBytes > reader.expiryBytes) {
         reader.close();
       } else {
-        checkAtExpiryOf(reader);
+        scheduleExpiryCheck(reader);
       }
     }
   }
@@ -138,14 +138,14 @@ public final class Readers {
   Reader open(BooleanSupplier isAbandoned) {
     requireNotClosed();
     // Take the node before the view, so that the list has every change that the view lacks.
-    Changed start = latest;
+    EntryChanges start = latest;
     Reader reader = new Reader(store.view(), start, isAbandoned);
-    open.add(reader);
-    checkAtExpiryOf(reader);
+    openReaders.add(reader);
+    scheduleExpiryCheck(reader);
     return reader;
   }
 
-  private void checkAtExpiryOf(Reader reader) {
+  private void scheduleExpiryCheck(Reader reader) {
     if (reader.expiryBytes < nextExpiryBytes.get()) {
       nextExpiryBytes.accumulateAndGet(reader.expiryBytes, Math::min);
     }
@@ -153,7 +153,7 @@ public final class Readers {
 
   /// Closes the readers of functions that have outlived their calls, and may never return.
   public void closeAbandoned() {
-    open.stream().filter(it -> it.isAbandoned.getAsBoolean()).forEach(Reader::close);
+    openReaders.stream().filter(it -> it.isAbandoned.getAsBoolean()).forEach(Reader::close);
   }
 
   /// Fails all reads from now on, because the store is about to be closed.
@@ -171,13 +171,17 @@ public final class Readers {
   /// `NODE_NOT_READY` once the store has been replaced or closed.
   final class Reader implements AutoCloseable {
     private final ReadView view;
+
+    /// The reader is closed once [EntryChanges#totalBytes] exceeds this.
     private final long expiryBytes;
+
     private final BooleanSupplier isAbandoned;
 
-    /// Null once this reader is closed, so that a stalled one does not keep the list alive.
-    private volatile @Nullable Changed start;
+    /// The node at which this reader began. Null once it is closed, so that a stalled one does not
+    /// keep the list alive.
+    private volatile @Nullable EntryChanges start;
 
-    private Reader(ReadView view, Changed start, BooleanSupplier isAbandoned) {
+    private Reader(ReadView view, EntryChanges start, BooleanSupplier isAbandoned) {
       this.isAbandoned = isAbandoned;
       this.view = view;
       this.expiryBytes = start.totalBytes + MAX_BYTES;
@@ -205,11 +209,11 @@ public final class Readers {
         return read(row::value);
       }
       StackReserve.LARGE.require();
-      loads.acquireUninterruptibly();
+      largeLoads.acquireUninterruptibly();
       try {
         return read(row::value);
       } finally {
-        loads.release();
+        largeLoads.release();
       }
     }
 
@@ -218,6 +222,7 @@ public final class Readers {
       try {
         return read.get();
       } catch (Fault fault) {
+        // The view does not know why it was closed, so give the reason if there is one.
         requireNotClosed();
         if (fault.sentinel() == CoreError.READ_EXPIRED && start == null) {
           throw CoreError.READ_EXPIRED.fault(
@@ -229,22 +234,23 @@ public final class Readers {
 
     /// Whether a row in these ranges is known to differ between this state and the latest one.
     boolean seesChangeIn(Stream<Range<Bytes>> ranges) {
-      Changed first = start;
+      EntryChanges first = start;
       if (first == null || first.next == null) {
         return false;
       }
       RangeSet<Bytes> keysRead = TreeRangeSet.create();
       ranges.forEach(keysRead::add);
-      for (Changed entry = first.next; entry != null; entry = entry.next) {
-        if (entry.keys.stream().anyMatch(keysRead::contains) && !includes(entry)) {
+      for (EntryChanges entry = first.next; entry != null; entry = entry.next) {
+        if (entry.keys.stream().anyMatch(keysRead::contains) && !viewIncludes(entry)) {
           return true;
         }
       }
       return false;
     }
 
-    /// A view is opened after its reader's node is taken, so it may already have a later entry.
-    private boolean includes(Changed entry) {
+    /// Whether the view already has an entry's changes. That can happen, because it is opened after
+    /// the reader has taken its node.
+    private boolean viewIncludes(EntryChanges entry) {
       try {
         return new State(view).revision() >= entry.revision;
       } catch (Fault _) {
@@ -252,7 +258,8 @@ public final class Readers {
       }
     }
 
-    /// Whether these ranges certainly have the same rows in this state as in the latest one.
+    /// Whether these ranges certainly have the same rows in this state as in the latest one. A
+    /// closed reader no longer sees changes, so it cannot be certain.
     boolean isCurrentIn(Stream<Range<Bytes>> ranges) {
       return !seesChangeIn(ranges) && start != null && view.isOpen() && !isClosed;
     }
@@ -261,7 +268,7 @@ public final class Readers {
     public void close() {
       start = null;
       view.close();
-      open.remove(this);
+      openReaders.remove(this);
     }
   }
 }

@@ -56,10 +56,10 @@ public final class Run {
   private boolean hasReturned;
   private long operations;
 
-  /// Set by [#failRunIfThrows].
+  /// An exception that fails the run, even if the function has caught it.
   private @Nullable RuntimeException failure;
 
-  /// The first one that was recorded.
+  /// The first exception that [#recordMistake] received.
   private @Nullable RuntimeException mistake;
 
   /// The function of a transaction.
@@ -192,11 +192,13 @@ public final class Run {
 
   /// Returns the value of a row.
   public synchronized Optional<Bytes> get(Bytes key) {
-    requireActive();
+    beginOperation();
     Optional<Bytes> written = recorded.writes().get(key);
     return written == null ? lookUp(key).map(it -> valueOf(key, it)) : written;
   }
 
+  /// Returns the value in a stored row. A read-only run fails instead if memory is too short for
+  /// it.
   private Bytes valueOf(Bytes key, Bytes row) {
     try {
       reserveResult(ReadWriteSet.sizeOf(key, row));
@@ -209,7 +211,7 @@ public final class Run {
   /// Returns the first rows of a range with their values, in the order of the scan.
   public synchronized NavigableMap<Bytes, Bytes> scan(
       Range<Bytes> range, Direction direction, int limit) {
-    requireActive();
+    beginOperation();
     try {
       return collect(range, direction, limit);
     } finally {
@@ -242,7 +244,7 @@ public final class Run {
 
   /// Counts the rows of a range.
   public synchronized long count(Range<Bytes> range) {
-    requireActive();
+    beginOperation();
     AtomicLong count = new AtomicLong();
     visit(
         range,
@@ -256,7 +258,7 @@ public final class Run {
 
   /// Counts the rows of each table that has any.
   public synchronized SortedMap<String, Long> countByTable() {
-    requireActive();
+    beginOperation();
     ImmutableSortedMap.Builder<String, Long> counts = ImmutableSortedMap.naturalOrder();
     Optional<Bytes> key = firstKey(ApplicationRows.ALL);
     while (key.isPresent()) {
@@ -272,21 +274,21 @@ public final class Run {
   ///
   /// @param check runs once the memory for the row is reserved, and throws to reject the row
   public synchronized void put(Bytes key, Bytes value, Runnable check) {
-    requireActive();
+    beginOperation();
     ReadWriteSet changes = writable();
     if (!changes.hasTouched(key)) {
       // Only the size of the old row matters, so a change to it is no conflict.
       failRunIfThrows(
           () -> reader().find(key).ifPresent(old -> changes.addLoaded(key, old.valueLength())));
     }
-    changes.expect(value);
+    changes.reserveFor(value);
     check.run();
     changes.addWrite(key, Optional.of(value));
   }
 
   /// Removes a row, and returns whether it existed.
   public synchronized boolean remove(Bytes key) {
-    requireActive();
+    beginOperation();
     Optional<Bytes> written = recorded.writes().get(key);
     boolean exists = (written == null ? lookUp(key) : written).isPresent();
     if (exists) {
@@ -298,7 +300,7 @@ public final class Run {
   /// Completes a trigger once a row that has been read so far differs from what this run has seen.
   /// That may be at once, or on the applier's thread, which must not block.
   public synchronized void fireOnChange(CompletableFuture<Void> trigger) {
-    requireActive();
+    beginOperation();
     addTrigger(trigger);
   }
 
@@ -366,7 +368,9 @@ public final class Run {
     }
   }
 
-  private synchronized void requireActive() {
+  /// Precedes each of the function's operations. Throws unless the run may continue, and now and
+  /// then yields the CPU.
+  private synchronized void beginOperation() {
     StackReserve.SMALL.require();
     if (++operations % OPERATIONS_PER_YIELD == 0) {
       context.transactions().scheduler().yieldCpu();
@@ -400,6 +404,8 @@ public final class Run {
     }
   }
 
+  /// Only a read-only run needs this limit for each scan. A [ReadWriteSet] limits all reads
+  /// together.
   private boolean isResultTooLarge(long bytes) {
     return context.access() == Access.READ_ONLY && bytes > TransactionLimits.MAX_READ_BYTES;
   }

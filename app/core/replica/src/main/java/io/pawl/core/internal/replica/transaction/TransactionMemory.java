@@ -5,24 +5,29 @@ import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import java.util.concurrent.Semaphore;
 
-/// Limits the heap that a node's transactions hold together. Nothing here waits: a run that finds
-/// no room is discarded, and its call tries again after a backoff. Thread-safe.
+/// Limits the heap that a node's transactions hold together. There is one budget for the functions
+/// that are running, and another for finished runs that wait for the log. Each call draws on them
+/// through its [Share].
+///
+/// Nothing here waits: a run that finds no room is discarded, and its call tries again after a
+/// backoff. Thread-safe.
 public final class TransactionMemory {
   /// The memory that a run may use without reserving it, so that slow, large runs cannot starve
   /// small ones.
-  private static final int FREE_BYTES = 64 << 10;
+  private static final int UNRESERVED_BYTES = 64 << 10;
 
-  private static final int LARGEST_RUN =
-      footprint(TransactionLimits.MAX_COMMIT_BYTES, TransactionLimits.MAX_READ_BYTES);
+  private static final int LARGEST_RUN_BYTES =
+      heapFor(TransactionLimits.MAX_COMMIT_BYTES, TransactionLimits.MAX_READ_BYTES);
 
-  private final Semaphore runBytes = new Semaphore(2 * LARGEST_RUN);
+  /// Limits the total size of the large runs. Each permit is a byte.
+  private final Semaphore runningBudget = new Semaphore(2 * LARGEST_RUN_BYTES);
 
   /// Limits the total size of the runs that are waiting for the log. Small runs count too, because
   /// any number of them can be waiting.
-  private final Semaphore pendingBytes = new Semaphore(4 * TransactionLimits.MAX_COMMIT_BYTES);
+  private final Semaphore pendingBudget = new Semaphore(4 * TransactionLimits.MAX_COMMIT_BYTES);
 
-  /// A write is held both as plaintext and as ciphertext.
-  private static int footprint(int commitBytes, int readBytes) {
+  /// Estimates the heap of a run. Its writes count twice, as plaintext and as ciphertext.
+  private static int heapFor(int commitBytes, int readBytes) {
     return 2 * commitBytes + readBytes;
   }
 
@@ -33,11 +38,13 @@ public final class TransactionMemory {
   /// What the current run of one call holds. A method that finds no room throws `OVERLOADED`.
   public final class Share {
     /// What the run needs, whether or not it has had to reserve it.
-    private int used;
+    private int neededBytes;
 
-    private int running;
-    private int pending;
-    private int reservedAtStart;
+    // What this share holds of each budget.
+    private int runningBytes;
+    private int pendingBytes;
+
+    private int bytesToReserveAtStart;
     private boolean isClosed;
 
     private Share() {}
@@ -46,28 +53,28 @@ public final class TransactionMemory {
     /// run needed, up to the size of the largest run. Otherwise, large runs could keep failing
     /// halfway, because each holds memory that another needs.
     synchronized void startRun() {
-      if (!tryGrowTo(reservedAtStart)) {
+      if (!tryGrowTo(bytesToReserveAtStart)) {
         throw overloaded();
       }
     }
 
     synchronized void growTo(int commitBytes, int readBytes) {
-      int needed = footprint(commitBytes, readBytes);
+      int needed = heapFor(commitBytes, readBytes);
       if (!tryGrowTo(needed)) {
-        reservedAtStart = Math.min(LARGEST_RUN, 4 * needed);
+        bytesToReserveAtStart = Math.min(LARGEST_RUN_BYTES, 4 * needed);
         throw overloaded();
       }
-      used = needed;
+      neededBytes = needed;
     }
 
     private boolean tryGrowTo(int needed) {
-      if (needed <= Math.max(running, FREE_BYTES)) {
+      if (needed <= Math.max(runningBytes, UNRESERVED_BYTES)) {
         return true;
       }
-      if (isClosed || !runBytes.tryAcquire(needed - running)) {
+      if (isClosed || !runningBudget.tryAcquire(needed - runningBytes)) {
         return false;
       }
-      running = needed;
+      runningBytes = needed;
       return true;
     }
 
@@ -75,35 +82,37 @@ public final class TransactionMemory {
       return LogError.OVERLOADED.fault("Too many large transactions are running.");
     }
 
-    /// Keeps only what the run needs while it waits for the log.
+    /// Counts a commit toward the pending budget. Of the running budget, the run keeps only what
+    /// its commit needs, and gives back what it has read.
     public synchronized void startCommit(int commitBytes) {
-      if (isClosed || !pendingBytes.tryAcquire(commitBytes)) {
+      if (isClosed || !pendingBudget.tryAcquire(commitBytes)) {
         throw LogError.OVERLOADED.fault("Too many writes are waiting for the log.");
       }
-      pending = commitBytes;
-      int kept = Math.min(running, footprint(commitBytes, 0));
-      runBytes.release(running - kept);
-      running = kept;
+      pendingBytes = commitBytes;
+      int kept = Math.min(runningBytes, heapFor(commitBytes, 0));
+      runningBudget.release(runningBytes - kept);
+      runningBytes = kept;
     }
 
-    /// Counts what a run without a commit has read, while its result waits for a read barrier.
+    /// Counts a run without a commit toward the pending budget, while its result waits for a read
+    /// barrier. What it still holds of the running budget is not counted again.
     public synchronized void startWait() {
-      int uncounted = Math.max(0, used - running);
-      if (isClosed || !pendingBytes.tryAcquire(uncounted)) {
+      int uncounted = Math.max(0, neededBytes - runningBytes);
+      if (isClosed || !pendingBudget.tryAcquire(uncounted)) {
         throw LogError.OVERLOADED.fault("Too many transactions are waiting for the log.");
       }
-      pending = uncounted;
+      pendingBytes = uncounted;
     }
 
     public synchronized void release() {
       // Most runs hold nothing, and need not contend for the semaphores.
-      if (running > 0 || pending > 0) {
-        runBytes.release(running);
-        pendingBytes.release(pending);
+      if (runningBytes > 0 || pendingBytes > 0) {
+        runningBudget.release(runningBytes);
+        pendingBudget.release(pendingBytes);
       }
-      used = 0;
-      running = 0;
-      pending = 0;
+      neededBytes = 0;
+      runningBytes = 0;
+      pendingBytes = 0;
     }
 
     /// Releases the share for good, even if its function never returns.
