@@ -79,7 +79,7 @@ final class KekReplacementProperties {
     Path directory = Files.createTempDirectory("pawl-patch");
     Path output = directory.resolve("output");
     Path patched =
-        Patch.of("KeyDestruction", "store.erase(cluster.maintenance());", "").compile(directory);
+        Patch.of("KeyDestruction", "eraser.erase(cluster.maintenance());", "").compile(directory);
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

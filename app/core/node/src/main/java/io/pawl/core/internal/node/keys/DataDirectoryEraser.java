@@ -105,7 +105,7 @@ public final class DataDirectoryEraser implements StoreEraser {
 
   private void rewrite(LogMaintenance log) {
     if (store.isOutdated()) {
-      budget(log).require();
+      budget(log).requireRoomForErasure();
     }
     rewrites.incrementAndGet();
     try {

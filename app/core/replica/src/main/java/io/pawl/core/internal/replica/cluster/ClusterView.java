@@ -32,8 +32,9 @@ import java.util.stream.Collectors;
 /// The cluster as one member sees it. The log replicates commands, but says nothing about the other
 /// members' health, keys or files, so this class asks them directly, through [Peers].
 ///
-/// Operations on keys use it to get every member's agreement, as in [#requireOfAll]. It also
-/// responds to the requests that other nodes send this member about the membership.
+/// Operations on keys use it to get every member's agreement, as in [#requireOfAll]. It also hands
+/// over the leadership, and responds when another node asks this member to add or remove a member,
+/// to compact its log, or for its digest.
 public final class ClusterView {
   private final LogMembership membership;
   private final LogMaintenance maintenance;
@@ -80,13 +81,16 @@ public final class ClusterView {
   /// Asks every member for its status. Never fails.
   public CompletableFuture<List<Report>> memberStatuses() {
     MemberStatus own = self.get();
-    return all(
-        membership.members(),
-        member ->
-            (member.id().equals(own.member().id()) ? completedFuture(own) : peers.status(member))
-                .handle((status, _) -> Optional.ofNullable(status))
-                .thenApply(status -> status.filter(it -> it.member().id().equals(member.id())))
-                .thenApply(status -> new Report(member, status)));
+    return askEach(membership.members(), member -> reportOn(member, own));
+  }
+
+  /// The report has no status if the member is unreachable, or if another responds at its address.
+  private CompletableFuture<Report> reportOn(RaftMember member, MemberStatus own) {
+    boolean isSelf = member.id().equals(own.member().id());
+    return (isSelf ? completedFuture(own) : peers.status(member))
+        .handle((status, _) -> Optional.ofNullable(status))
+        .thenApply(status -> status.filter(it -> it.member().id().equals(member.id())))
+        .thenApply(status -> new Report(member, status));
   }
 
   /// Sends a request to every member in parallel, and returns their names.
@@ -98,7 +102,7 @@ public final class ClusterView {
       Sentinel sentinel, Function<RaftMember, CompletableFuture<Optional<String>>> request) {
     return memberStatuses()
         .thenCompose(members ->
-            all(members, report -> objection(report, request))
+            askEach(members, report -> objection(report, request))
                 .thenApply(outcomes -> {
                   List<String> objections = outcomes.stream().flatMap(Optional::stream).toList();
                   if (!objections.isEmpty()) {
@@ -137,7 +141,8 @@ public final class ClusterView {
 
   /// If this member is the leader, transfers leadership to one that is ready. Never fails.
   public CompletableFuture<?> transferLeadership() {
-    if (!membership.leader().map(RaftMember::id).equals(Optional.of(self.get().member().id()))) {
+    Optional<String> leaderId = membership.leader().map(RaftMember::id);
+    if (!leaderId.equals(Optional.of(self.get().member().id()))) {
       return completedFuture(null);
     }
     return memberStatuses()
@@ -148,7 +153,8 @@ public final class ClusterView {
     return reports.stream()
         .flatMap(report -> report.status().stream())
         .filter(status -> status.log().role() == MemberRole.FOLLOWER && isFitToLead(status))
-        // Ratis checks only that the successor has stored every entry (RATIS-2311).
+        // Ratis checks only that the successor has stored every entry, and not that it has applied
+        // them (RATIS-2311).
         .filter(status -> !status.log().isLagging())
         .map(status -> status.member().id())
         .collect(Collectors.toSet());
@@ -163,7 +169,10 @@ public final class ClusterView {
     return runOnAll(ClusterError.COMPACTION_INCOMPLETE, peers::compact);
   }
 
-  /// Compacts this member's log, and returns its name. Blocks, and must follow a read barrier.
+  /// Compacts this member's log, and returns the member's name. Blocks, and must follow a read
+  /// barrier.
+  ///
+  /// @param id see [#requireSelf]
   public String compactOwnLog(String id) {
     RaftMember member = requireSelf(id);
     maintenance.compact();
@@ -200,7 +209,7 @@ public final class ClusterView {
   }
 
   /// Queries the members in parallel, and returns the responses in the same order.
-  static <M, T> CompletableFuture<List<T>> all(
+  static <M, T> CompletableFuture<List<T>> askEach(
       List<M> members, Function<M, CompletableFuture<T>> query) {
     CompletableFuture<ImmutableList.Builder<T>> all = completedFuture(ImmutableList.builder());
     for (M member : members) {

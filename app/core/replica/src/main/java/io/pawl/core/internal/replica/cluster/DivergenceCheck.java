@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 public final class DivergenceCheck {
   private final ClusterView cluster;
 
-  /// The last entry after which every member had the same digest as this one.
+  /// The last entry after which every member had the same digest as this one, or -1.
   private volatile long agreedIndex = -1;
 
   public DivergenceCheck(ClusterView cluster) {
@@ -35,23 +35,24 @@ public final class DivergenceCheck {
     if (index == agreedIndex) {
       return completedFuture(Optional.empty());
     }
-    return ClusterView.all(
+    return ClusterView.askEach(
             cluster.membership().members(),
             member -> cluster.peers().digest(member, index).exceptionally(_ -> Optional.empty()))
         .thenApply(responses -> judge(index, responses));
   }
 
+  /// Groups the members by their digests. This member is one of those that were asked.
   private Optional<Fault> judge(long index, List<Optional<Long>> responses) {
     Multiset<Long> counts = HashMultiset.create();
     responses.forEach(response -> response.ifPresent(counts::add));
-    int most = counts.stream().mapToInt(counts::count).max().orElse(0);
+    int largestGroup = counts.stream().mapToInt(counts::count).max().orElse(0);
+    boolean hasMajority = 2 * largestGroup > responses.size();
     boolean haveAllResponded =
         !responses.isEmpty() && responses.stream().allMatch(Optional::isPresent);
     Optional<Long> own = cluster.digestAfter(index);
-    boolean diverges =
-        2 * most > responses.size()
-            ? own.filter(it -> counts.contains(it) && counts.count(it) < most).isPresent()
-            : haveAllResponded;
+    int ownGroup = own.map(counts::count).orElse(0);
+    boolean isOutvoted = ownGroup > 0 && ownGroup < largestGroup;
+    boolean diverges = hasMajority ? isOutvoted : haveAllResponded;
     if (diverges) {
       return Optional.of(
           ClusterError.HISTORY_DIVERGED.fault(

@@ -22,7 +22,7 @@ public final class Freshness {
   private final Scheduler scheduler;
   private final LongAccumulator acknowledgedRevision = new LongAccumulator(Math::max, 0);
 
-  /// When a read barrier that has passed was started.
+  /// When the read barrier that passed most recently was started.
   private volatile OptionalLong caughtUpAtNanos = OptionalLong.empty();
 
   /// Before its last restart or repair, this node has applied no change beyond this index.
@@ -50,13 +50,14 @@ public final class Freshness {
         });
   }
 
-  /// Records one of this member's commits. A follower learns of it before it can apply it.
+  /// Records the revision of a commit that this member proposed. A follower can get the leader's
+  /// response before it has applied that commit, and is known to be behind until then.
   public void recordAcknowledged(long revision) {
     acknowledgedRevision.accumulate(revision);
   }
 
-  /// Whether this member has caught up within the last second, and has applied its own commits. No
-  /// safety depends on this.
+  /// Whether this member has caught up within the last second, and has applied its own commits.
+  /// This is only a hint that a transaction may skip its first barrier.
   public boolean isProbablyCurrent() {
     OptionalLong start = caughtUpAtNanos;
     return start.isPresent()
@@ -73,9 +74,12 @@ public final class Freshness {
   /// Finds out without a quorum whether stale reads can be served. Call this periodically, on a
   /// thread that may block.
   ///
-  /// A member applies only entries that are durable in its log, so the log's last change bounds
-  /// what it has applied before. A member that has lost its log joins again, and the entry that
-  /// adds it is later than any that it has applied.
+  /// A member applies only entries that are durable in its log. So before its restart, it cannot
+  /// have applied anything beyond the log's last change. Every call finds such a bound, and the
+  /// lowest is kept. Once the member has applied that much, it has caught up with its former state.
+  ///
+  /// This holds for a member that has lost its log too, once it has joined again: the entry that
+  /// adds it is later than any that it applied before.
   public synchronized void observeLog() {
     if (!canServeStaleReads && log.status().role() != MemberRole.JOINING) {
       previouslyAppliedBound = Math.min(previouslyAppliedBound, log.lastChangeIndex());

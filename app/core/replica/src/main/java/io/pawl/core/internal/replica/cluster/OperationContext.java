@@ -93,6 +93,7 @@ public final class OperationContext {
         Throwables.throwIfUnchecked(future.exceptionNow());
         throw new CompletionException(future.exceptionNow());
       }
+      // The wait ends before the future has completed only if the scheduler is closed.
       case CANCELLED, RUNNING -> throw new CancellationException("The node is stopping.");
     };
   }

@@ -10,31 +10,33 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Keeps a member informed about all members, at the cost of one request to each per survey.
-/// Surveys may overlap, so that a member that never responds does not make them less frequent.
-/// Thread-safe.
+/// Keeps a member informed about all members. A *survey* asks each of them for its status. Surveys
+/// may overlap, so that a member that never responds does not make them less frequent. Thread-safe.
 ///
-/// A *routine* survey starts every two seconds, and others in between while they are needed.
-/// Anything that needs the members' statuses regularly shares these surveys.
+/// A *routine* survey starts every two seconds. Others start in between while a member is
+/// unhealthy, and on a leader that is taking writes. Anything that needs the members' statuses
+/// regularly shares these surveys.
 public final class PeriodicSurvey implements Runnable {
   /// How often to call [#run].
   public static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /// How often a follower surveys while any member is unhealthy. The leader then surveys in every
-  /// interval, because its admission control depends on the results.
+  /// How often the leader surveys while it takes writes, or any member is unhealthy. Its admission
+  /// control depends on the results.
+  private static final int INTERVALS_PER_LEADER_SURVEY = 1;
+
+  /// How often a follower surveys while any member is unhealthy.
   private static final int INTERVALS_PER_FOLLOWER_SURVEY = 2;
 
-  /// How often to survey while all members are healthy, except on a leader that takes writes. It
-  /// must be a multiple of the other periods.
+  /// How often every member surveys in any case. It must be a multiple of the other periods.
   private static final int INTERVALS_PER_ROUTINE_SURVEY = 4;
 
-  private final Supplier<CompletableFuture<List<Report>>> survey;
-  private final Supplier<ReplicatedLog.Status> log;
+  private final Supplier<CompletableFuture<List<Report>>> askAllMembers;
+  private final Supplier<ReplicatedLog.Status> logStatus;
   private final Consumer<List<Report>> listener;
 
-  private long intervals;
-  private long lastCommitted;
-  private long lastDelivered = -1;
+  private long intervalCount;
+  private long committedAtLastInterval;
+  private long lastDeliveredInterval = -1;
   private volatile List<Report> latest = List.of();
   private CompletableFuture<Round> nextRoutine = new CompletableFuture<>();
 
@@ -46,11 +48,11 @@ public final class PeriodicSurvey implements Runnable {
   /// @param listener receives one survey at a time, and never an older one after a newer one. It
   ///   must not block
   public PeriodicSurvey(
-      Supplier<CompletableFuture<List<Report>>> survey,
-      Supplier<ReplicatedLog.Status> log,
+      Supplier<CompletableFuture<List<Report>>> askAllMembers,
+      Supplier<ReplicatedLog.Status> logStatus,
       Consumer<List<Report>> listener) {
-    this.survey = survey;
-    this.log = log;
+    this.askAllMembers = askAllMembers;
+    this.logStatus = logStatus;
     this.listener = listener;
   }
 
@@ -58,8 +60,8 @@ public final class PeriodicSurvey implements Runnable {
   @Override
   public void run() {
     long interval = nextInterval();
-    if (interval % intervalsPerSurvey(log.get()) == 0) {
-      Round round = new Round(survey.get());
+    if (interval % intervalsPerSurvey(logStatus.get()) == 0) {
+      Round round = new Round(askAllMembers.get());
       round.reports().thenAccept(reports -> deliver(interval, reports));
       if (interval % INTERVALS_PER_ROUTINE_SURVEY == 0) {
         takeNextRoutine().complete(round);
@@ -85,15 +87,16 @@ public final class PeriodicSurvey implements Runnable {
   }
 
   private synchronized long nextInterval() {
-    return intervals++;
+    return intervalCount++;
   }
 
+  /// Call this once in each interval, because it notes the commit index for the next comparison.
   private synchronized int intervalsPerSurvey(ReplicatedLog.Status status) {
-    boolean isIdle = status.committed() == lastCommitted;
-    lastCommitted = status.committed();
+    boolean isIdle = status.committed() == committedAtLastInterval;
+    committedAtLastInterval = status.committed();
     boolean isHealthy = !latest.isEmpty() && latest.stream().allMatch(PeriodicSurvey::isHealthy);
     if (status.role() == MemberRole.LEADER) {
-      return isHealthy && isIdle ? INTERVALS_PER_ROUTINE_SURVEY : 1;
+      return isHealthy && isIdle ? INTERVALS_PER_ROUTINE_SURVEY : INTERVALS_PER_LEADER_SURVEY;
     }
     return isHealthy ? INTERVALS_PER_ROUTINE_SURVEY : INTERVALS_PER_FOLLOWER_SURVEY;
   }
@@ -106,8 +109,8 @@ public final class PeriodicSurvey implements Runnable {
   }
 
   private synchronized void deliver(long interval, List<Report> reports) {
-    if (interval > lastDelivered) {
-      lastDelivered = interval;
+    if (interval > lastDeliveredInterval) {
+      lastDeliveredInterval = interval;
       latest = reports;
       listener.accept(reports);
     }

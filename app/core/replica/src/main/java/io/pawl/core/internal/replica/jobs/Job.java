@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public interface Job {
 
   /// Returns the steps that are due, lazily. May block.
-  Stream<Step> plan(State state, long now);
+  Stream<Step> plan(State state, long unixMillis);
 
   /// Returns a plan that proposes the supplier's commands until the supplier returns empty. Each
   /// command is proposed after the previous one has succeeded.

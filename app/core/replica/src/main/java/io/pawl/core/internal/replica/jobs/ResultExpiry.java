@@ -9,9 +9,11 @@ import java.util.Queue;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/// Drops the results that no retry needs any longer. To determine their age, it records when this
-/// process saw each revision, on a monotonic clock. An election or a restart can therefore delay
-/// the expiry, but never cause an early one.
+/// The state machine stores the result of each request, so that a retry gets that result instead of
+/// taking effect again. This job drops the results that no retry needs any longer.
+///
+/// To determine their age, it records when this process saw each revision, on a monotonic clock. An
+/// election or a restart can therefore delay the expiry, but never cause an early one.
 public final class ResultExpiry implements Job {
   /// How long results are kept. This outlasts the retries of a call with the default timeout. A
   /// later retry is refused, and its outcome stays unknown.
@@ -19,27 +21,28 @@ public final class ResultExpiry implements Job {
 
   private record Observation(long revision, long nanos) {}
 
-  private final LongSupplier nanos;
+  private final LongSupplier nanoClock;
 
   /// The observations within the retention time, oldest first.
   private final Queue<Observation> recent = new ArrayDeque<>();
 
+  /// The revision of the last observation that has left the queue.
   private long expiredBefore;
 
-  public ResultExpiry(LongSupplier nanos) {
-    this.nanos = nanos;
+  public ResultExpiry(LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
   }
 
   @Override
-  public Stream<Step> plan(State state, long now) {
-    long before = observe(state.revision());
-    return Job.proposeEach(() -> ExpireResults.next(state, before));
+  public Stream<Step> plan(State state, long unixMillis) {
+    long expiredRevision = observe(state.revision());
+    return Job.proposeEach(() -> ExpireResults.next(state, expiredRevision));
   }
 
   /// Records the current revision, and returns the latest one that was observed at least
   /// [#RETENTION] ago, or 0 if there is none.
   private synchronized long observe(long revision) {
-    long now = nanos.getAsLong();
+    long now = nanoClock.getAsLong();
     recent.add(new Observation(revision, now));
     while (now - recent.element().nanos() >= RETENTION.toNanos()) {
       expiredBefore = recent.remove().revision();

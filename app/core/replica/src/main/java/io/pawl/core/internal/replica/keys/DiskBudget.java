@@ -5,15 +5,20 @@ import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.peers.DiskSpace;
 import io.pawl.ports.peers.MemberStatus;
 
-/// Decides whether a member has the disk space for an erasure. It must have room for the
-/// application's writes, its next snapshot, and a copy of its store. An erasure makes such a copy,
-/// and so may an engine's own compaction, at any time.
+/// Decides whether a member has the disk space for an *erasure*, which replaces its files in order
+/// to destroy old keys. It needs room for all of these at once:
+///
+/// - The [margin][DiskSpace#margin] that keeps the application's writes from being refused.
+/// - Its next snapshot.
+/// - A copy of its store. An erasure makes such a copy, and so may an engine's own compaction, at
+///   any time.
 public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
   static DiskBudget of(MemberStatus status) {
     return new DiskBudget(status.member().node(), status.disk(), status.nextSnapshotBytes());
   }
 
-  /// The space that is left beyond those three. If it is negative, the erasure must pause.
+  /// The free space beyond the margin, the snapshot and the copy of the store. If it is negative,
+  /// the erasure must pause.
   public long spareBytes() {
     return spareAfterSnapshot() - storeBytesFor(nextSnapshotBytes);
   }
@@ -24,7 +29,8 @@ public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
     return snapshotBytes * 3 / 2;
   }
 
-  /// Whether a snapshot fits. It may then free enough of the log for the work to continue.
+  /// Whether there is room for the margin and the snapshot. If an erasure is paused, taking that
+  /// snapshot may free enough of the log for it to continue.
   public boolean fitsSnapshot() {
     return spareAfterSnapshot() >= 0;
   }
@@ -34,21 +40,22 @@ public record DiskBudget(String node, DiskSpace disk, long nextSnapshotBytes) {
   }
 
   /// Throws `DISK_SPACE_LOW` unless an erasure may run.
-  public void require() {
+  public void requireRoomForErasure() {
     if (spareBytes() < 0) {
       throw StoreError.DISK_SPACE_LOW.fault(describeShortage());
     }
   }
 
   /// Throws `DISK_SPACE_LOW` unless a snapshot fits. That is enough for a compaction, and for
-  /// continuing a copy that has already begun.
+  /// continuing a copy that has already begun. The fault reports what a whole erasure lacks,
+  /// because one that has failed needs all of that space to start again.
   public void requireRoomForSnapshot() {
     if (!fitsSnapshot()) {
       throw StoreError.DISK_SPACE_LOW.fault(describeShortage());
     }
   }
 
-  /// Says how much space lets the work resume.
+  /// Says how much more space an erasure needs.
   public String describeShortage() {
     // Whole MiB, so that the warning does not change with every write.
     long mebibytes = Math.ceilDiv(-spareBytes(), 1 << 20);

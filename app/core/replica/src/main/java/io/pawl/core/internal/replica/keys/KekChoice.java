@@ -22,6 +22,7 @@ public final class KekChoice {
   private final Kek configured;
   private final ClusterId cluster;
 
+  /// @param configured the node's only KEK, or a [pair][Kek#all] of the new and the old one
   /// @param cluster the cluster that the ring belongs to
   public KekChoice(Kek configured, ClusterId cluster) {
     this.configured = configured;
@@ -33,8 +34,8 @@ public final class KekChoice {
     return configured.all().stream().map(Kek::id).distinct().count() > 1;
   }
 
-  /// Refuses to start a new database with two KEKs, because no record could show them to be
-  /// swapped.
+  /// Refuses to start a new database with two KEKs. It has no key ring yet, so [#requireOrder]
+  /// could not detect that they are swapped.
   ///
   /// @throws Fault `KEKS_SWAPPED`
   public static void requireSingle(Kek configured) {
@@ -61,7 +62,8 @@ public final class KekChoice {
   ///
   /// @throws Fault `KEK_MISMATCH` if this node lacks it
   public Kek wrapping(KeyRing ring) {
-    // Without a matching id, try the KEKs. The id of a key service changes with its URL.
+    // If no KEK has the ring's id, try to unwrap with each. The KEK may be the right one all the
+    // same, because the id of a key service changes with its URL.
     return configured.all().stream()
         .filter(kek -> ring.currentKek().equals(idOf(kek)))
         .findFirst()
@@ -78,7 +80,8 @@ public final class KekChoice {
   }
 
   /// Refuses a new KEK that is the old key under another id, as when two URLs lead to one key
-  /// service. Releasing the old KEK would invite its deletion.
+  /// service. After such a replacement, the operator would delete the old KEK, and with it the new
+  /// one.
   void requireDistinct(KeyRing ring) {
     if (ring.keys().stream().allMatch(key -> unwraps(newKek(), key))) {
       throw ClusterError.NEW_KEK_REQUIRED.fault(
@@ -109,6 +112,7 @@ public final class KekChoice {
           "KEK %s is configured as the new one, but has been replaced already. The cluster needs KEK %s.",
           newKek().id(), ring.currentKek());
     }
+    // If the new KEK already wraps the ring, it must have replaced the old one.
     if (!awaitsRewrap(ring) && !former.contains(idOf(oldKek()))) {
       throw KekError.KEKS_SWAPPED.fault(
           "The cluster needs KEK %s, which is configured as the new one. It has no record of KEK %s, which is configured as the old one.",

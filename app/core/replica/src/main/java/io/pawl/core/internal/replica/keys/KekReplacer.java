@@ -47,7 +47,8 @@ public final class KekReplacer implements KeyProcedure {
     context.await(context.cluster().memberStatuses()).forEach(this::requireNewKek);
     destruction.requireErasable(context);
     if (context.withKek(() -> needsRewrap(UnwrappedKeys.ringOf(state)))) {
-      // A rekey that had to wait for space would leave the old keys under the new KEK meanwhile.
+      // Check the space before the rewrap. A rekey that had to wait for space would prolong the
+      // interval in which the new KEK wraps the old keys.
       destruction.requireRoomForErasure(context);
       context.propose(context.withKek(() -> generator.rewrap(UnwrappedKeys.ringOf(state))));
       context.barrier();
@@ -85,7 +86,8 @@ public final class KekReplacer implements KeyProcedure {
     KekChoice keks = generator.kekChoice();
     keks.requireOrder(ring);
     boolean isUnfinished = ring.kek().unreleasedCount() > 0;
-    // With only the old KEK, a success would invite the caller to destroy the KEK that is in use.
+    // One KEK is enough only to finish an earlier replacement. Otherwise, nothing would be
+    // replaced, and a success would invite the caller to destroy the KEK that is in use.
     if (!keks.isReplacing() && !isUnfinished) {
       throw ClusterError.NEW_KEK_REQUIRED.fault(
           "This node has only one KEK, %s, which already wraps the keys. A replacement needs a different KEK too.",

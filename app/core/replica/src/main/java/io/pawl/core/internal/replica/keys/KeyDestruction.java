@@ -39,18 +39,18 @@ import java.util.stream.Stream;
 /// A retirement does not wait for the stores. A store's header has its own wrapped copy of its key,
 /// so the store still opens. Until the erasure, a retired key is therefore not gone from the disk.
 ///
-/// Any member can run them, and needs a response from every member, including itself. The methods
-/// at the end of this class give those responses.
+/// Any member can run these operations, and needs a response from every member, including itself.
+/// The methods at the end of this class give those responses.
 public final class KeyDestruction {
   private final ClusterView cluster;
   private final Predicate<DekId> appendsUnder;
-  private final StoreEraser store;
+  private final StoreEraser eraser;
 
   /// @param appendsUnder whether this member authenticates the entries that it appends under a key
-  public KeyDestruction(ClusterView cluster, Predicate<DekId> appendsUnder, StoreEraser store) {
+  public KeyDestruction(ClusterView cluster, Predicate<DekId> appendsUnder, StoreEraser eraser) {
     this.cluster = cluster;
     this.appendsUnder = appendsUnder;
-    this.store = store;
+    this.eraser = eraser;
   }
 
   // Retirement.
@@ -64,10 +64,10 @@ public final class KeyDestruction {
     context.await(cluster.requireAllReachable());
 
     freeFromLogs(key, context);
-    // The members respond at different times, so that round can miss an entry in transit: n2
-    // responds,
-    // and then receives an entry from n1, which compacts its log before it responds too. By now,
-    // however, every member appends under a newer key, so a second round finds what is left.
+    // The members respond at different times, so the first round can miss an entry in transit. For
+    // example, n2 responds, and then receives an entry from n1, which compacts its log before it
+    // responds too. By now, however, every member appends under a newer key, so a second round
+    // finds whatever is left.
     requireUnused(key, context);
 
     return context.propose(command);
@@ -141,7 +141,7 @@ public final class KeyDestruction {
 
   /// Throws `DISK_SPACE_LOW` if a member lacks the space for an erasure.
   void requireRoomForErasure(OperationContext context) {
-    diskBudgets(context).forEach(DiskBudget::require);
+    diskBudgets(context).forEach(DiskBudget::requireRoomForErasure);
   }
 
   /// Returns the budgets of the members that respond.
@@ -164,6 +164,7 @@ public final class KeyDestruction {
     if (found.isEmpty()) {
       return false;
     }
+    // Until this member has switched to the active raft key, it may append under any older one.
     boolean mayStillAppend =
         found.get().purpose() == Purpose.RAFT && !appendsUnder.test(ring.activeRaft());
     return mayStillAppend || cluster.maintenance().needsKey(key);
@@ -173,14 +174,14 @@ public final class KeyDestruction {
   /// new snapshot, and then rewrites the store.
   public String eraseLocally(String member) {
     String name = cluster.compactOwnLog(member);
-    store.erase(cluster.maintenance());
+    eraser.erase(cluster.maintenance());
     return name;
   }
 
   /// Responds to [Peers#checkErasure] with this member's name.
   public String checkLocally(String member) {
     String name = cluster.requireSelf(member).node();
-    store.check();
+    eraser.check();
     return name;
   }
 }

@@ -55,8 +55,8 @@ public final class KeyMaintenance {
     this.consensus = consensus;
   }
 
-  /// Proposes the initial keys if this member leads a new cluster, and from then on [adopts the
-  /// latest ones][#adoptLatestKeys].
+  /// Proposes the initial keys if this member leads a new cluster, and from then on
+  /// [adopts][#adopt] the latest ones. Does nothing while an earlier call is still in progress.
   public void run() {
     running.run(() ->
         completedFuture(null)
@@ -74,6 +74,8 @@ public final class KeyMaintenance {
   }
 
   /// Logs only the first of consecutive failures.
+  ///
+  /// @param failure null after a success
   private void logUnlessRoutine(@Nullable Throwable failure) {
     boolean isRoutine =
         failure == null
@@ -86,14 +88,11 @@ public final class KeyMaintenance {
   }
 
   /// Unwraps the keys that were added, and destroys those that were retired. May block on the KEK.
-  public void adoptLatestKeys() {
-    storedRing.get().ifPresent(this::adopt);
-  }
-
   private void adopt(KeyRing ring) {
     keys.refresh(ring);
     destroyRetiredKeys(ring);
-    // The refresh stops at the first key that fails, which must not keep writes from resuming.
+    // The refresh stops at the first key that fails. Writes need only the active raft key, so try
+    // that one in any case.
     keys.load(ring.active(Purpose.RAFT));
   }
 

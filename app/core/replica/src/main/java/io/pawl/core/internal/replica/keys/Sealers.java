@@ -27,7 +27,7 @@ public final class Sealers {
   /// Returns the sealer for the active raft key. The first call after a start or a rotation unwraps
   /// that key if necessary, and registers an epoch under it.
   ///
-  /// @param threads continues after either of those, and may block
+  /// @param threads unwraps the key, and completes the result after a registration. They may block
   public CompletableFuture<Sealer> active(Executor threads) {
     DekId key = KeyTable.activeRaftKey(state).orElseThrow(UnwrappedKeys::noKeysYet);
     CompletableFuture<Void> unwrapped =
@@ -36,6 +36,7 @@ public final class Sealers {
             : CompletableFuture.runAsync(() -> keys.load(UnwrappedKeys.ringOf(state)), threads);
     return unwrapped.thenCompose(_ -> {
       CompletableFuture<Sealer> session = sessions.sealer(key);
+      // The empty callback moves the completion from the log's thread to the caller's executor.
       return session.isDone() ? session : session.whenCompleteAsync((_, _) -> {}, threads);
     });
   }

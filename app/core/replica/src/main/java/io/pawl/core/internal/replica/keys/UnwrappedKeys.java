@@ -28,7 +28,9 @@ public final class UnwrappedKeys implements AutoCloseable {
   private final Kek kek;
   private final Keystore keystore;
 
-  private volatile List<RingKey> unwrapped = List.of();
+  /// The keys of the last ring that [#refresh] unwrapped completely.
+  private volatile List<RingKey> lastRefreshed = List.of();
+
   private volatile Optional<Fault> problem = Optional.empty();
 
   public UnwrappedKeys(Kek kek, Keystore keystore) {
@@ -58,30 +60,33 @@ public final class UnwrappedKeys implements AutoCloseable {
 
   /// Unwraps the keys that are new or were rewrapped. A failure becomes the [#problem].
   public synchronized void refresh(KeyRing ring) {
-    if (ring.keys().equals(unwrapped) && problem.isEmpty()) {
+    if (ring.keys().equals(lastRefreshed) && problem.isEmpty()) {
       return;
     }
     try {
-      for (RingKey key : Sets.difference(ImmutableSet.copyOf(ring.keys()), Set.copyOf(unwrapped))) {
+      Set<RingKey> changed =
+          Sets.difference(ImmutableSet.copyOf(ring.keys()), Set.copyOf(lastRefreshed));
+      for (RingKey key : changed) {
         try (SecretBytes dek = unwrap(key)) {
           keystore.add(binding(key), dek);
         }
       }
-      unwrapped = ring.keys();
+      lastRefreshed = ring.keys();
       problem = Optional.empty();
     } catch (Fault fault) {
-      problem = Optional.of(namingKek(fault, ring));
+      problem = Optional.of(withNeededKek(fault, ring));
     }
   }
 
-  private static Fault namingKek(Fault fault, KeyRing ring) {
+  private static Fault withNeededKek(Fault fault, KeyRing ring) {
     return fault.sentinel() == KekError.KEK_MISMATCH
         ? KekError.KEK_MISMATCH.fault("%s It needs KEK %s.", fault.detail(), ring.currentKek())
         : fault;
   }
 
-  /// Unwraps every key of the ring. After a failure, only [#refresh] tries again, so that requests
-  /// do not queue up behind a KEK that does not respond.
+  /// Unwraps every key of the ring. While there is a [#problem], this throws it at once and leaves
+  /// the next try to [#refresh], so that requests do not queue up behind a KEK that does not
+  /// respond.
   ///
   /// @throws Fault if the KEK is unavailable, or is not the one that wrapped them
   public void load(KeyRing ring) {
@@ -89,11 +94,6 @@ public final class UnwrappedKeys implements AutoCloseable {
       refresh(ring);
     }
     Fault.throwIfPresent(problem);
-  }
-
-  /// Like [Kek#unwrap], but does not need the KEK for a key that is already in memory.
-  public Optional<SecretBytes> find(KeyBinding binding, WrappedDek wrapped) {
-    return keystore.copyOf(binding).or(() -> kek.unwrap(binding, wrapped));
   }
 
   /// Unwraps one key, unless it is in the keystore. A failure becomes the [#problem], until a ring
@@ -109,6 +109,11 @@ public final class UnwrappedKeys implements AutoCloseable {
         throw fault;
       }
     }
+  }
+
+  /// Like [Kek#unwrap], but does not need the KEK for a key that is already in memory.
+  public Optional<SecretBytes> find(KeyBinding binding, WrappedDek wrapped) {
+    return keystore.copyOf(binding).or(() -> kek.unwrap(binding, wrapped));
   }
 
   public Kek kek() {

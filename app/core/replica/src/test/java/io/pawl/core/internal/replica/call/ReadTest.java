@@ -78,7 +78,7 @@ final class ReadTest {
               for (Purpose purpose : Purpose.values()) {
                 member.commit(new KeyChange.Retire(member.rotate(purpose)));
               }
-              member.replica.keys().maintenance().adoptLatestKeys();
+              member.replica.keys().maintenance().run();
               return get(run, "k1");
             });
 
