@@ -3,8 +3,9 @@ package io.pawl.core.internal.replica.call;
 
 import io.pawl.core.internal.replica.transaction.Run;
 
-/// Carries an exception of the application through a call, so that it cannot be mistaken for one of
-/// Pawl's, and no future unwraps it.
+/// Carries an exception of the application through a call, so that it reaches the caller as it was
+/// thrown. Without this wrapper, Pawl could mistake it for one of its own failures, and a future
+/// would strip it if it is a `CompletionException`.
 public final class ApplicationException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -20,7 +21,7 @@ public final class ApplicationException extends RuntimeException {
     return failure instanceof ApplicationException own ? own.thrown : failure;
   }
 
-  /// Returns a function that throws only this class.
+  /// Returns a function that wraps whatever the given one throws.
   static <T> Run.Function<T> wrapping(Run.Function<T> function) {
     return run -> {
       try {

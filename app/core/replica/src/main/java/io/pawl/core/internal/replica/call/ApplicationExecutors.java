@@ -16,13 +16,13 @@ public final class ApplicationExecutors {
   final Executor watches;
 
   /// Runs a blocking call's function on its caller's thread.
-  final EventLoop caller;
+  final EventLoop eventLoop;
 
   public ApplicationExecutors(
-      Executor functions, Executor callbacks, Executor watches, EventLoop caller) {
+      Executor functions, Executor callbacks, Executor watches, EventLoop eventLoop) {
     this.functions = functions;
     this.callbacks = callbacks;
     this.watches = watches;
-    this.caller = caller;
+    this.eventLoop = eventLoop;
   }
 }

@@ -26,7 +26,7 @@ import java.util.function.Function;
 /// - In the event loop, while the thread waits.
 /// - In the function, at each read or write, and once more when it returns.
 final class BlockedCaller {
-  private static final String DETAIL = "The calling thread was interrupted.";
+  private static final String INTERRUPT_DETAIL = "The calling thread was interrupted.";
 
   private final Thread thread = Thread.currentThread();
   private final Executor executor;
@@ -55,7 +55,8 @@ final class BlockedCaller {
     if (!result.isCompletedExceptionally()) {
       return result.join();
     }
-    // Stack traces are most of the cost of a failed call, and `join` would record another one.
+    // Take the failure with `handle`, because `join` would wrap it and record another stack trace.
+    // Stack traces are most of the cost of a failed call.
     Throwable failure = result.handle((_, thrown) -> forCaller(Failures.causeOf(thrown))).join();
     Throwables.throwIfInstanceOf(failure, Error.class);
     throw (Exception) failure;
@@ -75,13 +76,13 @@ final class BlockedCaller {
     return executor;
   }
 
-  /// Makes an interrupt fail a call, which is about to start.
+  /// Makes an interrupt fail this call. Use it just before the call starts.
   void cancelOnInterrupt(Call<?> call) {
     checkInterrupt();
     cancellation.thenAccept(call.outcome()::fail);
   }
 
-  /// Cancels the operation if this is the caller's thread, and its flag is set.
+  /// Cancels the operation if this is the caller's thread, and that thread has been interrupted.
   void checkInterrupt() {
     if (Thread.currentThread().equals(thread) && thread.isInterrupted()) {
       cancellation.complete(interrupted());
@@ -102,8 +103,9 @@ final class BlockedCaller {
           thread.interrupt();
           cancellation.complete(own);
         } else if (thread.isInterrupted()) {
-          // The exception may rest on stale rows, and there is no time left to find out.
-          cancellation.complete(CoreError.INTERRUPTED.fault(own.thrown, DETAIL));
+          // The function may have thrown only because it read stale rows. An interrupted call
+          // cannot wait for the read barrier that would show that, so it reports the interrupt.
+          cancellation.complete(CoreError.INTERRUPTED.fault(own.thrown, INTERRUPT_DETAIL));
         }
         throw own;
       }
@@ -111,6 +113,6 @@ final class BlockedCaller {
   }
 
   private static Fault interrupted() {
-    return CoreError.INTERRUPTED.fault(DETAIL);
+    return CoreError.INTERRUPTED.fault(INTERRUPT_DETAIL);
   }
 }

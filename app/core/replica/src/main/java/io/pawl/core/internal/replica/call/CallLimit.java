@@ -14,13 +14,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Thread-safe.
 ///
 /// An asynchronous call beyond the limit is refused, because nothing else would bound a queue of
-/// them. A blocking call waits for its turn instead: each one takes a thread of the application.
+/// them. A blocking call waits for a slot instead. Each one takes a thread of the application, and
+/// so those threads bound the queue.
 final class CallLimit {
   /// Bound while a thread runs a task that holds a slot.
-  private static final ScopedValue<Slot> HELD = ScopedValue.newInstance();
+  private static final ScopedValue<Slot> HELD_BY_THIS_THREAD = ScopedValue.newInstance();
 
   private final int limit;
 
+  /// The slots in use. [#enqueue] and [Slot#hold] can take this beyond the limit.
   @GuardedBy("this")
   private int taken;
 
@@ -47,7 +49,7 @@ final class CallLimit {
   /// A callback that makes a blocking call may exceed the limit. It already holds a slot, so if all
   /// callbacks waited for a second one, none would ever become free.
   synchronized Slot enqueue() {
-    if (taken < limit || HELD.isBound()) {
+    if (taken < limit || HELD_BY_THIS_THREAD.isBound()) {
       return take();
     }
     Slot slot = new Slot(new CompletableFuture<>());
@@ -55,8 +57,9 @@ final class CallLimit {
     return slot;
   }
 
-  /// Ends a slot's wait or frees its place, and returns the slot that gets that place.
-  private synchronized Optional<Slot> giveUp(Slot slot) {
+  /// Ends a slot's wait or frees its place, and returns the waiting slot that gets that place. A
+  /// place beyond the limit is not passed on.
+  private synchronized Optional<Slot> vacate(Slot slot) {
     if (waiting.remove(slot)) {
       return Optional.empty();
     }
@@ -73,18 +76,18 @@ final class CallLimit {
 
   /// One call's place within the limit.
   final class Slot {
-    /// The call itself, and each of its tasks that is queued or running.
+    /// Counts the call itself, and each of its tasks that is queued or running.
     private final AtomicInteger holders = new AtomicInteger(1);
 
-    private final CompletableFuture<Void> turn;
+    private final CompletableFuture<Void> admission;
 
-    private Slot(CompletableFuture<Void> turn) {
-      this.turn = turn;
+    private Slot(CompletableFuture<Void> admission) {
+      this.admission = admission;
     }
 
     /// Completes once the call may start, on a thread that must not block.
-    CompletableFuture<Void> turn() {
-      return turn;
+    CompletableFuture<Void> admission() {
+      return admission;
     }
 
     /// Returns an executor whose tasks hold this slot until they return.
@@ -104,7 +107,7 @@ final class CallLimit {
 
     private void runAndRelease(Runnable task) {
       try {
-        ScopedValue.where(HELD, this).run(task);
+        ScopedValue.where(HELD_BY_THIS_THREAD, this).run(task);
       } finally {
         release();
       }
@@ -120,7 +123,7 @@ final class CallLimit {
 
     void release() {
       if (holders.decrementAndGet() == 0) {
-        giveUp(this).ifPresent(next -> next.turn.complete(null));
+        vacate(this).ifPresent(next -> next.admission.complete(null));
       }
     }
   }

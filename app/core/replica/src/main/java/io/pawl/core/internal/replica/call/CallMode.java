@@ -5,7 +5,7 @@ import io.pawl.core.internal.replica.transaction.Run;
 
 /// The ways to run an application's function.
 public enum CallMode {
-  /// May write. Its outcome is that of a state with every acknowledged write.
+  /// May write. Its outcome is based on a state with every acknowledged write.
   TRANSACT,
 
   /// Reads a state with every acknowledged write.

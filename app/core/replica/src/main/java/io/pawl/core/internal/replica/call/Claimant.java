@@ -23,12 +23,13 @@ import org.jspecify.annotations.Nullable;
 final class Claimant {
   private final WaitingLine line;
 
-  /// The place in the line, and then the claim that it has led to. Null once that has ended.
+  /// The transaction's place in the line, which completes with its claim. Null unless the
+  /// transaction is waiting or has a claim.
   private final AtomicReference<@Nullable CompletableFuture<OpenClaim>> place =
       new AtomicReference<>();
 
   private volatile Optional<Long> claimId = Optional.empty();
-  private volatile Duration lastRun = Duration.ZERO;
+  private volatile Duration lastRunTime = Duration.ZERO;
 
   Claimant(WaitingLine line) {
     this.line = line;
@@ -36,7 +37,7 @@ final class Claimant {
 
   /// Records how long the function took, which determines the length of the next turn.
   void recordRun(Duration duration) {
-    lastRun = duration;
+    lastRunTime = duration;
   }
 
   /// The id that the transaction's commit must carry to end its turn.
@@ -50,8 +51,9 @@ final class Claimant {
   }
 
   /// Returns the keys that this transaction must claim, if an earlier claim holds its changes back.
-  /// If there are too many for a claim, some are left out. Covering them with wider ranges instead
-  /// could make large transactions on different rows wait for each other again and again.
+  /// If there are too many for a claim, only one range that conflicts with the earlier claim is
+  /// kept. Covering all keys with wider ranges instead could make large transactions on different
+  /// rows wait for each other again and again.
   Optional<WantedKeys> keysIfHeldBack(Changes changes, Replica replica) {
     ClaimQueue queue = replica.transactions().claims();
     if (queue.isEmpty()) {
@@ -75,13 +77,13 @@ final class Claimant {
     call.describeWait(
         "Other transactions have claimed the same rows, and go first. If this persists, write those rows less often.");
     Scheduler scheduler = call.scheduler();
-    Duration turn = ClaimQueue.turnFor(lastRun);
+    Duration turnLength = ClaimQueue.turnFor(lastRunTime);
     CompletableFuture<OpenClaim> granted =
         line.enter(
             new WaitingLine.Request(
                 keys,
-                call.latestStartNanos(turn),
-                () -> OpenClaim.propose(keys, turn, replica, scheduler)));
+                call.latestStartNanos(turnLength),
+                () -> OpenClaim.propose(keys, turnLength, replica, scheduler)));
     place.set(granted);
     if (call.outcome().hasEnded()) {
       release(); // The release at the end of the call may have missed this place.
@@ -100,13 +102,15 @@ final class Claimant {
 
   private boolean canClaim(Replica replica) {
     // A function that would outlast its turn would only hold up the others.
-    return lastRun.compareTo(ClaimQueue.MAX_TURN) < 0 && replica.transactions().claims().hasRoom();
+    return lastRunTime.compareTo(ClaimQueue.MAX_TURN) < 0
+        && replica.transactions().claims().hasRoom();
   }
 
   /// Leaves the line, or ends a turn that no commit has ended.
   void release() {
     claimId = Optional.empty();
     CompletableFuture<OpenClaim> granted = place.getAndSet(null);
+    // Canceling leaves the line. It fails if the claim has been granted, which must then be ended.
     if (granted != null && !granted.cancel(false)) {
       granted.thenAccept(OpenClaim::release);
     }

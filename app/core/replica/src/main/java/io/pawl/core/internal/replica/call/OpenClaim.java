@@ -40,12 +40,13 @@ final class OpenClaim {
   ///
   /// @param scheduler the scheduler for calls. The replica's own may be busy with the KEK, or with
   ///   a rewrite of the store
-  static OpenClaim propose(WantedKeys keys, Duration turn, Replica replica, Scheduler scheduler) {
+  static OpenClaim propose(
+      WantedKeys keys, Duration turnLength, Replica replica, Scheduler scheduler) {
     Claim claim =
         new Claim(
             replica.ports().entropy().nextBytes(Long.BYTES).getLong(),
             replica.transactions().node().bits(),
-            turn.toMillis(),
+            turnLength.toMillis(),
             keys.reads(),
             keys.writes());
     return new OpenClaim(replica, scheduler, claim);
@@ -69,6 +70,8 @@ final class OpenClaim {
             sealer -> replica.consensus().propose(SealedCommand.seal(id, command, sealer)));
   }
 
+  /// Waits for the turn of a claim that was accepted. This member may not have applied the claim
+  /// yet, and its queue would take an unknown claim for one that has ended. So it catches up first.
   private CompletableFuture<Void> awaitTurn(Result result) {
     if (!(result instanceof Result.Done)) {
       return failedFuture(notGranted());

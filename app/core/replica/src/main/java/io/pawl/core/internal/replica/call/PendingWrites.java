@@ -15,7 +15,7 @@ import java.util.List;
 /// send three commits that must fail. This count shows the contention in advance, so that they can
 /// queue up at once.
 final class PendingWrites {
-  private final Multiset<Bytes> keys = ConcurrentHashMultiset.create();
+  private final Multiset<Bytes> writtenKeys = ConcurrentHashMultiset.create();
 
   Share newShare() {
     return new Share();
@@ -23,30 +23,32 @@ final class PendingWrites {
 
   /// The writes of one transaction.
   final class Share {
-    private List<Bytes> own = List.of();
+    private List<Bytes> ownKeys = List.of();
     private boolean isClosed;
 
     private Share() {}
 
-    /// Whether a run has looked up a row that so many others are writing that it should queue.
+    /// Whether a run should queue for a turn, because several other transactions are writing a row
+    /// that it has looked up.
     boolean isOutnumbered(Changes changes) {
       return changes.reads().stream()
           .anyMatch(read ->
               read instanceof Read.Row row
-                  && keys.count(row.key()) >= TransactionCall.CONFLICTS_PER_CLAIM);
+                  && writtenKeys.count(row.key()) >= TransactionCall.CONFLICTS_PER_CLAIM);
     }
 
+    /// Counts a run's writes, in place of those of the previous run.
     synchronized void startCommit(Changes changes) {
       release();
       if (!isClosed) {
-        own = List.copyOf(changes.writes().keySet());
-        keys.addAll(own);
+        ownKeys = List.copyOf(changes.writes().keySet());
+        writtenKeys.addAll(ownKeys);
       }
     }
 
     synchronized void release() {
-      own.forEach(keys::remove);
-      own = List.of();
+      ownKeys.forEach(writtenKeys::remove);
+      ownKeys = List.of();
     }
 
     /// Releases the share for good, because a call can end just before its commit starts.

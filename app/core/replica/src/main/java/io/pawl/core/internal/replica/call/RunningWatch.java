@@ -9,9 +9,7 @@ import io.pawl.core.internal.replica.transaction.Run;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.Kind;
-import java.util.ArrayDeque;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -29,7 +27,7 @@ public final class RunningWatch<T> {
   private final Executor threads;
 
   /// Completes once the watch has ended, with the reason unless it was closed.
-  private final CompletableFuture<Optional<Throwable>> end = new CompletableFuture<>();
+  private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
 
   /// Completes once the application has closed the watch, even after a failure.
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -38,7 +36,7 @@ public final class RunningWatch<T> {
   private volatile CompletableFuture<?> awaited = completedFuture(null);
 
   /// Completes once the result of the latest read is outdated.
-  private volatile CompletableFuture<Void> trigger = completedFuture(null);
+  private volatile CompletableFuture<Void> resultOutdated = completedFuture(null);
 
   /// Completes once the latest run of the function has returned, even if its call has ended.
   private volatile CompletableFuture<Void> functionReturned = completedFuture(null);
@@ -46,7 +44,7 @@ public final class RunningWatch<T> {
   /// Whether the listener has been told that its last result may be outdated.
   private volatile boolean isStale;
 
-  /// A step of the loop. Unless it throws, it ends by awaiting what the next step needs.
+  /// A step of the loop. Unless it throws, it ends by passing the next step to [#continueAfter].
   private interface Step<R> {
     void run(R value) throws Throwable;
   }
@@ -65,23 +63,24 @@ public final class RunningWatch<T> {
   }
 
   void start() {
-    end.thenRun(this::cleanUp);
-    await(completedFuture(true), threads, _ -> read());
+    ended.thenRun(this::cleanUp);
+    continueAfter(completedFuture(true), threads, _ -> read());
   }
 
-  /// The listener follows the function on its thread. If one change wakes thousands of watches,
-  /// their results would otherwise all be in memory at once.
+  /// Runs the function, tells the listener, and waits for a change. The listener runs straight
+  /// after the function, on the same thread. If one change wakes thousands of watches, their
+  /// results would otherwise all be in memory at once.
   private void read() {
     CompletableFuture<Void> change = new CompletableFuture<>();
-    trigger = change;
+    resultOutdated = change;
     FollowUps sameThread = new FollowUps(threads);
-    await(
+    continueAfter(
         reads.read(run -> evaluate(run, change), sameThread::execute),
         sameThread::follow,
         result -> {
           isStale = false;
           listener.onResult(result);
-          await(change, threads, _ -> read());
+          continueAfter(change, threads, _ -> read());
         });
   }
 
@@ -97,8 +96,11 @@ public final class RunningWatch<T> {
     }
   }
 
+  /// The step that follows a failed wait. If the failure is transient, it tells the listener that
+  /// the watch is stale, and reads again once the member has recovered. Otherwise, it throws, which
+  /// ends the watch.
   private void afterFailure(Throwable failure) throws Throwable {
-    trigger.cancel(false);
+    resultOutdated.cancel(false);
     if (!(failure instanceof Fault fault && isTransient(fault))) {
       throw ApplicationException.unwrap(failure);
     }
@@ -106,11 +108,12 @@ public final class RunningWatch<T> {
       isStale = true;
       listener.onStale(fault);
     }
-    // Wait for the function too, so that one that is stuck takes only one thread.
-    await(
+    // The function may have outlived its call. Wait for it too, so that it is never stuck on
+    // several threads.
+    continueAfter(
         functionReturned.copy(),
         threads,
-        _ -> await(watches.recoveryOf(this), threads, _ -> read()));
+        _ -> continueAfter(watches.recoveryOf(this), threads, _ -> read()));
   }
 
   private static boolean isTransient(Fault fault) {
@@ -119,10 +122,10 @@ public final class RunningWatch<T> {
   }
 
   /// Continues the loop once a future has completed.
-  private <R> void await(CompletableFuture<R> future, Executor executor, Step<R> next) {
+  private <R> void continueAfter(CompletableFuture<R> future, Executor executor, Step<R> next) {
     awaited = future;
-    if (end.isDone()) {
-      cleanUp();
+    if (ended.isDone()) {
+      cleanUp(); // The cleanup at the end of the watch may have missed this future.
     }
     future.whenComplete((value, failure) -> {
       if (failure == null) {
@@ -133,9 +136,11 @@ public final class RunningWatch<T> {
     });
   }
 
+  /// Runs a step, unless the watch has ended. If the watch has failed, here or elsewhere, this is
+  /// the last step of the loop, and tells the listener.
   private <R> void runStep(Step<R> step, R value) {
     try {
-      if (!end.isDone()) {
+      if (!ended.isDone()) {
         step.run(value);
         return;
       }
@@ -156,7 +161,8 @@ public final class RunningWatch<T> {
     }
   }
 
-  /// Has no effect while the watch is calling its listener.
+  /// Fails the current wait, which leads to [#afterFailure]. Has no effect while the watch is
+  /// calling its listener.
   void markStale(Throwable reason) {
     awaited.completeExceptionally(reason);
   }
@@ -164,53 +170,22 @@ public final class RunningWatch<T> {
   /// Returns false if the watch had already ended.
   @CanIgnoreReturnValue
   boolean end(Throwable failure) {
-    return end.complete(Optional.of(failure));
+    return ended.complete(Optional.of(failure));
   }
 
   public void close() {
-    end.complete(Optional.empty());
+    ended.complete(Optional.empty());
     closed.complete(null);
   }
 
   private void cleanUp() {
     watches.remove(this);
     awaited.cancel(false);
-    trigger.cancel(false);
+    resultOutdated.cancel(false);
   }
 
   /// Why the watch has ended. Empty while it is open, and if it was closed.
   public Optional<Throwable> failure() {
-    return end.getNow(Optional.empty());
-  }
-
-  /// Lets a task's follow-up run on the same thread, straight after the task. In the pool's queue,
-  /// it would wait behind all other tasks, and so would the memory that it holds. Thread-safe.
-  private static final class FollowUps {
-    /// Bound while this thread runs a task.
-    private static final ScopedValue<Queue<Runnable>> DEFERRED = ScopedValue.newInstance();
-
-    private final Executor pool;
-
-    FollowUps(Executor pool) {
-      this.pool = pool;
-    }
-
-    /// Queues a task, which is then followed by whatever it has passed to [#follow].
-    void execute(Runnable task) {
-      pool.execute(() -> {
-        Queue<Runnable> followUps = new ArrayDeque<>();
-        ScopedValue.where(DEFERRED, followUps).run(task);
-        followUps.forEach(Runnable::run);
-      });
-    }
-
-    /// Runs a step after this thread's task, or in the pool if this thread has no such task.
-    void follow(Runnable step) {
-      if (DEFERRED.isBound()) {
-        DEFERRED.get().add(step);
-      } else {
-        pool.execute(step);
-      }
-    }
+    return ended.getNow(Optional.empty());
   }
 }

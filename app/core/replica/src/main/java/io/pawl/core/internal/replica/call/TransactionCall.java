@@ -81,7 +81,8 @@ final class TransactionCall<T> {
   /// For fewer conflicts, a short backoff is cheaper than a claim, which takes a log entry.
   static final int CONFLICTS_PER_CLAIM = 3;
 
-  /// A key may be rotated and retired while this member prepares to encrypt under it.
+  /// The failures that only a transaction retries. `KEY_UNKNOWN` is among them, because a key may
+  /// be rotated and retired while this member prepares to encrypt under it.
   private static final Set<Sentinel> RETRIED_IF_WRITING =
       Set.of(CoreError.TRANSACTION_CONFLICT, CoreError.READ_EXPIRED, CoreError.KEY_UNKNOWN);
 
@@ -201,8 +202,9 @@ final class TransactionCall<T> {
 
   // Step 2: the function.
 
-  /// Examines the run's outcome on the function's thread too. If the function has thrown, a future
-  /// calls the exception's `toString`, which is application code and may block.
+  /// Runs the function, and continues with whatever its outcome calls for. That outcome is examined
+  /// on the function's thread too: if the function has thrown, a future calls the exception's
+  /// `toString`, which is application code and may block.
   private CompletableFuture<T> run(Replica replica) {
     call.outcome().requireNotEnded();
     call.describeWait("The function is still running.");
@@ -264,7 +266,7 @@ final class TransactionCall<T> {
   private Run.Finished<T> callFunction(Replica replica, Optional<CompletableFuture<Void>> trigger) {
     Run.Context context =
         new Run.Context(
-            mode.access(), replica.transactions(), memory, this::hasEnded, trigger, observer);
+            mode.access(), replica.transactions(), memory, this::mustStop, trigger, observer);
     observer.onRun();
     long start = call.scheduler().nanos();
     Run.Finished<T> run = Run.execute(function, context);
@@ -272,17 +274,21 @@ final class TransactionCall<T> {
     return run;
   }
 
-  private boolean hasEnded() {
+  /// Whether the function must stop, because the call has ended or is interrupted just now.
+  private boolean mustStop() {
     checkInterrupt.run();
     return call.outcome().hasEnded();
   }
 
-  /// Delivers the result of an unconfirmed run without writes, unless it has read a stale row.
+  /// Confirms a run without writes: passes the barrier, and then delivers the result unless a row
+  /// that the run read has changed meanwhile. In that case, the function runs again.
   private CompletableFuture<T> confirm(
       Replica replica, CompletableFuture<T> result, CompletableFuture<Void> readRowsChanged) {
     memory.startWait();
-    // A blocked caller that has left runs no further task, so the trigger would stay for good.
+    // The trigger is normally removed after the last step. That step never runs if it is meant for
+    // the thread of a blocking call that has already returned.
     call.outcome().onEnd(() -> readRowsChanged.complete(null));
+    // An exception must be passed on by one of the application's threads, as `run` explains.
     Executor threads = result.isCompletedExceptionally() ? functionThreads : Runnable::run;
     return barrier(replica)
         .thenApply(_ -> readRowsChanged.isDone())
@@ -335,7 +341,9 @@ final class TransactionCall<T> {
         && refused.sentinel() == CoreError.TRANSACTION_CONFLICT;
   }
 
-  /// The function's own exception is final, even if it looks like one that Pawl retries.
+  /// Ends the attempt with the function's result. If the function has thrown, this fails the call
+  /// at once, because the retry loop could mistake the exception for one of Pawl's transient
+  /// failures.
   private CompletableFuture<T> outcomeOf(CompletableFuture<T> result) {
     return result.whenComplete(
         (_, thrown) -> Optional.ofNullable(thrown).ifPresent(call.outcome()::fail));
@@ -382,7 +390,8 @@ final class TransactionCall<T> {
     if (isConfirmed || call.isRetryable(refusal) || call.outcome().isInDoubt()) {
       return failedFuture(refusal);
     }
-    // On current rows, the function might stay within a limit, or not write to a full store.
+    // The refusal may be due to stale rows. On current ones, the function might stay within a size
+    // limit, or not write to a full store.
     return runAgain(replica, Discard.ROWS_MAY_BE_STALE, () -> barrier(replica));
   }
 

@@ -51,7 +51,8 @@ final class WaitingLine {
   /// At this length, the line is full. That leaves half of the node's calls to other rows.
   static final int FULL_LENGTH = Calls.MAX_CALLS / 2;
 
-  /// Even a full line admits a waiter to a shorter lane, since other rows must have filled it.
+  /// Even a full line admits a waiter to a lane that is shorter than this, since other rows must
+  /// have filled the line.
   static final int RESERVED_PER_ROW = 100;
 
   private final Scheduler clock;
@@ -104,11 +105,12 @@ final class WaitingLine {
     waiter.turn.whenComplete((_, _) -> inOrder.execute(() -> lane.leave(waiter)));
   }
 
-  /// Returns the lane for a waiter with these keys, and narrows it.
+  /// Returns the lane for a waiter with these keys, and narrows its keys to the contended ones.
   private Lane laneFor(WantedKeys keys) {
     for (Lane lane : lanes) {
       Optional<WantedKeys> contended = lane.keys.contendedWith(keys);
-      // Once the writers of a row have left its lane, those that only read it are no rivals.
+      // The lane's keys count as both read and written. Check its first waiter too, because a
+      // lane may be left with waiters that only read the row, and another reader is no rival.
       if (contended.isPresent()
           && lane.waiters.getFirst().request.keys().contendedWith(keys).isPresent()) {
         lane.keys = contended.get();
@@ -159,7 +161,8 @@ final class WaitingLine {
     /// batch once a single claim is left.
     private void makeClaims() {
       int share = Math.clamp(CLAIMS_PER_NODE / lanes.size(), 1, CLAIMS_PER_ROW);
-      if (waiters.size() > share && claims.size() > 1) {
+      boolean awaitsNextBatch = waiters.size() > share && claims.size() > 1;
+      if (awaitsNextBatch) {
         return;
       }
       int missing = Math.min(waiters.size(), share) - claims.size();

@@ -7,6 +7,7 @@ import io.pawl.domain.fault.Fault;
 public interface WatchListener<T> {
   void onResult(T result) throws Exception;
 
+  /// Reports that the last result may be outdated, until the next one arrives.
   void onStale(Fault reason) throws Exception;
 
   void onFailure(Throwable cause) throws Exception;

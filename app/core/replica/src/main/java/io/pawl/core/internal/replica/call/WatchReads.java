@@ -50,7 +50,7 @@ final class WatchReads {
 
   private <T> CompletableFuture<T> start(Call<T> call, Runnable firstAttempt) {
     CompletableFuture<T> result = running.add(call, Runnable::run);
-    call.start(/* turn= */ completedFuture(null), firstAttempt, Runnable::run);
+    call.start(/* admission= */ completedFuture(null), firstAttempt, Runnable::run);
     return result;
   }
 }

@@ -114,7 +114,7 @@ public final class Watches {
   // Probes.
 
   /// Completes after the next successful probe. If the watch has ended, the future is not kept and
-  /// no probe completes it. The watch cancels it instead, as it does whatever it waits for.
+  /// no probe completes it. It cannot hang, because an ended watch cancels whatever it waits for.
   synchronized CompletableFuture<Void> recoveryOf(RunningWatch<?> watch) {
     CompletableFuture<Void> recovery = new CompletableFuture<>();
     if (open.contains(watch)) {
@@ -156,12 +156,12 @@ public final class Watches {
 
   /// Logs the type and the stack trace of a failure, and tells the observer.
   void reportFailure(Throwable failure) {
-    Throwable location = new Throwable("The message is withheld.");
-    location.setStackTrace(failure.getStackTrace());
+    Throwable stackTraceOnly = new Throwable("The message is withheld.");
+    stackTraceOnly.setStackTrace(failure.getStackTrace());
     LOG.warn(
         "A watch has ended with {}. Watch.failure and the listener's onFailure have the details.",
         nameOf(failure),
-        location);
+        stackTraceOnly);
     failureObserver.accept(failure);
   }
 
@@ -180,7 +180,8 @@ public final class Watches {
     return List.copyOf(failures.elementSet());
   }
 
-  /// Leaves out the message, because that of an application's exception may contain a secret.
+  /// Names a failure by its type. The message is left out, because an application's exception may
+  /// contain a secret.
   private static String nameOf(Throwable failure) {
     return failure instanceof Fault fault ? fault.sentinel().name() : failure.getClass().getName();
   }

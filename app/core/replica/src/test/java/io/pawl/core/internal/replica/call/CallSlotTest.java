@@ -60,11 +60,11 @@ final class CallSlotTest {
     CallLimit.Slot first = limit.enqueue();
     CallLimit.Slot second = limit.enqueue();
     abandoned.release();
-    assertThat(first.turn()).isNotDone();
+    assertThat(first.admission()).isNotDone();
 
     slot.release();
-    assertThat(first.turn()).isDone();
-    assertThat(second.turn()).isNotDone();
+    assertThat(first.admission()).isDone();
+    assertThat(second.admission()).isNotDone();
     assertThat(limit.tryAcquire()).isEmpty();
 
     first.release();
@@ -79,7 +79,7 @@ final class CallSlotTest {
 
     slot.heldOn(Runnable::run).execute(() -> nested.add(limit.enqueue()));
 
-    assertThat(nested.getFirst().turn()).isDone();
+    assertThat(nested.getFirst().admission()).isDone();
     nested.getFirst().release();
     assertThat(limit.tryAcquire()).isEmpty();
   }
