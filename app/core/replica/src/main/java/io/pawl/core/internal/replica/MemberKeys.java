@@ -15,8 +15,9 @@ import io.pawl.core.internal.replica.keys.WriterSessions;
 import io.pawl.domain.machine.State;
 import io.pawl.ports.system.Entropy;
 
-/// Creates and holds a replica's key services. `unwrapped`, `generator` and `raftCipher` are passed
-/// in, because they exist before the log starts. The others need the running log.
+/// Wires together the objects that use and manage a replica's keys, and gives access to them.
+/// `unwrapped`, `generator` and `raftCipher` are passed in, because they must exist before the log
+/// starts. The others need the running log, and are created here.
 public final class MemberKeys {
   private final UnwrappedKeys unwrapped;
   private final KeyGenerator generator;

@@ -14,6 +14,7 @@ import java.util.Optional;
 /// @param leader the leader's node name, if it is known
 /// @param keyProblem why a key of the key ring cannot be unwrapped
 /// @param logProblem why the log cannot serve
+/// @param nextSnapshotBytes the disk space that the member's next snapshot may take
 public record ReplicaStatus(
     ReplicatedLog.Status log,
     Optional<String> leader,
