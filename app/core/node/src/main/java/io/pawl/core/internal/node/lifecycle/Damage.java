@@ -8,13 +8,16 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 
-/// Recognizes the faults that are specific to this member's files. An authentic entry or row that
-/// cannot be decoded is not among them: every member has the same one, so no repair would help.
+/// Recognizes the faults that mean that this member's own files are damaged, so that a repair can
+/// help. An authentic entry or row that cannot be decoded is not damage, because every member has
+/// the same one.
 public final class Damage {
+  /// Damage that a restart either repairs from the member's other files, or finds again.
   private static final ImmutableSet<Sentinel> CHECKED_AT_STARTUP =
       ImmutableSet.of(
           StoreError.STORE_CORRUPTED, LogError.SNAPSHOT_MALFORMED, LogError.LOG_DAMAGED);
 
+  /// Damage for which the member is suspended, without trying a restart.
   private static final ImmutableSet<Sentinel> NEEDS_PEERS =
       ImmutableSet.of(
           LogError.SNAPSHOT_FOREIGN,
@@ -28,7 +31,6 @@ public final class Damage {
     return isCheckedAtStartup(fault) || NEEDS_PEERS.contains(fault.sentinel());
   }
 
-  /// Whether a restart either repairs the damage or finds it again.
   static boolean isCheckedAtStartup(Fault fault) {
     return CHECKED_AT_STARTUP.contains(fault.sentinel());
   }

@@ -7,9 +7,9 @@ import io.pawl.domain.key.ClusterId;
 import io.pawl.domain.key.DatabaseId;
 import java.util.Optional;
 
-/// Which database a node may open or join. An empty directory never leads to a new database,
-/// because it may be a typo or a missing volume. A directory with data may belong to another
-/// database, which only the configured ID can reveal.
+/// Which database a node may open or join. A node never creates a database in an empty directory,
+/// because the cause may be a mistyped path or a missing volume. A directory with data may belong
+/// to another database, which only the configured ID can reveal.
 ///
 /// @param id the configured ID. Without one, the node opens or joins any database
 public record ExpectedDatabase(Optional<DatabaseId> id) {

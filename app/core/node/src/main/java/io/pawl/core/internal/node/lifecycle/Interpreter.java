@@ -10,13 +10,16 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Function;
 
-/// Holds a node's current [Lifecycle], and the effects that it has yet to perform. A node runs each
-/// event to completion. A simulation can stop after any effect.
+/// Holds a node's current [Lifecycle], and the effects that it has yet to perform. A node calls
+/// [#accept] with an event, and then [#step] until the interpreter [is idle][#isIdle]. A simulation
+/// can stop after any step, as a crash would.
 ///
-/// Any thread may call [#lifecycle]. The other methods are confined to one.
+/// Any thread may call [#lifecycle]. The other methods are confined to a single thread.
 public final class Interpreter {
   private final Queue<Effect> pending = new ArrayDeque<>();
   private volatile Lifecycle lifecycle;
+
+  /// The first refusal among the transitions that the last event has caused.
   private Optional<Fault> refusal = Optional.empty();
 
   public Interpreter(Lifecycle initial) {
@@ -75,6 +78,7 @@ public final class Interpreter {
         : new Fault(CoreError.INTERNAL_ERROR, failure.toString(), failure);
   }
 
+  /// Makes one transition. Its effects replace any that remain from the previous one.
   private void apply(Event event) {
     Lifecycle.Step step = lifecycle.next(event);
     lifecycle = step.next();

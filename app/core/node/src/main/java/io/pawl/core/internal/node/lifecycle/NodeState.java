@@ -12,9 +12,14 @@ import java.util.Optional;
 /// every other state, it is waiting for the result of an effect.
 public sealed interface NodeState {
 
-  /// The member that this node reports on, if its data is here but it must not run.
+  /// The member whose data is here but that must not run, if there is one.
   default Optional<Suspension> suspended() {
     return Optional.empty();
+  }
+
+  /// The members that the log of the [#suspended] member lists, if there is such a member.
+  default List<RaftMember> formerPeers() {
+    return suspended().map(member -> member.log().members()).orElse(List.of());
   }
 
   /// A state with a member that may run. If there is also a suspended member, the active member is
@@ -36,12 +41,13 @@ public sealed interface NodeState {
 
   record Starting(MemberIdentity self, Optional<Suspension> suspended) implements Active {}
 
+  /// The member cannot start until its KEK is available again.
   record AwaitingKek(MemberIdentity self, Optional<Suspension> suspended, Fault outage)
       implements Active {}
 
   /// The member takes part in Raft. It serves calls unless it is still replacing another.
   ///
-  /// @param refusal the last response of the cluster, unless it has confirmed the member
+  /// @param refusal why the last join request was refused, if it was
   /// @param nameConflicts how often in a row the cluster has found its name in use
   record Running(
       MemberIdentity self,
@@ -59,8 +65,8 @@ public sealed interface NodeState {
 
   /// The member must not run, so the node looks for a cluster that it can join as a new member.
   ///
-  /// @param obstacle why the node has not joined one yet, or an empty string
-  record Suspended(Suspension member, String obstacle) implements NodeState {
+  /// @param progress why the node has not joined one yet, or an empty string
+  record Suspended(Suspension member, String progress) implements NodeState {
     @Override
     public Optional<Suspension> suspended() {
       return Optional.of(member);
@@ -79,7 +85,7 @@ public sealed interface NodeState {
 
   /// The members are being asked, one at a time, to promise that they leave the old cluster.
   ///
-  /// @param replayed has the member that starts if the promises suffice
+  /// @param replayed holds the new cluster's first member, which starts if the promises suffice
   /// @param fenced this node's member in the old cluster
   /// @param unasked the members that remain after the one that is being asked
   record Fencing(

@@ -42,12 +42,19 @@ import org.slf4j.event.Level;
 /// cluster. The member is then *fenced*: it stops, and durably records that it will never run
 /// again. Only then does it respond with a *promise*, which reports the final end of its log. The
 /// recoverer counts promises much as a Raft candidate counts votes.
+///
+/// ```
+/// begin           refuses if a survey already shows a risk, and otherwise replays the local data
+/// stepReplaying   fences the recoverer's own member
+/// stepFencing     collects the promise of one peer (leave is the transition on that peer)
+/// conclude        starts the new cluster, unless findNewerLog or findRisk objects
+/// ```
 public final class Recovery {
-  /// Limits the size of the manifest.
+  /// Limits the recoverers that a fence lists, and so the size of the manifest.
   private static final int MAX_RECOVERERS = 32;
 
-  /// Advice for the risks that appear only after fencing. For all others, the dry run of `pawl
-  /// recover` gives it.
+  /// Advice for the risks that appear only after fencing. For the risks that a survey can predict,
+  /// the dry run of `pawl recover` gives this advice.
   private static final String IF_LOST =
       " Force the recovery only if each node named here is lost for good.";
 
@@ -112,8 +119,9 @@ public final class Recovery {
     List<RaftMember> peers =
         findNewerLog(replayed.end(), List.of(fenced.promise()), survey).isPresent()
             ? List.of()
-            : survey.reachable().skip(1).map(MemberStatus::member).toList();
-    return proceed(new Fencing(state.request(), replayed, fenced, peers, List.of(fenced.promise())))
+            : survey.reachablePeers().map(MemberStatus::member).toList();
+    return askNextOrConclude(
+            new Fencing(state.request(), replayed, fenced, peers, List.of(fenced.promise())))
         .precededBy(new WriteManifest(member));
   }
 
@@ -129,11 +137,10 @@ public final class Recovery {
   static Transition stepFencing(Fencing state, Event.Promised response) {
     List<Promise> promises =
         Stream.concat(state.promises().stream(), response.promise().stream()).toList();
-    return proceed(state.with(state.unasked(), promises));
+    return askNextOrConclude(state.with(state.unasked(), promises));
   }
 
-  /// Asks the next peer, if there is one.
-  private static Transition proceed(Fencing state) {
+  private static Transition askNextOrConclude(Fencing state) {
     Suspension fenced = state.fenced();
     if (!state.unasked().isEmpty()) {
       List<RaftMember> rest = state.unasked().stream().skip(1).toList();
@@ -174,7 +181,8 @@ public final class Recovery {
                 state.promises().stream().map(Promise::id).collect(joining(", ")),
                 force ? " It was forced, so writes may have been lost." : "");
     Transition start = Transition.adopt(first, Optional.empty());
-    // An earlier or a later member in this directory may have the only copy of the lost writes.
+    // A forced recovery may lose writes, and another member in this directory may have their only
+    // copy. Keep the cleanup from deleting those members.
     return (force
             ? start.precededBy(new DisownAllExcept(List.of(fenced.identity(), first)))
             : start)
@@ -286,6 +294,7 @@ public final class Recovery {
         promises.stream()
             .max(Comparator.comparing(Promise::last, LogPosition.BY_RECENCY))
             .orElseThrow();
+    // The callers have ruled out a newer complete log, so a newer log is a damaged one.
     if (!newest.last().equals(own.last())) {
       return Optional.of(
           "%s is damaged, but its log ends at %s, and this one at %s. A recovery there may save more."
@@ -315,22 +324,22 @@ public final class Recovery {
         .map(("%s has started a recovery too, and may have completed it." + IF_LOST)::formatted);
   }
 
-  /// Whether the member that started a node's recovery has made a promise. An earlier member of
-  /// that node runs on another disk, and may know nothing of the recovery, so its promise must not
-  /// count.
+  /// Whether the member that started a node's recovery has made a promise to this one.
   ///
-  /// Promises name a recoverer only by its node. An earlier member therefore still passes for it if
-  /// the configuration names neither of the two, and the earlier one was fenced under that name
-  /// too.
+  /// A fence names a recoverer only by its node, and a node may have had several members. An
+  /// earlier one runs on another disk, and may know nothing of the recovery. A promise from the
+  /// node therefore counts only if it lists the node as a recoverer, and the configuration has no
+  /// other member of that node. This leaves one gap: an earlier member still counts if the
+  /// configuration names neither member, and the earlier one's fence lists that node too.
   private static boolean hasPromised(
       String node, List<RaftMember> members, List<Promise> promises) {
-    Predicate<Promise> isSucceeded =
+    Predicate<Promise> isReplaced =
         promise ->
             members.stream()
                 .anyMatch(it -> it.node().equals(node) && !it.id().equals(promise.id()));
     return promises.stream()
         .filter(it -> it.node().equals(node) && it.recoverers().contains(node))
-        .anyMatch(isSucceeded.negate());
+        .anyMatch(isReplaced.negate());
   }
 
   /// Returns the names of the members that have made no promise that meets a condition.

@@ -10,8 +10,9 @@ import java.util.OptionalLong;
 ///
 /// @param restarts the restarts after an I/O error
 /// @param local the repairs from the member's own files
-/// @param healthySince a reading of the monotonic clock; empty until the cluster confirms the
-///   member
+/// @param suspensions the times that the member could not repair itself, and had to rejoin
+/// @param healthySince when the cluster first confirmed the member after its last repair, on the
+///   monotonic clock
 public record Repairs(int restarts, int local, int suspensions, OptionalLong healthySince) {
   static final Repairs NONE = new Repairs(0, 0, 0, OptionalLong.empty());
 
@@ -19,7 +20,8 @@ public record Repairs(int restarts, int local, int suspensions, OptionalLong hea
   private static final int MAX_LOCAL_REPAIRS = 3;
   private static final int MAX_REJOINS = 2;
 
-  /// A store that has failed may not close cleanly, and its restart then needs a repair too.
+  /// A restart also requires a local repair to be left, because a store that has failed may not
+  /// close cleanly, and then needs one.
   boolean allowsRestart() {
     return restarts < MAX_RESTARTS && allowsLocalRepair();
   }
@@ -28,6 +30,7 @@ public record Repairs(int restarts, int local, int suspensions, OptionalLong hea
     return local < MAX_LOCAL_REPAIRS;
   }
 
+  /// The count already includes the suspension that the rejoin would end.
   boolean allowsRejoin() {
     return suspensions <= MAX_REJOINS;
   }
@@ -44,6 +47,8 @@ public record Repairs(int restarts, int local, int suspensions, OptionalLong hea
     return new Repairs(restarts, local, suspensions + 1, OptionalLong.empty());
   }
 
+  /// Notes that the member is healthy at this time, and forgets the counts once the probation is
+  /// over.
   Repairs healthyAt(long nanos, Duration probation) {
     long since = healthySince.orElse(nanos);
     return nanos - since >= probation.toNanos()

@@ -51,17 +51,17 @@ public final class RollCall {
   /// @throws Fault `RECOVERY_REFUSED` if the cluster may still be serving
   public static Map<String, Response> take(Network network) {
     Map<String, Response> responses = new TreeMap<>();
-    BiConsumer<String, Response> record =
+    BiConsumer<String, Response> collect =
         (address, response) -> responses.merge(address, response, RollCall::update);
     String unknown;
     do {
-      network.ask().forEach(record);
+      network.ask().forEach(collect);
       unknown = describe(responses, _ -> true);
     } while (!unknown.isEmpty() && network.waitFor(unknown));
 
     if (!unknown.isEmpty()) {
       // A node may have returned while the last round was waiting for another.
-      network.askBriefly().forEach(record);
+      network.askBriefly().forEach(collect);
     }
 
     String running = describe(responses, Unknown::isRunning);
@@ -86,6 +86,7 @@ public final class RollCall {
         .toList();
   }
 
+  /// Lists the [Unknown] nodes that pass a filter. The result is empty if there are none.
   private static String describe(Map<String, Response> responses, Predicate<Unknown> filter) {
     StringJoiner nodes = new StringJoiner(", ");
     responses.forEach((address, response) -> {

@@ -23,6 +23,7 @@ record StateDescription(NodeState state, Repairs repairs) {
   private static final String WAIT_FOR_JOIN = "Wait until it has joined, or use another member.";
   private static final String REPAIRING = "This member is restarting to repair damaged files.";
 
+  /// Says why the node does not serve. The cases overlap, and the first that matches applies.
   Fault refusal() {
     return switch (state) {
       case AwaitingKek waiting ->
@@ -34,8 +35,8 @@ record StateDescription(NodeState state, Repairs repairs) {
       case Suspended _ when !repairs.allowsRejoin() ->
           suspended(
               "This member's data keeps being damaged. Replace its disk, and restart the node. Keep the old disk, which may have the only copy of some writes.");
-      case Suspended(Suspension member, String obstacle) ->
-          suspended(member.explain() + " " + obstacle);
+      case Suspended(Suspension member, String progress) ->
+          suspended(member.explain() + " " + progress);
       case NodeState _ when state.suspended().isPresent() ->
           suspended(state.suspended().get().explain() + " " + joinProgress());
       case Joining _ -> notInitialized("This node is creating its member.", WAIT_FOR_JOIN);
@@ -57,11 +58,12 @@ record StateDescription(NodeState state, Repairs repairs) {
     return Faults.withRemedy(ClusterError.NOT_INITIALIZED.fault(progress), remedy);
   }
 
+  /// Says why the cluster has not confirmed the running member, or returns an empty string.
   String joinProgress() {
     return state instanceof Running running
         ? running
             .refusal()
-            .map(refusal -> progressOf(running.self(), refusal))
+            .map(refusal -> describeRefusal(running.self(), refusal))
             .orElse(progressOf(running.self()))
         : "";
   }
@@ -70,7 +72,7 @@ record StateDescription(NodeState state, Repairs repairs) {
     return self.isJoining() ? "Joining cluster %s.".formatted(self.cluster()) : "";
   }
 
-  private String progressOf(MemberIdentity self, Fault refusal) {
+  private static String describeRefusal(MemberIdentity self, Fault refusal) {
     return refusal.sentinel() == LogError.MEMBERS_CHANGING
         ? "Waiting for the leader to add this node. If this node receives no data, check that the members can reach its Raft address, %s. Also check the leader's log, because the leader may be stuck adding another node."
             .formatted(self.listen())

@@ -48,7 +48,7 @@ public final class Succession {
   /// keeps the database ID, so only the peer's origin shows which cluster it was recovered from.
   private static boolean runsSuccessor(MemberStatus peer, ClusterId cluster) {
     boolean hasDerivedId = peer.cluster().database().succeeds(cluster.database());
-    // The origin is text from a peer, which parsing could reject.
+    // Compare the ids as text, because parsing the one that a peer has sent could throw.
     boolean isRecovered =
         peer.origin().filter(origin -> origin.cluster().equals(cluster.toString())).isPresent();
     return !peer.isSuspended() && (hasDerivedId || isRecovered);

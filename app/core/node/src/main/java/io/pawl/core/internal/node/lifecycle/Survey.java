@@ -23,6 +23,10 @@ import java.util.stream.Stream;
 /// member, whose log may still grow. A survey can therefore rule out a recovery, but cannot prove
 /// that one is safe.
 ///
+/// A survey also reveals the peers that run in another cluster, as they do after a recovery or a
+/// restore that this node has missed, and has [advice][#advice] for that case.
+///
+/// @param self the status of the member that takes the survey
 /// @param members the latest configuration in this member's log
 /// @param others the responses of the other nodes, which may belong to any cluster
 public record Survey(MemberStatus self, List<RaftMember> members, List<MemberStatus> others) {
@@ -42,7 +46,7 @@ public record Survey(MemberStatus self, List<RaftMember> members, List<MemberSta
   }
 
   /// Whether a node's cluster was recovered from a log at least as new as the given one.
-  static boolean continues(MemberStatus other, Origin log) {
+  static boolean isRecoveredFrom(MemberStatus other, Origin log) {
     return recoveredUpTo(other, log.cluster())
         .filter(last -> LogPosition.BY_RECENCY.compare(log.last(), last) <= 0)
         .isPresent();
@@ -75,7 +79,7 @@ public record Survey(MemberStatus self, List<RaftMember> members, List<MemberSta
         .map(ClusterError.ALREADY_RECOVERED::fault);
   }
 
-  /// Returns this survey.
+  /// Returns this survey, unless it shows an [#earlierRecovery].
   ///
   /// @throws Fault `ALREADY_RECOVERED`
   public Survey requireNotRecovered() {
@@ -92,31 +96,39 @@ public record Survey(MemberStatus self, List<RaftMember> members, List<MemberSta
                     other.member().node(),
                     recovered.toShortString(),
                     last.toShortString(),
-                    follows(other)
+                    willJoin(other)
                         ? "This node joins the new cluster automatically, unless it reports that it was superseded. In that case, start it with an empty data directory, and keep the old one."
                         : "Start this node with an empty data directory, and keep the old one. That"
                             + " has acknowledged writes if the recovery used an outdated copy."));
   }
 
-  private boolean follows(MemberStatus other) {
+  /// Whether this member is suspended, and the other node's cluster was recovered with all of its
+  /// log.
+  private boolean willJoin(MemberStatus other) {
     return self.isSuspended()
-        && continues(other, new Origin(self.cluster().toString(), self.log().last()));
+        && isRecoveredFrom(other, new Origin(self.cluster().toString(), self.log().last()));
   }
 
   /// The nodes that run in another cluster, which this node will not join by itself.
   public List<MemberStatus> foreigners() {
     return others.stream()
-        .filter(it -> !it.cluster().equals(self.cluster()) && !it.isSuspended() && !follows(it))
+        .filter(it -> !it.cluster().equals(self.cluster()) && !it.isSuspended() && !willJoin(it))
         .toList();
   }
 
   /// Tells the operator about the nodes in another cluster, if there are any.
   public Optional<String> advice() {
-    // A cluster that still has a leader was not fenced, so the recovery has split it instead.
+    // If this member still has a leader, an earlier recovery has not replaced its cluster. There
+    // are two clusters then, and the operator must choose between them.
     return earlierRecovery()
         .filter(_ -> self.leader().isEmpty())
         .map(Fault::detail)
         .or(() -> foreigners().stream().findFirst().map(this::describeForeigner));
+  }
+
+  /// Like [#advice], but empty unless there are [#foreigners].
+  public Optional<String> foreignPeerAdvice() {
+    return advice().filter(_ -> !foreigners().isEmpty());
   }
 
   private String describeForeigner(MemberStatus other) {
@@ -136,15 +148,20 @@ public record Survey(MemberStatus self, List<RaftMember> members, List<MemberSta
         .formatted(name, other.cluster(), self.cluster());
   }
 
-  /// The responses from this member's cluster, including its own.
+  /// The responses from this member's cluster, starting with its own.
   public Stream<MemberStatus> reachable() {
     return Stream.concat(Stream.of(self), others.stream())
         .filter(status -> status.cluster().equals(self.cluster()));
   }
 
-  /// Whether a recovery from this survey cannot overlook a later state on a node. That is so if the
-  /// survey has the node's log, or the node has another database, or the cluster that this one was
-  /// recovered from.
+  /// Like [#reachable], without this member.
+  Stream<MemberStatus> reachablePeers() {
+    return reachable().skip(1);
+  }
+
+  /// Whether a node has no writes that a recovery from this survey could overlook. That is so in
+  /// three cases: the node is in this cluster, so that its log is compared; it has another
+  /// database; or it is in the older cluster that this one was recovered from.
   public boolean accountsFor(MemberStatus node) {
     return reachable().anyMatch(it -> it.member().equals(node.member()))
         || !node.cluster().database().equals(self.cluster().database())
@@ -192,8 +209,9 @@ public record Survey(MemberStatus self, List<RaftMember> members, List<MemberSta
     return reachable().filter(it -> it.member().id().equals(member.id())).findFirst();
   }
 
-  /// Refuses a recovery while the old cluster can still elect a leader. Having no leader is not
-  /// enough, because that is also true during every election.
+  /// Refuses a recovery while the old cluster can still elect a leader. It can if a majority is
+  /// running, and at least one of those members is ready to lead. Having no leader is no proof of
+  /// the opposite, because that is also true during every election.
   ///
   /// @param members the status of each member; empty for one that is unreachable
   public static Optional<Fault> runningMajority(List<Optional<MemberStatus>> members) {

@@ -11,9 +11,11 @@ import io.pawl.ports.peers.MemberStatus.Origin;
 import io.pawl.ports.peers.Promise;
 import java.util.Optional;
 
-/// A member that must not run under its id, because it has promised not to, or because its data is
-/// a copy or is damaged and it may have forgotten a vote or an entry. Its data stays in place, and
-/// can be compared and recovered, until a cluster has accepted a successor.
+/// A member that must not run under its id. Either it has promised not to, or its data is a copy or
+/// is damaged, so that it may have forgotten a vote or an entry. Its data stays in place, available
+/// for a recovery, until a cluster has accepted the new member that replaces it.
+///
+/// The factory methods choose the role and the explanation for each cause.
 ///
 /// @param role one of the roles of a suspended member
 /// @param reason why it is suspended, and what happens next. A health check may publish it
@@ -41,46 +43,52 @@ public record Suspension(
   ///
   /// @param listen the Raft address that the node now advertises
   static Suspension of(
-      MemberIdentity self, LogSummary log, String listen, boolean hasJoinAddresses) {
+      MemberIdentity self, LogSummary log, String listen, boolean hasConfiguredPeers) {
     MemberIdentity member = self.original();
     if (member.fence().isPresent()) {
       return member.fence().get().equals(Fence.LOST_DATA)
-          ? damaged(member, log, ClusterError.MEMBER_LOST_DATA, hasJoinAddresses)
+          ? damaged(member, log, ClusterError.MEMBER_LOST_DATA, hasConfiguredPeers)
           : fenced(member, log);
     }
     if (self.predecessor().isPresent()) {
       String reason = "This member's data was copied or damaged.";
       return new Suspension(member, log, MemberRole.REJOINING, reason + REJOINS, CONSIDER_RECOVERY);
     }
-    if (member.bootstrapper()
-        && log.isIntact()
-        && log.members().isEmpty()
-        && log.last().index() <= 1) {
+    if (member.bootstrapper() && hasNeverRun(log)) {
       String reason =
           "The data directory was copied or moved before its first start, so it cannot resume."
               + " Start the original, or move this directory away and create the database here.";
       return new Suspension(member, log, MemberRole.DAMAGED, reason, RESTORE_OR_SALVAGE);
     }
-    return log.isIntact()
-        ? withCompleteLog(
-            member,
-            log,
-            member.listen().equals(listen) || log.members().size() <= 1
-                ? "The data directory was copied, or has lost its identity."
-                : "The advertised Raft address has changed from %s to %s."
-                    .formatted(member.listen(), listen))
-        : damaged(member, log, LogError.LOG_DAMAGED, hasJoinAddresses);
+    if (!log.isIntact()) {
+      return damaged(member, log, LogError.LOG_DAMAGED, hasConfiguredPeers);
+    }
+    boolean hasMoved = !member.listen().equals(listen) && log.members().size() > 1;
+    return withCompleteLog(
+        member,
+        log,
+        hasMoved
+            ? "The advertised Raft address has changed from %s to %s."
+                .formatted(member.listen(), listen)
+            : "The data directory was copied, or has lost its identity.");
+  }
+
+  /// Whether a first member's log is as it was created: empty, or with only the snapshot of a
+  /// restore.
+  private static boolean hasNeverRun(LogSummary log) {
+    return log.isIntact() && log.members().isEmpty() && log.last().index() <= 1;
   }
 
   /// Suspends a member that cannot repair itself from its own files.
   static Suspension damaged(
-      MemberIdentity member, LogSummary log, Sentinel damage, boolean hasJoinAddresses) {
+      MemberIdentity member, LogSummary log, Sentinel damage, boolean hasConfiguredPeers) {
     if (damage == LogError.VOTE_LOST) {
       return log.isIntact()
           ? withCompleteLog(member, log, damage.description())
-          : damaged(member, log, LogError.LOG_DAMAGED, hasJoinAddresses);
+          : damaged(member, log, LogError.LOG_DAMAGED, hasConfiguredPeers);
     }
-    boolean hasPeers = log.members().isEmpty() ? hasJoinAddresses : log.members().size() > 1;
+    // A damaged log may no longer list the members.
+    boolean hasPeers = log.members().isEmpty() ? hasConfiguredPeers : log.members().size() > 1;
     String alone =
         " There is no other member to repair it from. If the disk failed only briefly, restart"
             + " this node.";
