@@ -106,7 +106,6 @@ final class ModuleRules {
               not(
                   named(
                       "io.pawl.core.internal.kek",
-                      "io.pawl.core.internal.node.membership.JoinClient",
                       "io.pawl.core.internal.node.peers",
                       "io.pawl.core.internal.protocol.CloseableHttpClient",
                       "io.pawl.core.internal.protocol.Problem")))

@@ -2,123 +2,51 @@
 package io.pawl.core.internal.node.membership;
 
 import com.google.common.base.Throwables;
-import io.pawl.core.internal.node.capacity.Headroom;
 import io.pawl.core.internal.node.directory.DataDirectory;
 import io.pawl.core.internal.node.lifecycle.MemberIdentity;
 import io.pawl.core.internal.node.member.RunningMember;
 import io.pawl.core.internal.node.peers.PeerClient;
 import io.pawl.core.internal.node.settings.NodeSettings;
 import io.pawl.core.internal.protocol.MemberApi;
-import io.pawl.core.internal.replica.keys.UnwrappedKeys;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.Sentinel;
-import io.pawl.domain.key.KeyRing;
-import io.pawl.domain.key.KeyRingCodec;
 import io.pawl.domain.machine.ClusterVersion;
-import io.pawl.domain.seal.Keystore;
-import io.pawl.ports.kek.Kek;
-import io.pawl.ports.log.Applicant;
 import io.pawl.ports.log.RaftMember;
-import io.pawl.ports.peers.MemberStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/// The requests with which a node finds its cluster and joins it. Most methods block.
+/// Asks the leader to add this node's running member to its cluster. A member keeps sending the
+/// same request after it has joined, to learn whether it has been removed. Methods block.
 final class JoinClient {
-  /// Errors that are reported even if a node that is asked later fails for another reason.
-  private static final Set<Sentinel> MOST_TELLING =
+  /// The refusals that tell an operator the most. Once a node has given one, the refusals of the
+  /// nodes that are asked later do not replace it.
+  private static final Set<Sentinel> MOST_INFORMATIVE =
       Set.of(
           LogError.STATE_MISMATCH, LogError.MEMBER_DATA_MISSING, ClusterError.REMOVAL_UNCONFIRMED);
 
   private final NodeSettings settings;
   private final DataDirectory directory;
-  private final Kek kek;
   private final PeerClient peers;
 
-  JoinClient(NodeSettings settings, DataDirectory directory, Kek kek, PeerClient peers) {
+  JoinClient(NodeSettings settings, DataDirectory directory, PeerClient peers) {
     this.settings = settings;
     this.directory = directory;
-    this.kek = kek;
     this.peers = peers;
-  }
-
-  /// Returns why this node must not ask to join a peer's cluster under its name. The leader applies
-  /// the same rule. Checking first also keeps an empty directory empty.
-  Optional<String> nameConflict(MemberStatus peer) {
-    try {
-      return peers.members(peer.member().httpAddress()).join().members().stream()
-          .filter(member -> member.name().equals(settings.name().value()))
-          .findFirst()
-          .flatMap(this::conflictWith);
-    } catch (CompletionException _) {
-      return Optional.of("Waiting for %s to list the members.".formatted(peer.member().node()));
-    }
-  }
-
-  /// Explains the conflict with a member of the same name. The usual remedy is to remove that
-  /// member, so one that is running gets another error.
-  private Optional<String> conflictWith(MemberApi.MemberReport namesake) {
-    return Applicant.refusalToReplace(namesake.id(), directory.members().ids())
-        .map(refusal ->
-            namesake.cluster().isPresent()
-                ? LogError.NAME_IN_USE.fault(
-                    "%s is running at %s.", namesake.id(), namesake.listen())
-                : refusal)
-        .map(Fault::getMessage);
-  }
-
-  /// Returns why this node's disk is too small for its peers' data. A node becomes a voter once it
-  /// has received the data, and before it has stored the rows. If it then halted as the second
-  /// member, the first would lose its quorum.
-  Optional<String> lackOfSpace(List<MemberStatus> members) {
-    // Take the largest, because a peer that is itself joining may have no data yet.
-    long snapshotBytes =
-        members.stream().mapToLong(MemberStatus::nextSnapshotBytes).max().orElse(0);
-    long missing = new Headroom(settings.diskSpace(), snapshotBytes).missingMebibytesToJoin();
-    return missing <= 0
-        ? Optional.empty()
-        : Optional.of(
-            "This node needs %s MiB more free disk space to join. Grow its disk, or free up space on it, and it joins by itself. It may need less after `pawl compact` or `Database.compact`."
-                .formatted(missing));
-  }
-
-  /// Checks that this node supports a peer's cluster version and can unwrap its keys. Returns false
-  /// if the peer is not serving.
-  ///
-  /// @throws Fault if the cluster's version is unsupported, or a key cannot be unwrapped
-  boolean verify(MemberStatus peer) {
-    String subject = "The cluster at " + peer.member().httpAddress();
-    peer.versions().cluster().requireSupported(subject);
-    try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(peer.cluster()))) {
-      MemberApi.Ring response = peers.keyRing(peer.member().httpAddress()).join();
-      if (response.ring().isEmpty()) {
-        return false; // A new cluster has neither keys nor a version to check yet.
-      }
-      // Fetch the version again. The first status may have been stale, but the peer has passed a
-      // read barrier to serve the key ring.
-      peers.status(peer.member()).join().versions().cluster().requireOpenable(subject);
-      KeyRing ring = KeyRingCodec.decode(response.ring().get()).orElseThrow();
-      keys.load(ring);
-      keys.kekChoice().requireOrder(ring);
-      return true;
-    } catch (CompletionException _) {
-      return false;
-    }
   }
 
   /// Asks the leader to add this node, or to confirm that it is a member. Any member can forward
   /// the request, so this tries one address after another, until a node accepts it or gives a
   /// refusal that every other node would repeat.
   ///
+  /// @param formerPeers the members that were known to the suspended member that this one replaces
   /// @return the index of the last log entry that the member has acknowledged
-  /// @throws Fault until it is a member
+  /// @throws Fault if the cluster does not confirm the member, as while a join is still in progress
   long requestJoin(RunningMember local, MemberIdentity identity, List<RaftMember> formerPeers) {
     MemberApi.JoinRequest request = requestOf(local.self(), identity);
     List<String> predecessors = predecessorsOf(identity);
@@ -131,10 +59,10 @@ final class JoinClient {
         if (!(Throwables.getRootCause(e) instanceof Fault refusal)) {
           continue; // The node is unreachable.
         }
-        if (refusal.sentinel() == LogError.MEMBER_REMOVED && !isRemoved(local, request)) {
+        if (refusal.sentinel() == LogError.MEMBER_REMOVED && !isRemovalConfirmed(local, request)) {
           toReport = unconfirmedRemoval(address);
         } else if (isSpecificToNode(refusal.sentinel())) {
-          toReport = moreTelling(toReport, refusal, address);
+          toReport = moreInformative(toReport, refusal, address);
         } else {
           throw refusal;
         }
@@ -159,8 +87,8 @@ final class JoinClient {
   }
 
   /// Chooses which of two refusals to report if no node accepts the request.
-  private static Fault moreTelling(Fault earlier, Fault latest, String address) {
-    if (MOST_TELLING.contains(earlier.sentinel())) {
+  private static Fault moreInformative(Fault earlier, Fault latest, String address) {
+    if (MOST_INFORMATIVE.contains(earlier.sentinel())) {
       return earlier;
     }
     // The detail of a suspension is dropped, because it would seem to describe this node.
@@ -169,12 +97,15 @@ final class JoinClient {
         : latest;
   }
 
+  /// Returns the other members in this data directory. The leader lets a node replace a member of
+  /// the same name only if the node lists that member here.
   private List<String> predecessorsOf(MemberIdentity self) {
     return self.isJoining()
         ? directory.members().ids().stream().filter(id -> !id.equals(self.id())).toList()
         : List.of();
   }
 
+  /// Returns the addresses to send the request to, in the order of preference.
   private Set<String> contacts(RunningMember local, List<RaftMember> formerPeers) {
     RaftMember self = local.self();
     List<RaftMember> members = new ArrayList<>();
@@ -185,7 +116,8 @@ final class JoinClient {
     return settings.addressesOf(members);
   }
 
-  /// Keeps a dead node's timeout from delaying every step of a join.
+  /// Moves the nodes whose last status request failed to the end, so that a dead node's timeout
+  /// does not delay every step of a join.
   private Set<String> reachableFirst(Set<String> addresses) {
     Set<String> ordered = new LinkedHashSet<>(addresses);
     ordered.removeIf(address -> peers.lastFailure(address).isPresent());
@@ -206,7 +138,7 @@ final class JoinClient {
   /// Whether at least half of the members confirm that this member was removed. The quorum that
   /// commits a removal is large enough for that. The first report alone is not trusted, because it
   /// may come from a member that was rolled back to an old configuration.
-  private boolean isRemoved(RunningMember local, MemberApi.JoinRequest request) {
+  private boolean isRemovalConfirmed(RunningMember local, MemberApi.JoinRequest request) {
     List<RaftMember> members = local.log().members();
     List<CompletableFuture<Boolean>> responses =
         members.stream()
@@ -217,8 +149,9 @@ final class JoinClient {
     return confirmations > 0 && 2 * confirmations >= members.size();
   }
 
-  /// Asks a peer whether this member was removed. A response from a different member at the peer's
-  /// address does not count, because that member may have joined a fork.
+  /// Asks a peer whether this member was removed, by sending it the join request. A response from a
+  /// different member at the peer's address does not count, because that member may have joined a
+  /// fork.
   private CompletableFuture<Boolean> confirmsRemoval(
       RaftMember peer, MemberApi.JoinRequest request) {
     return peers

@@ -1,29 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.node.membership;
 
-import static java.util.stream.Collectors.joining;
-
 import io.pawl.core.internal.node.lifecycle.Event;
-import io.pawl.core.internal.node.lifecycle.ExpectedDatabase;
 import io.pawl.core.internal.node.lifecycle.Lifecycle;
 import io.pawl.core.internal.node.lifecycle.NodeState;
 import io.pawl.core.internal.node.lifecycle.Succession;
 import io.pawl.core.internal.node.lifecycle.Survey;
-import io.pawl.core.internal.node.lifecycle.Suspension;
 import io.pawl.core.internal.node.member.RunningMember;
 import io.pawl.core.internal.node.peers.PeerClient;
-import io.pawl.core.internal.node.peers.PeerFailure;
 import io.pawl.core.internal.node.resources.NodeResources;
 import io.pawl.core.internal.node.settings.NodeSettings;
-import io.pawl.core.internal.node.status.NodeStatus;
 import io.pawl.core.internal.node.supervisor.Supervisor;
 import io.pawl.core.internal.replica.cluster.PeriodicSurvey;
 import io.pawl.core.internal.replica.cluster.PeriodicSurvey.Round;
 import io.pawl.domain.fault.ClusterError;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.KekError;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.key.DatabaseId;
 import io.pawl.ports.log.MemberRole;
 import io.pawl.ports.log.RaftMember;
 import io.pawl.ports.peers.MemberStatus;
@@ -36,10 +28,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -47,23 +37,26 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /// Polls the peers, and reports to the [Lifecycle] what it finds. While no member is running, it
-/// looks for a cluster to join. After that, it checks every few seconds that the member still
-/// belongs to the cluster, has lost no entries, has not diverged from the others, and has not been
-/// superseded.
+/// has the [ClusterSearch] look for a cluster to join. After that, it checks every few seconds that
+/// the member still belongs to the cluster, has lost no entries, has not diverged from the others,
+/// and has not been [superseded][Succession].
 ///
 /// Those checks keep step with the member's [PeriodicSurvey], and use its responses, so that no
 /// member is asked for its status twice.
 public final class Membership implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  /// The pause between polls once the cluster has accepted the member.
   private static final Duration SETTLED_POLL_INTERVAL = Duration.ofSeconds(2);
+
   private static final Duration KEK_RETRY_INTERVAL = Duration.ofSeconds(1);
   private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(2);
 
   private final NodeSettings settings;
   private final PeerClient peers;
+  private final ClusterSearch search;
   private final JoinClient client;
   private final Supervisor supervisor;
-  private final NodeStatus status;
   private final Scheduler scheduler;
 
   private volatile boolean isClosed;
@@ -75,9 +68,9 @@ public final class Membership implements AutoCloseable {
   public Membership(NodeResources resources, Supervisor supervisor) {
     this.settings = resources.settings();
     this.peers = resources.peers();
-    this.client = new JoinClient(settings, resources.directory(), resources.kek(), peers);
+    this.search = new ClusterSearch(resources, this::setForeignPeerAdvice);
+    this.client = new JoinClient(settings, resources.directory(), peers);
     this.supervisor = supervisor;
-    this.status = resources.status();
     this.scheduler = resources.scheduler();
     this.nextSurveyNanos = scheduler.nanos();
   }
@@ -94,10 +87,10 @@ public final class Membership implements AutoCloseable {
 
   private void run() {
     try {
-      List<Report> shared = List.of();
+      List<Report> routine = List.of();
       while (!isClosed) {
-        Duration pause = poll(shared);
-        shared = awaitRoutineSurvey(pause);
+        Duration pause = poll(routine);
+        routine = awaitRoutineSurvey(pause);
       }
     } catch (InterruptedException | Fault _) {
       // The node is closing. The supervisor refuses a report only after it has been closed.
@@ -120,8 +113,8 @@ public final class Membership implements AutoCloseable {
 
   /// Makes one observation, and returns the longest time to wait before the next.
   ///
-  /// @param shared the reports of a routine survey that has just ended, if one has
-  private Duration poll(List<Report> shared) {
+  /// @param routine the reports of a routine survey that has just ended, if one has
+  private Duration poll(List<Report> routine) {
     Lifecycle lifecycle = supervisor.lifecycle();
     NodeState state = lifecycle.state();
     Optional<RunningMember> local =
@@ -129,13 +122,13 @@ public final class Membership implements AutoCloseable {
     try {
       return switch (state) {
         case NodeState.Running running when local.isPresent() ->
-            checkMember(lifecycle, running, local.get(), shared);
+            checkMember(lifecycle, running, local.get(), routine);
         case NodeState.AwaitingKek _ -> {
           supervisor.report(lifecycle, new Event.Retry());
           yield KEK_RETRY_INTERVAL;
         }
         case NodeState.Empty _, NodeState.Suspended _ -> {
-          supervisor.report(lifecycle, findCluster(lifecycle));
+          supervisor.report(lifecycle, search.find(lifecycle));
           yield POLL_INTERVAL;
         }
         default -> POLL_INTERVAL;
@@ -151,104 +144,17 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  private Event findCluster(Lifecycle lifecycle) {
-    Optional<Suspension> suspended = lifecycle.state().suspended();
-    List<RaftMember> formerPeers = formerPeers(lifecycle.state());
-    List<MemberStatus> responses = peers.statuses(settings.addressesOf(formerPeers)).join();
-    List<MemberStatus> joinable = lifecycle.joinable(responses);
-    // A suspended member only replaces itself, so it cannot cost the others their quorum.
-    Optional<String> lackOfSpace =
-        suspended.isEmpty() ? client.lackOfSpace(joinable) : Optional.empty();
-    try {
-      for (MemberStatus peer : joinable) {
-        Optional<String> problem = client.nameConflict(peer).or(() -> lackOfSpace);
-        if (problem.isPresent()) {
-          return new Event.NotFound(problem.get());
-        }
-        if (client.verify(peer)) {
-          return new Event.Found(peer);
-        }
-      }
-    } catch (Fault fault) {
-      if (fault.sentinel() != KekError.KEK_UNAVAILABLE) {
-        throw fault;
-      }
-      return new Event.NotFound("Waiting for the KEK. " + fault.detail());
-    }
-    if (suspended.isPresent()) {
-      Survey survey = Survey.of(status.ofSuspended(suspended.get()), formerPeers, responses);
-      noteForeignPeers(survey);
-      Optional<String> advice =
-          suspended.get().isSuperseded() ? Succession.describe(survey) : survey.advice();
-      return new Event.NotFound(advice.orElse(""));
-    }
-    // A node without data belongs to no cluster, so no peer is foreign to it.
-    foreignPeerAdvice = Optional.empty();
-    return new Event.NotFound(whyEmpty(responses));
-  }
-
-  /// Explains why a node without a member can join none of its peers, which it has just asked.
-  private String whyEmpty(List<MemberStatus> responses) {
-    Optional<DatabaseId> expected = settings.database();
-    if (expected.isEmpty()) {
-      return describePeers(
-          responses,
-          "This node has neither peers nor a database ID.",
-          "No peer has a cluster yet, and this node has no database ID.");
-    }
-    return "Waiting to join database %s. %s"
-        .formatted(
-            expected.get(),
-            describePeers(
-                responses,
-                "No other peers are configured. List the members with `NodeBuilder.peers`.",
-                "No peer has any data. Check the list of peers, and every node's path and volume. Only"
-                    + " if the data is lost on all nodes, stop one, run `pawl database restore` or call"
-                    + " `NodeBuilder.restore` there, and give every node the new ID."));
-  }
-
-  private String describePeers(
-      List<MemberStatus> responses, String withoutPeers, String ifAllAreEmpty) {
-    List<String> others = settings.otherNodes();
-    if (others.isEmpty()) {
-      return withoutPeers;
-    }
-    Map<String, PeerFailure> failures = new TreeMap<>();
-    others.forEach(peer -> peers.lastFailure(peer).ifPresent(it -> failures.put(peer, it)));
-    if (others.stream().map(failures::get).allMatch(PeerFailure.NO_CLUSTER::equals)) {
-      return ifAllAreEmpty;
-    }
-    ExpectedDatabase expected = supervisor.lifecycle().settings().database();
-    String advice =
-        "No peer can add this node. Check that `NodeBuilder.peers` lists the addresses at"
-            + " which members serve requests, not those for Raft.";
-    for (MemberStatus peer : responses) {
-      String address = peer.member().httpAddress();
-      if (!expected.accepts(peer.cluster())) {
-        failures.put(address, new PeerFailure("another database, " + peer.cluster().database()));
-        advice = "Check the configured ID, which a restore or a forced recovery changes.";
-      } else if (peer.leader().isEmpty()) {
-        failures.put(address, new PeerFailure("no leader"));
-        advice =
-            "The cluster needs a quorum to add this node. If this node has had data, check its path and volume. Start the other members.";
-      }
-    }
-    return advice
-        + failures.entrySet().stream()
-            .map(failure -> " %s: %s.".formatted(failure.getKey(), failure.getValue().reason()))
-            .collect(joining());
-  }
-
-  /// Stops a member whose cluster has been superseded. Otherwise, its first survey lets it admit
-  /// writes.
+  /// Surveys the peers if that is due, and reports a cluster that has been superseded. Unless it
+  /// has been, lets the member admit writes, and asks the leader to confirm the member.
   private Duration checkMember(
-      Lifecycle lifecycle, NodeState.Running running, RunningMember local, List<Report> shared) {
+      Lifecycle lifecycle, NodeState.Running running, RunningMember local, List<Report> routine) {
     boolean isFirstSurvey = local.admission().awaitsSurvey();
-    if (isFirstSurvey || !shared.isEmpty() || scheduler.nanos() - nextSurveyNanos >= 0) {
-      // The first survey allows more time than a routine one. A sole member's routine survey sends
-      // no request, so nobody would notice if its address now led to a successor.
-      boolean asksAll = isFirstSurvey || shared.size() == 1;
-      Survey survey = survey(running, local, asksAll ? List.of() : shared);
+    if (isFirstSurvey || !routine.isEmpty() || isSurveyOverdue()) {
+      // The routine reports are not enough in two cases. The first survey must wait longer for
+      // responses than a routine one does. And a sole member's routine survey sends no request, so
+      // it would not notice if the member's own address now led to a successor.
+      boolean asksAll = isFirstSurvey || routine.size() == 1;
+      Survey survey = survey(running, local, asksAll ? List.of() : routine);
       Optional<Event> superseded = Succession.detect(running, survey);
       if (superseded.isPresent()) {
         supervisor.report(lifecycle, superseded.get());
@@ -261,17 +167,18 @@ public final class Membership implements AutoCloseable {
     return confirmMembership(lifecycle, running, local);
   }
 
+  private boolean isSurveyOverdue() {
+    return scheduler.nanos() - nextSurveyNanos >= 0;
+  }
+
   /// Advances the join, or confirms that this node is still a member.
   private Duration confirmMembership(
       Lifecycle lifecycle, NodeState.Running running, RunningMember local) {
     long acknowledged;
     try {
-      acknowledged = client.requestJoin(local, running.self(), formerPeers(running));
+      acknowledged = client.requestJoin(local, running.self(), running.formerPeers());
     } catch (Fault refusal) {
-      boolean isOrphan =
-          refusal.sentinel() == LogError.STATE_MISMATCH
-              && survey(running, local, List.of()).foreigners().stream().anyMatch(peers::hasQuorum)
-              && local.log().status().role() == MemberRole.JOINING;
+      boolean isOrphan = refusal.sentinel() == LogError.STATE_MISMATCH && isOrphan(running, local);
       supervisor.report(lifecycle, new Event.Refused(refusal, isOrphan));
       // During a membership change, the leader is waiting to hear from the others. Poll again soon.
       return running.self().accepted() && refusal.sentinel() != LogError.MEMBERS_CHANGING
@@ -288,17 +195,24 @@ public final class Membership implements AutoCloseable {
     return SETTLED_POLL_INTERVAL;
   }
 
-  /// Completes some reports, by asking at every known address that they do not account for.
-  private Survey survey(NodeState.Running running, RunningMember local, List<Report> shared) {
+  /// Whether the member has yet to be added to its cluster, while a peer has a quorum in another.
+  private boolean isOrphan(NodeState.Running running, RunningMember local) {
+    return survey(running, local, List.of()).foreigners().stream().anyMatch(peers::hasQuorum)
+        && local.log().status().role() == MemberRole.JOINING;
+  }
+
+  /// Surveys every known address. Sends a request only to those that the routine reports do not
+  /// cover.
+  private Survey survey(NodeState.Running running, RunningMember local, List<Report> routine) {
     List<RaftMember> known =
-        Stream.concat(local.log().members().stream(), formerPeers(running).stream()).toList();
+        Stream.concat(local.log().members().stream(), running.formerPeers().stream()).toList();
     Duration timeout =
         local.admission().awaitsSurvey()
             ? PeerClient.COLD_START_TIMEOUT
             : PeerClient.STATUS_TIMEOUT;
     Set<String> addresses = new LinkedHashSet<>(settings.addressesOf(known));
     List<MemberStatus> responses = new ArrayList<>();
-    for (Report report : shared) {
+    for (Report report : routine) {
       if (!hidesAnotherNode(report)) {
         addresses.remove(report.member().httpAddress());
         report.status().ifPresent(responses::add);
@@ -307,22 +221,18 @@ public final class Membership implements AutoCloseable {
     responses.addAll(peers.statuses(addresses, timeout).join());
     Survey survey = Survey.of(local.status(), known, responses);
     nextSurveyNanos = scheduler.nanos() + SURVEY_INTERVAL.toNanos();
-    noteForeignPeers(survey);
+    foreignPeerAdvice = survey.foreignPeerAdvice();
     return survey;
   }
 
-  /// A report omits the response of a different member at the same address, which may be running
-  /// the cluster's successor.
+  /// Whether a report has no status although its address has responded. The response then came from
+  /// a different member, which may be running the cluster's successor.
   private boolean hidesAnotherNode(Report report) {
     return report.status().isEmpty() && peers.lastFailure(report.member().httpAddress()).isEmpty();
   }
 
-  private void noteForeignPeers(Survey survey) {
-    foreignPeerAdvice = survey.advice().filter(_ -> !survey.foreigners().isEmpty());
-  }
-
-  private static List<RaftMember> formerPeers(NodeState state) {
-    return state.suspended().map(member -> member.log().members()).orElse(List.of());
+  private void setForeignPeerAdvice(Optional<String> advice) {
+    foreignPeerAdvice = advice;
   }
 
   @Override
