@@ -25,8 +25,9 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/// Keeps a member's latest backup in a file until an operator has downloaded it, part by part. Its
-/// methods block.
+/// Keeps a member's latest backup in a file until an operator has downloaded it, part by part. The
+/// file is in the data directory, and an erasure of old keys may delete it at any time. Methods
+/// block.
 public final class BackupSpool {
   /// How often to call [#discardIfAbandoned].
   public static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
@@ -38,10 +39,12 @@ public final class BackupSpool {
   private final StoreApplier applier;
   private final Supplier<DiskSpace> disk;
 
-  /// Guards the file.
+  /// Guards the file and [#lastUsedNanos].
   private final Lock lock = new ReentrantLock();
 
-  private volatile Optional<String> current = Optional.empty();
+  /// The id of the backup in the file, if it has a complete one.
+  private volatile Optional<String> currentId = Optional.empty();
+
   private long lastUsedNanos;
 
   /// @param path returns the file, or throws if its directory no longer belongs to this node
@@ -51,7 +54,8 @@ public final class BackupSpool {
     this.disk = disk;
   }
 
-  /// Writes a backup, which replaces the previous one. It may use the disk reserve.
+  /// Writes a backup, which replaces the previous one. It may use the disk reserve, down to its
+  /// [floor][DiskSpace#floor].
   Backup write() {
     lock.lock();
     try {
@@ -62,21 +66,21 @@ public final class BackupSpool {
   }
 
   private Backup replace() {
-    current = Optional.empty();
+    currentId = Optional.empty();
     Path file = path.get();
     try {
       Files.deleteIfExists(file);
       applier.writeBackup(file, disk.get().floor());
       Backup backup = new Backup(UUID.randomUUID().toString(), Files.size(file));
-      current = Optional.of(backup.id());
+      currentId = Optional.of(backup.id());
       lastUsedNanos = System.nanoTime();
       return backup;
     } catch (NoSuchFileException e) {
-      throw erased(e);
+      throw erasedFault(e);
     } catch (IOException e) {
       throw DiskFaults.unavailable(file, e);
     } finally {
-      if (current.isEmpty()) {
+      if (currentId.isEmpty()) {
         path.get().toFile().delete();
       }
     }
@@ -95,7 +99,7 @@ public final class BackupSpool {
   }
 
   private void requireCurrent(String id) {
-    if (!current.equals(Optional.of(id))) {
+    if (!currentId.equals(Optional.of(id))) {
       throw ClusterError.BACKUP_UNKNOWN.fault(
           "This backup has been downloaded, has expired, or was replaced by a newer one.");
     }
@@ -110,18 +114,18 @@ public final class BackupSpool {
       byte[] part = Channels.newInputStream(backup.position(offset)).readNBytes(MAX_PART_BYTES);
       if (offset + part.length == backup.size()) {
         Files.delete(file);
-        current = Optional.empty();
+        currentId = Optional.empty();
       }
       return Bytes.wrap(part);
     } catch (NoSuchFileException e) {
-      current = Optional.empty();
-      throw erased(e);
+      currentId = Optional.empty();
+      throw erasedFault(e);
     } catch (IOException e) {
       throw DiskFaults.unavailable(file, e);
     }
   }
 
-  private static Fault erased(NoSuchFileException cause) {
+  private static Fault erasedFault(NoSuchFileException cause) {
     return ClusterError.BACKUP_UNKNOWN.fault(
         cause, "An erasure has discarded this backup, because it may hold old keys.");
   }
@@ -134,8 +138,8 @@ public final class BackupSpool {
       return;
     }
     try {
-      if (current.isPresent() && nowNanos - lastUsedNanos >= MAX_IDLE_NANOS) {
-        current = Optional.empty();
+      if (currentId.isPresent() && nowNanos - lastUsedNanos >= MAX_IDLE_NANOS) {
+        currentId = Optional.empty();
         path.get().toFile().delete();
       }
     } finally {

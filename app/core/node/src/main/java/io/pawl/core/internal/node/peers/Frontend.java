@@ -24,22 +24,25 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Serves a node's HTTP address. It serves each [PeerRoute] to members, and the [OperatorRequests]
-/// of anyone with a certificate from the members' CA. An operator's certificate is client-only, and
-/// may use a peer route only for monitoring.
+/// Routes and authorizes the requests that arrive at a node's HTTP address.
+///
+/// Members and operators both have a certificate from the members' CA, but an operator's is
+/// client-only. Either may send the [OperatorRequests]. A [PeerRoute] is for members only, unless
+/// it merely monitors the cluster.
 ///
 /// The frontend outlives the node's members, and responds even while none is serving.
 public final class Frontend implements PeerListener.Handler {
   private static final Logger LOG = LoggerFactory.getLogger(Frontend.class);
 
   private final NodeSettings settings;
-  private final Supplier<RouteContext> node;
+  private final Supplier<RouteContext> routeContext;
   private final OperatorRequests operators;
   private final WarningLimit warnings = new WarningLimit();
 
-  public Frontend(NodeSettings settings, Supplier<RouteContext> node, OperatorRequests operators) {
+  public Frontend(
+      NodeSettings settings, Supplier<RouteContext> routeContext, OperatorRequests operators) {
     this.settings = settings;
-    this.node = node;
+    this.routeContext = routeContext;
     this.operators = operators;
   }
 
@@ -57,29 +60,30 @@ public final class Frontend implements PeerListener.Handler {
   }
 
   @Override
-  public Record respond(PeerListener.Request request) {
+  public Record respond(IncomingRequest request) {
     return PeerRoute.find(request.method(), request.path(), request)
         .map(route -> respondToMember(route, request))
         .orElseGet(() -> respondToOperator(request));
   }
 
-  private Record respondToMember(PeerRoute route, PeerListener.Request request) {
-    return Responder.respond(node.get(), route, request, call -> admit(route, call, request));
+  private Record respondToMember(PeerRoute route, IncomingRequest request) {
+    return Responder.respond(
+        routeContext.get(), route, request, call -> authorize(route, call, request));
   }
 
   /// Throws unless the sender may make the call, and logs a change before it starts.
-  private void admit(PeerRoute route, PeerCall call, PeerListener.Request request) {
+  private void authorize(PeerRoute route, PeerCall call, IncomingRequest request) {
     if (request.isFromOperator() && !call.isMonitoring()) {
       throw refuseOperator(call, request);
     }
-    // A member repeats its join every few seconds.
+    // A join is not logged, because every member repeats it every few seconds.
     if (route.writes() && route != PeerRoute.JOIN) {
       LOG.info("Member {} has requested {}.", request.describeSender(), route.path());
     }
-    call.sender().ifPresent(request::requireFrom);
+    call.requiredSender().ifPresent(request::requireFrom);
   }
 
-  private Fault refuseOperator(PeerCall call, PeerListener.Request request) {
+  private Fault refuseOperator(PeerCall call, IncomingRequest request) {
     if (warnings.permits(request.describeSender())) {
       LOG.warn(
           "Refused {} from operator {}. Only members send it, so check who has that certificate.",
@@ -91,7 +95,7 @@ public final class Frontend implements PeerListener.Handler {
         "Give a member a certificate that allows both serverAuth and clientAuth.");
   }
 
-  private Record respondToOperator(PeerListener.Request request) {
+  private Record respondToOperator(IncomingRequest request) {
     Supplier<Record> operation = operators.find(request).orElseThrow(this::unknownRoute);
     if (!settings.servesOperators()) {
       throw notPermitted(
@@ -119,7 +123,7 @@ public final class Frontend implements PeerListener.Handler {
   @Override
   public void addHeaders(BiConsumer<String, Object> response) {
     response.accept(OperatorApi.NODE_HEADER, true);
-    node.get().serving().ifPresent(replica -> addClusterHeaders(replica, response));
+    routeContext.get().serving().ifPresent(replica -> addClusterHeaders(replica, response));
   }
 
   /// Tells an operator's client the revision, the cluster's ID and the URLs of its members.

@@ -59,7 +59,6 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
     return scheme + "://" + address;
   }
 
-  /// The JDK's timeout ends once the headers have arrived, so a second one covers the body.
   @Override
   public <T extends Record> CompletableFuture<T> send(
       String address, PeerRequest request, Duration timeout, Class<T> type) {
@@ -80,6 +79,7 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
       // Fail only the request: a peer's invalid address must not halt this member.
       return CompletableFuture.failedFuture(invalidAddress);
     }
+    // The JDK's timeout ends once the headers have arrived, so a second one covers the body.
     Duration backstop = timeout.plusSeconds(1);
     CompletableFuture<HttpResponse<byte[]>> exchange = http.send(built, BodyHandlers.ofByteArray());
     CompletableFuture<T> result =
@@ -91,7 +91,8 @@ public final class HttpPeerTransport implements Transport, AutoCloseable {
     return result;
   }
 
-  /// A peer chooses its own address, but must not choose what this member asks for.
+  /// Rejects an address that includes a path or a query. A peer chooses its own address, and could
+  /// otherwise make this member send a different request.
   private URI uriOf(String address, PeerRequest request) {
     URI uri = URI.create(url(address) + target(request));
     checkArgument(address.equals(uri.getRawAuthority()), "The address is not HOST:PORT.");

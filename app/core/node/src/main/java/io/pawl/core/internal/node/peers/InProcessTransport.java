@@ -48,10 +48,12 @@ public final class InProcessTransport implements Transport {
     }
   }
 
-  /// Refuses with a fault that has no cause, as if it had crossed a network.
+  /// Serves a request. Any failure becomes a fault without a cause, as it would on a network,
+  /// because callers take the root cause for the refusal.
   private Record respond(PeerRequest request) {
     try {
-      return Responder.respond(self.orElseThrow().get(), request.route(), request, _ -> {});
+      return Responder.respond(
+          self.orElseThrow().get(), request.route(), request, /* accessCheck= */ _ -> {});
     } catch (RuntimeException e) {
       Fault refusal = Failures.faultOf(e);
       throw new Fault(refusal.sentinel(), refusal.detail());

@@ -33,7 +33,8 @@ public final class PeerClient implements Peers {
   /// Allows for the first TLS handshakes of a JVM that has just started.
   public static final Duration COLD_START_TIMEOUT = Duration.ofSeconds(3);
 
-  /// For requests whose failure leads to a decision, which a slow node must not cause.
+  /// For requests whose failure makes the other node count as gone, which must not happen to one
+  /// that is merely slow.
   public static final Duration SLOW_NODE_TIMEOUT = Duration.ofSeconds(10);
 
   /// For requests that make the other node contact further members.
@@ -46,7 +47,8 @@ public final class PeerClient implements Peers {
   private static final PeerRequest STATUS_EVEN_IF_SUSPENDED =
       PeerRequest.to(PeerRoute.STATUS).with("suspended", true);
 
-  /// Far more than a cluster has members.
+  /// Limits the addresses whose last outcome is remembered. It is far more than a cluster has
+  /// members.
   private static final int MAX_ADDRESSES = 256;
 
   private final Transport transport;
@@ -167,6 +169,9 @@ public final class PeerClient implements Peers {
     return keyRing(peer.member().httpAddress()).handle((_, failure) -> failure == null).join();
   }
 
+  /// Sends a request to [PeerRoute#JOIN].
+  ///
+  /// @param predecessors the ids of the earlier members in the joining node's data directory
   public CompletableFuture<MemberApi.JoinResponse> join(
       String address, MemberApi.JoinRequest node, List<String> predecessors) {
     PeerRequest request = PeerRequest.to(PeerRoute.JOIN, node);
@@ -176,7 +181,8 @@ public final class PeerClient implements Peers {
     return transport.send(address, request, CLUSTER_TIMEOUT, MemberApi.JoinResponse.class);
   }
 
-  /// Waits until the other node has stopped its member, and has read its log.
+  /// Asks a member to leave its cluster for a recovery. Its node responds only after it has stopped
+  /// the member and read its log.
   public CompletableFuture<Promise> requestPromise(
       RaftMember member, MemberApi.PromiseRequest recovery) {
     PeerRequest request = PeerRequest.to(PeerRoute.PROMISE, recovery);

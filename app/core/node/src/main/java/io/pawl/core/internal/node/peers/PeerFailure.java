@@ -17,15 +17,18 @@ public record PeerFailure(String reason) {
   /// The node is running, and is waiting for a cluster too.
   public static final PeerFailure NO_CLUSTER = new PeerFailure("no cluster yet");
 
-  /// Whether a running node has refused the request or the handshake. A proxy's error is neither.
+  /// Whether a failure proves that the node is running, because it has refused the request or the
+  /// TLS handshake. `REQUEST_MALFORMED` proves nothing, because an error page from a proxy is
+  /// reported as that too.
   public static boolean isRefusal(Throwable failure) {
     return Throwables.getRootCause(failure) instanceof Fault fault
         ? fault.sentinel() != RequestError.REQUEST_MALFORMED
         : Throwables.getCausalChain(failure).stream().anyMatch(PeerFailure::isTlsRefusal);
   }
 
-  /// A peer's TLS alert and a connection that was closed during the handshake cause the same
-  /// exception, so this has to look at the message.
+  /// Whether either side has rejected the other's certificate. This has to look at the message,
+  /// because a peer's TLS alert causes the same exception as a connection that was closed during
+  /// the handshake.
   private static boolean isTlsRefusal(Throwable cause) {
     return cause instanceof CertificateException
         || (cause instanceof SSLException

@@ -4,10 +4,9 @@ package io.pawl.core.internal.node.peers;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.net.HostAndPort;
-import com.google.common.net.UrlEscapers;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pawl.core.internal.node.peers.IncomingRequest.Sender;
 import io.pawl.core.internal.node.settings.Address;
-import io.pawl.core.internal.protocol.HttpInput;
 import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
@@ -15,7 +14,6 @@ import io.pawl.core.internal.protocol.tls.Handshakes;
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
-import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.FairSet;
@@ -23,8 +21,6 @@ import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.ThreadRole;
 import io.pawl.ports.support.WarningLimit;
 import java.net.InetAddress;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -61,11 +57,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A small HTTP server for JSON requests from members and operators. With TLS, nobody without a
-/// certificate from the members' CA completes a handshake, and no thread waits for one.
+/// certificate from the members' CA completes a handshake, and no thread waits for one. A single
+/// Netty thread reads and authenticates the requests, and the [Handler] responds to each on a
+/// worker thread.
 ///
 /// It uses the relocated Netty that comes with Ratis, so that it cannot conflict with the
 /// application's Netty (ADR 0105).
 final class PeerListener implements AutoCloseable {
+  /// Limits the connections that have yet to authenticate.
   static final int MAX_ANONYMOUS = 256;
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerListener.class);
@@ -77,13 +76,14 @@ final class PeerListener implements AutoCloseable {
   private final WarningLimit warnings = new WarningLimit();
   private final ResourceStack resources = new ResourceStack();
 
-  /// The connections that have yet to authenticate, which anyone can open.
+  /// The connections that have yet to authenticate, which anyone can open. When the set is full,
+  /// adding a connection evicts another, which is then closed.
   private final FairSet<InetAddress, Channel> anonymous = new FairSet<>(MAX_ANONYMOUS);
 
   /// What a listener serves.
   interface Handler {
     /// Returns a document, or a [Download]. May block, and refuses by throwing.
-    Record respond(Request request);
+    Record respond(IncomingRequest request);
 
     /// The refusal of a request that no route matches.
     Fault unknownRoute();
@@ -95,67 +95,6 @@ final class PeerListener implements AutoCloseable {
   /// A response that is not JSON.
   record Download(Bytes content) {}
 
-  /// The owner of a certificate from the members' CA.
-  ///
-  /// @param isOperator whether the certificate is client-only, so that its owner is not a member
-  record Sender(NodeName name, boolean isOperator) {}
-
-  /// A request.
-  ///
-  /// @param sender empty without TLS
-  record Request(
-      String method,
-      String path,
-      Map<String, List<String>> query,
-      Optional<String> idempotencyKey,
-      Bytes body,
-      InetAddress source,
-      Optional<Sender> sender)
-      implements HttpInput {
-    /// Whether a route matches, whose pattern may end with `*` for the last segment.
-    boolean matches(String routeMethod, String pattern) {
-      return method.equals(routeMethod)
-          && (pattern.equals(path) || pattern.equals(directory() + "*"));
-    }
-
-    private String directory() {
-      return path.substring(0, path.lastIndexOf('/') + 1);
-    }
-
-    @Override
-    public String wildcard() {
-      return path.substring(directory().length());
-    }
-
-    @Override
-    public List<String> parameters(String name) {
-      return query.getOrDefault(name, List.of());
-    }
-
-    @Override
-    public <T extends Record> T json(Class<T> type) {
-      return Json.read(body.toArray(), type);
-    }
-
-    /// Names the sender for the log.
-    String describeSender() {
-      String name = sender.map(it -> it.name().value()).orElse("anonymous");
-      return UrlEscapers.urlPathSegmentEscaper().escape(name) + " at " + source.getHostAddress();
-    }
-
-    boolean isFromOperator() {
-      return sender.filter(Sender::isOperator).isPresent();
-    }
-
-    /// Throws if the sender's certificate names another node. Without TLS, anyone passes.
-    void requireFrom(NodeName node) {
-      if (sender.isPresent() && !sender.get().name().equals(node)) {
-        throw RequestError.NOT_PERMITTED.fault(
-            "This takes the member certificate of %s.", node.value());
-      }
-    }
-  }
-
   /// @param tls trusts only members and operators
   /// @param workers runs the handler
   PeerListener(Optional<Credentials> tls, Handler handler, Executor workers) {
@@ -164,18 +103,9 @@ final class PeerListener implements AutoCloseable {
     this.workers = workers;
   }
 
-  /// Starts the event loop, which Netty creates and [#close] ends.
-  private EventLoopGroup startLoop() {
-    EventLoopGroup loop =
-        new NioEventLoopGroup(1, new DefaultThreadFactory(ThreadRole.PEER_LISTENER.prefix()));
-    Thread thread = loop.submit(Thread::currentThread).syncUninterruptibly().getNow();
-    resources.add(() -> {
-      loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-      Uninterruptibles.joinUninterruptibly(thread);
-    });
-    return loop;
-  }
-
+  /// Binds the address, and serves it until this listener is closed.
+  ///
+  /// @throws Fault `ADDRESS_UNAVAILABLE`
   void listen(Address address) {
     EventLoopGroup loop = startLoop();
     Optional<SSLContext> context = tls.map(Credentials::context);
@@ -209,6 +139,18 @@ final class PeerListener implements AutoCloseable {
     }
   }
 
+  /// Starts the event loop, which Netty creates and [#close] ends.
+  private EventLoopGroup startLoop() {
+    EventLoopGroup loop =
+        new NioEventLoopGroup(1, new DefaultThreadFactory(ThreadRole.PEER_LISTENER.prefix()));
+    Thread thread = loop.submit(Thread::currentThread).syncUninterruptibly().getNow();
+    resources.add(() -> {
+      loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+      Uninterruptibles.joinUninterruptibly(thread);
+    });
+    return loop;
+  }
+
   private static SslHandler requireCertificate(SSLContext context) {
     SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(false);
@@ -216,7 +158,8 @@ final class PeerListener implements AutoCloseable {
     return new SslHandler(engine);
   }
 
-  /// No route takes a large body, so a request with one is meant for some other route.
+  /// Collects the body of a request. No route takes a large body, so an oversized request is
+  /// refused like one for an unknown route.
   private final class Aggregator extends HttpObjectAggregator {
     private final Address address;
 
@@ -227,12 +170,13 @@ final class PeerListener implements AutoCloseable {
 
     @Override
     protected void handleOversizedMessage(ChannelHandlerContext channel, HttpMessage request) {
-      // The sender is not needed, but one that fails these checks must get no response.
+      // Called only so that it throws: a sender that fails authentication must get no response.
       authenticate(channel, request, address);
       channel.writeAndFlush(problem(handler.unknownRoute()));
     }
   }
 
+  /// Authenticates each request of one connection, and hands it to a worker.
   private final class Connection extends SimpleChannelInboundHandler<FullHttpRequest> {
     private final Address address;
     private final InetAddress source;
@@ -246,8 +190,8 @@ final class PeerListener implements AutoCloseable {
     protected void channelRead0(ChannelHandlerContext channel, FullHttpRequest message) {
       checkArgument(message.decoderResult().isSuccess(), "Malformed request.");
       QueryStringDecoder target = new QueryStringDecoder(message.uri());
-      Request request =
-          new Request(
+      IncomingRequest request =
+          new IncomingRequest(
               message.method().name(),
               target.path(),
               target.parameters(),
@@ -292,7 +236,7 @@ final class PeerListener implements AutoCloseable {
     return Optional.of(new Sender(name, Credentials.isPeerClientOnly(session)));
   }
 
-  private FullHttpResponse respond(Request request) {
+  private FullHttpResponse respond(IncomingRequest request) {
     try {
       Record body = handler.respond(request);
       return body instanceof Download(Bytes content)

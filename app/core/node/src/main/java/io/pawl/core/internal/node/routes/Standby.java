@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// What a node can report while no member is serving. Its methods do not block.
+/// What the routes can ask of a node without a serving replica. A node is *in standby* while no
+/// member is serving: for example, while it joins, repairs its member, or is suspended. Methods do
+/// not block.
 public interface Standby {
   /// Whether the running member has yet to record that its Raft address has changed.
   boolean isMoving();

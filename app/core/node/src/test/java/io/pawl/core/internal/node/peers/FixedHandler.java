@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /// Gives every request the same response.
 record FixedHandler(Supplier<Record> response) implements PeerListener.Handler {
   @Override
-  public Record respond(PeerListener.Request request) {
+  public Record respond(IncomingRequest request) {
     return response.get();
   }
 
