@@ -27,7 +27,7 @@ public final class MemberMonitor {
   /// How long a member counts as ready without another observation. It exceeds the pause between
   /// two observations plus the timeout of a read barrier, so only a member that is stuck reaches
   /// it.
-  private static final Duration READY_FOR = Duration.ofSeconds(5);
+  private static final Duration MAX_SAMPLE_AGE = Duration.ofSeconds(5);
 
   private final Replica replica;
   private final Readiness readiness;
@@ -36,7 +36,9 @@ public final class MemberMonitor {
   private final Supplier<Optional<String>> pausedWork;
   private final AtomicReference<Sample> latest;
 
+  /// The result of one observation, and when that observation began.
   private record Sample(long startNanos, Vitals vitals) {
+    /// Observations may overlap, so the one that finishes last is not always the newest.
     Sample orLater(Sample other) {
       return other.startNanos - startNanos >= 0 ? other : this;
     }
@@ -74,7 +76,8 @@ public final class MemberMonitor {
             survey.get(),
             KeyRing.storedIn(replica.state()),
             pausedWork.get());
-    // Until a member has first caught up, it may have only a fraction of the rows, and old keys.
+    // Until a member has first caught up, it may have only a fraction of the rows, and old keys, so
+    // neither is reported. A row count in the previous sample shows that it has caught up before.
     boolean hasCaughtUp = problems.isEmpty() || latest().rows().isPresent();
     Vitals vitals =
         new Vitals(
@@ -124,11 +127,12 @@ public final class MemberMonitor {
     }
   }
 
-  /// The result of the latest observation. Never blocks.
+  /// The result of the latest observation. A ready member counts as stuck if that is too old. Never
+  /// blocks.
   public Vitals latest() {
     Sample sample = requireNonNull(latest.get());
     Duration age = Duration.ofNanos(nanos() - sample.startNanos());
-    if (sample.vitals().problems().isEmpty() && age.compareTo(READY_FOR) > 0) {
+    if (sample.vitals().problems().isEmpty() && age.compareTo(MAX_SAMPLE_AGE) > 0) {
       String stuck = "This member has not completed a health check for %s seconds. Check the disk.";
       return sample.vitals().withProblem(Kind.STUCK.because(stuck.formatted(age.toSeconds())));
     }

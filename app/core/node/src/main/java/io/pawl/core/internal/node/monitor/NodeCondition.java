@@ -8,12 +8,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What a node knows about itself at one moment, whether or not a member is running.
+/// What a node knows about itself at one moment, whether or not a member is running. The
+/// [WarningRules] derive its warnings from this.
 ///
 /// @param certificate empty without TLS
 /// @param backups empty if none are scheduled
 /// @param kekIds starts with the new KEK during a replacement
-/// @param newDatabase the database's ID, if the node was started with another
+/// @param newDatabase the database's current ID, if it differs from the configured one
 /// @param foreignPeer what to do about a peer that runs in another cluster, if there is one
 /// @param watchFailures the causes of the failed watches that the application has not closed
 /// @param configuredNodes the number of configured peers, including this node

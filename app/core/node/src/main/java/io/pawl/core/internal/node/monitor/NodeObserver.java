@@ -14,8 +14,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells the operator what has changed, by comparing successive observations of this node. A state
-/// that lasts less than the interval between two observations may go unnoticed.
+/// Logs the changes of this node's readiness and of its cluster, by comparing successive
+/// observations. A state that lasts less than the interval between two observations may go
+/// unnoticed.
 public final class NodeObserver {
   private static final Logger LOG = LoggerFactory.getLogger(NodeObserver.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);
@@ -37,17 +38,17 @@ public final class NodeObserver {
     }
   }
 
-  private final Supplier<Observation> node;
+  private final Supplier<Observation> nextObservation;
   private final Consumer<Error> onError;
 
-  // Observations never overlap.
-  private long observations;
+  // These need no lock, because observations never overlap.
+  private long observationCount;
   private Optional<List<ReadinessProblem>> loggedProblems = Optional.empty();
   private Optional<ClusterObservation> lastCluster = Optional.empty();
 
   /// @param onError must halt the node
-  public NodeObserver(Supplier<Observation> node, Consumer<Error> onError) {
-    this.node = node;
+  public NodeObserver(Supplier<Observation> nextObservation, Consumer<Error> onError) {
+    this.nextObservation = nextObservation;
     this.onError = onError;
   }
 
@@ -61,7 +62,7 @@ public final class NodeObserver {
   private void observe() {
     Observation now;
     try {
-      now = node.get();
+      now = nextObservation.get();
     } catch (RuntimeException e) {
       // A member that is being stopped can fail in any way. The next observation tells why.
       LOG.debug("Cannot observe this node.", e);
@@ -71,7 +72,8 @@ public final class NodeObserver {
       return;
     }
     if (now.cluster().isPresent()) {
-      for (ClusterObservation.Change change : now.cluster().get().changesSince(lastCluster)) {
+      for (ClusterChanges.Change change :
+          ClusterChanges.between(lastCluster, now.cluster().get())) {
         LOG.atLevel(change.level()).log(change.message());
       }
       lastCluster = now.cluster();
@@ -79,14 +81,15 @@ public final class NodeObserver {
     logReadiness(now.problems());
   }
 
+  /// Logs the problems, or that there are none, unless that was the last thing logged.
   private void logReadiness(List<ReadinessProblem> problems) {
-    boolean isStarting = ++observations <= STARTUP_OBSERVATIONS && loggedProblems.isEmpty();
-    Optional<List<ReadinessProblem>> reason =
+    boolean isStarting = ++observationCount <= STARTUP_OBSERVATIONS && loggedProblems.isEmpty();
+    Optional<List<ReadinessProblem>> withoutProgress =
         Optional.of(problems.stream().map(ReadinessProblem::withoutProgress).toList());
-    if (reason.equals(loggedProblems) || (isStarting && !problems.isEmpty())) {
+    if (withoutProgress.equals(loggedProblems) || (isStarting && !problems.isEmpty())) {
       return;
     }
-    loggedProblems = reason;
+    loggedProblems = withoutProgress;
     if (problems.isEmpty()) {
       LOG.info("This node is ready.");
     } else {

@@ -33,13 +33,15 @@ public final class NodeWarnings {
             now,
             node.backups().flatMap(MemberStatus.Backups::lastSuccess),
             node.certificate().map(MemberStatus.Certificate::expiry));
+    // A warning has not ended if only its message has changed.
     onlyIn(before, now)
         .filter(ended -> now.stream().noneMatch(it -> it.kind().equals(ended.kind())))
         .forEach(it -> LOG.info("The warning {} has ended.", it.kind()));
     onlyIn(now, before).forEach(it -> LOG.warn("Warning {}: {}", it.kind(), it.message()));
   }
 
-  /// Omits the absent members, because a [ClusterObservation] logs them.
+  /// Returns the warnings that `others` lacks. Omits those about absent members, which
+  /// [ClusterChanges] logs.
   private static Stream<Warning> onlyIn(List<Warning> warnings, List<Warning> others) {
     return warnings.stream()
         .filter(it -> !others.contains(it) && !WarningKind.MEMBER_UNREACHABLE.isKindOf(it));

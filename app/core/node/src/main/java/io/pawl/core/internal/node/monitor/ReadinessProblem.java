@@ -23,7 +23,9 @@ public record ReadinessProblem(Kind kind, String message) {
     NO_QUORUM,
     /// The member has many committed entries left to apply.
     LAGGING,
+    /// The member lacks a key that it needs, or cannot use it.
     KEYS,
+    /// The Raft log cannot serve.
     LOG,
     CERTIFICATE,
     /// Does not by itself make a node unready, but may explain its other problems.

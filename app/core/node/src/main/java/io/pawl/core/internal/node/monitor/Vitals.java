@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 /// What a node tells its application about itself.
 ///
 /// @param problems why it is not ready
+/// @param writesRefused why the cluster refuses writes, while a member is short of disk space
 /// @param rows the number of rows in all tables. Empty unless it has a usable copy of them
 /// @param ring likewise empty unless it has a usable copy of the database
 public record Vitals(

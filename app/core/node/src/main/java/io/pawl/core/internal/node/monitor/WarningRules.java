@@ -51,7 +51,8 @@ record WarningRules(Instant startedAt) {
             node.foreignPeer().stream().map(WarningRules::ofForeignPeer),
             node.newDatabase().stream().map(WarningRules::ofNewDatabase),
             node.watchFailures().stream().map(WarningRules::ofFailedWatch),
-            // A node that is joining replays old entries, which say nothing about the present.
+            // A node that is still joining has no members. It replays old entries, which say
+            // nothing about the present.
             cluster.filter(it -> !it.members().isEmpty()).stream()
                 .flatMap(it -> ofCluster(it, node)))
         .toList();
@@ -93,7 +94,7 @@ record WarningRules(Instant startedAt) {
         .orElseGet(() -> new Headroom(node.disk(), /* nextSnapshotBytes= */ 0));
   }
 
-  private Optional<Warning> ofDisk(Headroom headroom) {
+  private static Optional<Warning> ofDisk(Headroom headroom) {
     return !headroom.isLow()
         ? Optional.empty()
         : Optional.of(
@@ -102,7 +103,7 @@ record WarningRules(Instant startedAt) {
                 LongMath.divide(headroom.disk().reserve(), 1 << 20, RoundingMode.CEILING)));
   }
 
-  private static Warning ofPause(String shortage) {
+  private static Warning ofPausedErasure(String shortage) {
     return DISK_SPACE_LOW.warning(
         "%s Grow the disk, or free space on it. The work then resumes by itself.", shortage);
   }
@@ -123,20 +124,23 @@ record WarningRules(Instant startedAt) {
         cause);
   }
 
-  private Stream<Warning> ofCluster(ClusterObservation cluster, NodeCondition node) {
+  private static Stream<Warning> ofCluster(ClusterObservation cluster, NodeCondition node) {
     MemberStatus self = cluster.self();
     return Streams.concat(
         cluster.absentees().map(WarningRules::ofAbsentMember),
-        ofSize(cluster.members().size(), node.configuredNodes()).stream(),
-        cluster.pausedWork().stream().map(WarningRules::ofPause),
+        ofTooFewMembers(cluster.members().size(), node.configuredNodes()).stream(),
+        cluster.pausedWork().stream().map(WarningRules::ofPausedErasure),
         cluster.ring().stream()
             .flatMap(ring ->
                 Stream.of(
-                    ofVersions(self.versions()), ofKeks(ring, node.kekIds()), ofRingSize(ring)))
+                    ofUnfinishedUpgrade(self.versions()),
+                    ofKekReplacement(ring, node.kekIds()),
+                    ofRingSize(ring)))
             .flatMap(Optional::stream));
   }
 
-  /// An absent member may have been recovered, and may then hold the only copy of later writes.
+  /// The advice discourages a removal, because the cluster may have been recovered on the absent
+  /// node, which would then hold the only copy of later writes.
   private static Warning ofAbsentMember(Report report) {
     return MEMBER_UNREACHABLE.warning(
         "%s is %s at %s. Check its log, and restart it before another member fails. Remove it only if its data is lost.",
@@ -145,7 +149,7 @@ record WarningRules(Instant startedAt) {
         report.member().httpAddress());
   }
 
-  private static Optional<Warning> ofSize(int members, int configured) {
+  private static Optional<Warning> ofTooFewMembers(int members, int configured) {
     return members >= configured
         ? Optional.empty()
         : Optional.of(
@@ -154,7 +158,7 @@ record WarningRules(Instant startedAt) {
                 members, configured, members == 1 ? "is" : "are"));
   }
 
-  private Optional<Warning> ofVersions(MemberStatus.Versions versions) {
+  private static Optional<Warning> ofUnfinishedUpgrade(MemberStatus.Versions versions) {
     return versions.supported().isAfter(versions.cluster())
         ? Optional.of(
             UPGRADE_UNFINISHED.warning(
@@ -163,7 +167,7 @@ record WarningRules(Instant startedAt) {
         : Optional.empty();
   }
 
-  private Optional<Warning> ofKeks(KeyRing ring, List<String> kekIds) {
+  private static Optional<Warning> ofKekReplacement(KeyRing ring, List<String> kekIds) {
     List<String> configured = kekIds.stream().distinct().toList();
     boolean isOldKekNeeded = !ring.kek().stillNeeded().isEmpty();
     if (configured.size() == 1 && !isOldKekNeeded) {
@@ -180,7 +184,7 @@ record WarningRules(Instant startedAt) {
                 "The cluster still needs the old KEK. Finish the replacement once every node has both KEKs. Run `pawl kek replace`, or call `Keys.replaceKek`."));
   }
 
-  private Optional<Warning> ofRingSize(KeyRing ring) {
+  private static Optional<Warning> ofRingSize(KeyRing ring) {
     return ring.keys().size() <= KeyRing.MAX_KEYS / 2
         ? Optional.empty()
         : Optional.of(

@@ -58,13 +58,13 @@ final class ClusterObservationTest {
             Optional.empty(),
             Optional.empty());
 
-    assertThat(replaying.changesSince(Optional.empty()))
+    assertThat(ClusterChanges.between(Optional.empty(), replaying))
         .singleElement()
         .satisfies(change -> assertThat(change.message()).startsWith("Running as member"));
   }
 
   private static Stream<String> changesTo(KeyRing ring) {
-    return ClusterObservation.keys(Optional.of(RING), ring).map(ClusterObservation.Change::message);
+    return ClusterChanges.keys(Optional.of(RING), ring).map(ClusterChanges.Change::message);
   }
 
   private static RingKey key(int id, Purpose purpose, long revision) {
