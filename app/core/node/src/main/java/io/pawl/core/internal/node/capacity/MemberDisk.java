@@ -21,8 +21,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Measures a member's [Headroom], and gives back the space of its log and of its store's garbage.
-/// Thread-safe.
+/// Keeps a member's disk from filling up. It [measures][#headroom] the free space, and reclaims
+/// some in two ways: by an [early snapshot][#tick], which shortens the log, and by [rewriting the
+/// store][#compactStore] without its garbage. Thread-safe.
 public final class MemberDisk {
   private static final Logger LOG = LoggerFactory.getLogger(MemberDisk.class);
 
@@ -54,13 +55,14 @@ public final class MemberDisk {
     this.onCorruption = onCorruption;
   }
 
+  /// Supplies the log once it has started. Call this before [#tick].
   public void attach(LogMaintenance started) {
     log = Optional.of(started);
   }
 
-  /// Measures the disk. A second snapshot or a second store occupies the very room that is kept for
-  /// a copy, and will give it back, so it counts as free. Otherwise, using that room would stop
-  /// writes. The reserve must really be free, however.
+  /// Measures the disk. While a second snapshot or a second store exists, it *borrows* the room
+  /// that the thresholds keep for a copy. Borrowed space counts as free, because a compaction would
+  /// otherwise stop writes. The exception is a disk whose real free space is below the reserve.
   public Headroom headroom() {
     // Read the borrowed bytes first. In the other order, a file that is deleted between the two
     // readings would count as neither free nor borrowed.
@@ -114,12 +116,13 @@ public final class MemberDisk {
   public void compactStore() {
     Headroom headroom = headroom();
     long rowBytes = headroom.nextSnapshotBytes();
-    // A member that is short of space tries for any gain that is likely, and not only a sure one.
-    long worthwhile =
+    // Normally, the store must exceed the most that its copy can take, so that the gain is sure. A
+    // member that is short of space also tries for a gain that is only likely.
+    long maxBytesWithoutRewrite =
         headroom.admitsWrites()
             ? headroom.copyBytes() + MIN_GARBAGE_BYTES
             : rowBytes + rowBytes / 8;
-    if (storeBytes() > worthwhile) {
+    if (storeBytes() > maxBytesWithoutRewrite) {
       requireRoom(rowBytes);
       rewrite();
     }
@@ -137,7 +140,7 @@ public final class MemberDisk {
           new RewritePacer() {
             @Override
             public void beforeBatch() {
-              requireRoom(0);
+              requireRoom(/* bytes= */ 0);
             }
 
             @Override
@@ -153,6 +156,7 @@ public final class MemberDisk {
     }
   }
 
+  /// Throws unless this many bytes fit, besides the free space that the log always needs.
   private void requireRoom(long bytes) {
     DiskSpace disk = space.get();
     long missing = bytes + disk.logBytes() - disk.free();
