@@ -32,7 +32,7 @@ final class DiskReserveTest {
   void rows_can_be_removed_within_the_disk_reserve() {
     long reserve = home.toFile().getUsableSpace() * 3 / 2;
     try (Nodes nodes = new Nodes(home, 2)) {
-      fillAndRestart(nodes, new Limits(Limits.DEFAULT_SNAPSHOT_EVERY, reserve));
+      fillAndRestart(nodes, Limits.DEFAULT.withReserve(reserve));
 
       assertOnlyRemovalsWork(nodes);
       Node node = nodes.get(0);

@@ -22,15 +22,16 @@ import java.util.Set;
 
 /// Creates the members of a data directory, and deletes those that are no longer needed.
 ///
-/// A member's files are no proof that they may be deleted, and neither is their absence from the
-/// manifest: an operator may have copied them here. Pawl therefore writes a *marker file* for each
-/// member that it creates, and deletes only those members that it has made *disposable*:
+/// An operator may have copied a member's files here, so Pawl deletes only what it has recorded as
+/// its own. It keeps two empty files for that. A *marker* shows that Pawl created the member, and a
+/// *disposable flag* allows the member to be deleted:
 ///
 /// ```
-/// allocate           writes the marker file of a new member, which is disposable
-/// writeManifest      names it in the manifest, and makes the members that it replaces disposable
-/// deleteDisposable   deletes the disposable members, but keeps those in the manifest for good
-/// disown             deletes a member's marker file, which leaves its other files to the operator
+/// allocate           writes the flag and the marker of a new member
+/// writeManifest      names a member in the manifest, and flags the members that it replaces
+/// deleteDisposable   deletes each flagged member, or clears its flag if the manifest names it
+/// delete             deletes one member at once, whether or not it is flagged
+/// disown             removes the flag and the marker, which leaves the files to the operator
 /// ```
 public final class CreatedMembers {
   private final NodeSettings settings;
@@ -56,28 +57,33 @@ public final class CreatedMembers {
   /// files, so that a crash cannot leave files without a marker.
   public MemberIdentity allocate(ClusterId cluster, boolean bootstrapper) {
     String id = RaftMember.id(settings.name(), new SecureRandom().nextInt());
-    String listen = settings.listen().advertised().toString();
+    String listen = settings.raft().advertised().toString();
     try {
       makeDisposable(id);
-      // The marker uses up some inodes there, so that no copy gets the same fingerprint.
-      deleteTree(layout.scratch());
-      String fingerprint = layout.marker(id).create(Files.createDirectory(layout.scratch()));
-      deleteTree(layout.scratch());
-      return MemberIdentity.of(id, cluster, bootstrapper, listen, fingerprint);
+      return MemberIdentity.of(id, cluster, bootstrapper, listen, createMarker(id));
     } catch (IOException e) {
-      // If the directory was replaced meanwhile, the layout throws that cause instead.
+      // If the directory was replaced meanwhile, layout.root() throws DIRECTORY_REPLACED instead.
       throw DiskFaults.unavailable(layout.root(), e);
     }
   }
 
+  /// Returns the fingerprint of the new [CopyMarker], which needs an empty scratch directory.
+  private String createMarker(String id) throws IOException {
+    deleteTree(layout.scratch());
+    String fingerprint = layout.marker(id).create(Files.createDirectory(layout.scratch()));
+    deleteTree(layout.scratch());
+    return fingerprint;
+  }
+
   /// Atomically and durably names this member in the manifest, unless it is there already. That
-  /// protects the member from [#deleteDisposable].
+  /// protects the member from [#deleteDisposable]. For a new member that will join a cluster, this
+  /// first raises the [VersionMarker], so that an earlier release cannot open the directory during
+  /// the join.
   public void writeManifest(MemberIdentity member) {
     if (manifest.holds(member)) {
       return;
     }
     if (!member.bootstrapper() && !manifest.ids().contains(member.id())) {
-      // Keeps an earlier release from opening the directory of a member that is still joining.
       version.raiseTo(ClusterVersion.OLDEST_OPENABLE);
     }
     DiskFaults.run(
@@ -98,12 +104,12 @@ public final class CreatedMembers {
 
   private void makeDisposable(String id) throws IOException {
     DurableFile.createDirectories(layout.disposable());
-    if (Files.notExists(disposableFile(id), LinkOption.NOFOLLOW_LINKS)) {
-      DurableFile.create(disposableFile(id), Bytes.EMPTY);
+    if (Files.notExists(disposableFlag(id), LinkOption.NOFOLLOW_LINKS)) {
+      DurableFile.create(disposableFlag(id), Bytes.EMPTY);
     }
   }
 
-  private Path disposableFile(String id) {
+  private Path disposableFlag(String id) {
     return layout.disposable().resolve(id);
   }
 
@@ -114,22 +120,22 @@ public final class CreatedMembers {
     }
     for (String id : layout.namesIn(layout.disposable())) {
       if (manifest.ids().contains(id)) {
-        DiskFaults.run(layout.root(), () -> Files.delete(disposableFile(id)));
+        DiskFaults.run(layout.root(), () -> Files.delete(disposableFlag(id)));
       } else {
         delete(id);
       }
     }
   }
 
-  /// Deletes a member that is not in the manifest. It stays disposable until the end, so that an
-  /// interrupted deletion is finished later.
+  /// Deletes a member. The caller must know that the manifest does not name it. Its flag is removed
+  /// last, so that an interrupted deletion is finished later.
   public void delete(String id) {
     DiskFaults.run(
         layout.root(),
         () -> {
           new MemberFiles(layout, id, settings.engine()).delete();
           Files.deleteIfExists(layout.marker(id).file());
-          Files.deleteIfExists(disposableFile(id));
+          Files.deleteIfExists(disposableFlag(id));
         });
   }
 
@@ -138,7 +144,7 @@ public final class CreatedMembers {
     DiskFaults.run(
         layout.root(),
         () -> {
-          Files.deleteIfExists(disposableFile(id));
+          Files.deleteIfExists(disposableFlag(id));
           Files.deleteIfExists(layout.marker(id).file());
         });
   }

@@ -42,13 +42,14 @@ public final class Engines {
     return Stream.concat(names().stream(), BUNDLED.keySet().stream()).distinct();
   }
 
-  /// Uses Pawl's own class loader, so that every thread finds the same engines.
+  /// Returns the installed engines. Uses Pawl's own class loader, so that every thread finds the
+  /// same.
   public static List<Engine> installed() {
     return installedIn(Engine.class.getClassLoader());
   }
 
-  /// Fails if one of Pawl's engines is present but not listed as a service. Otherwise, the order in
-  /// which jars were merged would silently select the engine.
+  /// Fails if one of Pawl's engines is present but not listed as a service. That happens when jars
+  /// are merged and one service file overwrites another, which would silently decide the engine.
   static List<Engine> installedIn(ClassLoader loader) {
     List<Engine> engines = ImmutableList.copyOf(ServiceLoader.load(Engine.class, loader));
     BUNDLED.forEach((name, classFile) ->

@@ -44,7 +44,8 @@ final class FileSystemChecks {
     return existing;
   }
 
-  /// Probes the file system in the directory, or in its nearest existing ancestor.
+  /// Checks that a file can be replaced atomically and durably, by trying that in the directory or
+  /// in its nearest existing ancestor.
   static void requireDurableRename(Path root) {
     Path existing = nearestDirectory(root);
     try {

@@ -58,7 +58,7 @@ final class Layout {
   }
 
   /// Only Pawl 5 created this path, so it identifies a directory that is too old to open.
-  Path kind() {
+  Path release5Kind() {
     return internal().resolve("kind");
   }
 

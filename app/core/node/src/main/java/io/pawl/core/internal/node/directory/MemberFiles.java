@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /// ```
 /// log/              the Raft log, votes and snapshots
 /// store-ENGINE/     the generations of the store, see DiskLocation
-/// corrupt-store/    the previous store, until the snapshot and the log have been verified
+/// corrupt-store/    a quarantined store, until the snapshot and the log have been verified
 /// ```
 ///
 /// The store can be rebuilt from the latest snapshot and the log. This is how a node replaces a
@@ -65,8 +65,8 @@ public final class MemberFiles {
         .toList();
   }
 
-  /// Returns the data in the directory that this member does not use: its stores of other engines,
-  /// even of those that are no longer installed, and the directories of other members.
+  /// Returns what the data directory holds that this member does not use: its stores of other
+  /// engines, even of those that are no longer installed, and the directories of other members.
   public List<Path> unusedData() {
     Stream<Path> stores =
         layout.namesIn(home()).stream()
@@ -76,12 +76,12 @@ public final class MemberFiles {
     Stream<Path> members =
         layout.namesIn(layout.root()).stream()
             .filter(name -> MemberIdentity.isValidId(name) && !name.equals(id))
-            .filter(other -> new MemberFiles(layout, other, engine).exist())
+            .filter(other -> new MemberFiles(layout, other, engine).hasAnyOwnedPath())
             .map(layout::member);
     return Stream.concat(stores, members).toList();
   }
 
-  private boolean exist() {
+  private boolean hasAnyOwnedPath() {
     return ownedPaths().stream().anyMatch(Files::exists);
   }
 
@@ -92,7 +92,7 @@ public final class MemberFiles {
     }
   }
 
-  /// Returns the directory of a store, which it creates if necessary.
+  /// Returns the directory of the current engine's store, and creates it if necessary.
   public Path storeDirectory() {
     Path store = store(engine.name());
     DiskFaults.run(store, () -> DurableFile.createDirectories(store));

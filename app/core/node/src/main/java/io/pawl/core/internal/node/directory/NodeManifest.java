@@ -27,6 +27,9 @@ public final class NodeManifest {
 
   private final Layout layout;
   private Optional<MemberIdentity> member = Optional.empty();
+
+  /// What the file contains. It differs from the encoded [#member] if the file is missing or
+  /// damaged.
   private Bytes content = Bytes.EMPTY;
 
   NodeManifest(Layout layout) {
@@ -59,8 +62,8 @@ public final class NodeManifest {
     return encode(identity).equals(content);
   }
 
-  /// Atomically and durably replaces the file. If that would only have repaired the file, a failure
-  /// is logged instead of thrown.
+  /// Atomically and durably replaces the file. If the member is unchanged, the write only repairs a
+  /// damaged file, and a failure is logged instead of thrown.
   void write(MemberIdentity next) throws IOException {
     Bytes encoded = encode(next);
     try {

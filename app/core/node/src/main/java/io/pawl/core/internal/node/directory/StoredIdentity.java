@@ -20,12 +20,17 @@ import java.util.Optional;
 
 /// What a data directory says about its member. Reading it needs no lock and no key, and changes
 /// nothing.
+///
+/// Normally, the manifest names the member. If the manifest is missing or damaged, or that member's
+/// log has been erased, the directory may still hold a *lost* member: one whose log shows that it
+/// has been part of a cluster. That member then takes precedence, so that its data is not
+/// overlooked.
 public final class StoredIdentity {
   private final Layout layout;
   private final LogEngine logs;
   private final Bytes manifest;
   private final Optional<MemberIdentity> member;
-  private final boolean wasLost;
+  private final boolean isFoundWithoutManifest;
 
   /// Reads a directory, which need not exist.
   ///
@@ -34,8 +39,6 @@ public final class StoredIdentity {
     return DiskFaults.get(directory, () -> new StoredIdentity(new Layout(() -> directory), logs));
   }
 
-  /// Finds the member that the manifest names. If the manifest is missing or damaged, or that
-  /// member's log has been erased, any member that has been part of a cluster takes precedence.
   StoredIdentity(Layout layout, LogEngine logs) throws IOException {
     this.layout = layout;
     this.logs = logs;
@@ -44,7 +47,7 @@ public final class StoredIdentity {
     Optional<MemberIdentity> named = Optional.empty();
     Optional<Fault> malformed = Optional.empty();
     try {
-      // A manifest that this process may not look at must not pass for a missing one.
+      // Unlike exists(), this is true if access is denied, which must not pass for a missing file.
       if (!Files.notExists(file)) {
         content = Bytes.wrap(SectorReader.readAll(file));
         named = Optional.of(NodeManifest.decode(content));
@@ -59,7 +62,7 @@ public final class StoredIdentity {
     }
     this.manifest = content;
     this.member = lost.isPresent() ? lost : named;
-    this.wasLost = lost.isPresent();
+    this.isFoundWithoutManifest = lost.isPresent();
   }
 
   private boolean hasLog(MemberIdentity named) {
@@ -87,9 +90,9 @@ public final class StoredIdentity {
                 /* accepted= */ true,
                 /* listen= */ "",
                 /* fingerprint= */ "",
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty()));
+                /* origin= */ Optional.empty(),
+                /* predecessor= */ Optional.empty(),
+                /* fence= */ Optional.empty()));
       }
     }
     return Optional.empty();
@@ -109,9 +112,8 @@ public final class StoredIdentity {
     return manifest;
   }
 
-  /// Whether the member was found without the help of the manifest.
-  boolean wasLost() {
-    return wasLost;
+  boolean isFoundWithoutManifest() {
+    return isFoundWithoutManifest;
   }
 
   /// Throws if the directory only seems to be empty, because it contains the log of a member that

@@ -33,9 +33,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// What a node opens before it can run a member, and closes after its last member has stopped: the
-/// KEK, the locked data directory, the owner of its threads, and the connections to its peers.
+/// KEK, the locked data directory, the owner of its threads, the connections to its peers, its
+/// scheduled backups and its status.
 ///
 /// @param credentials empty without TLS
+/// @param scrubThread serves the scrubber of each member in turn
 /// @param backups empty if none are scheduled
 public record NodeResources(
     NodeSettings settings,
@@ -113,7 +115,7 @@ public record NodeResources(
             files,
             settings.name(),
             List.of(
-                settings.listen().advertised().getHost(), settings.http().advertised().getHost())));
+                settings.raft().advertised().getHost(), settings.http().advertised().getHost())));
   }
 
   private static DataDirectory lockDirectory(NodeSettings settings, boolean mayJoin) {

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /// Performs the effects that only the recovery of a cluster has, for the [Supervisor].
 final class RecoveryEffects {
-  /// The lifecycle's messages are the supervisor's.
+  /// Uses the logger of the [Supervisor], so that the messages of the lifecycle have one source.
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
   private final NodeSettings settings;
@@ -46,7 +46,10 @@ final class RecoveryEffects {
     return new Event.Replayed(rebuilt, directory.logOf(stopped).summarize());
   }
 
-  /// Returns empty if the peer cannot promise, or does not respond in time.
+  /// Asks a peer to leave its cluster. Returns empty if the peer cannot promise, does not respond
+  /// in time, or is no longer the same member.
+  ///
+  /// @throws Fault `RECOVERY_REFUSED` if the peer objects to the recovery
   Optional<Promise> requestPromise(RaftMember peer, ClusterId cluster) {
     var request = new MemberApi.PromiseRequest(cluster.toString(), settings.name().value());
     try {

@@ -47,6 +47,9 @@ import org.slf4j.LoggerFactory;
 /// Each of those begins with an [Event]. The [Lifecycle], a pure function, decides which effects
 /// the event has, and this class [performs][#perform] them. Both happen on the *lifecycle thread*,
 /// one event at a time. Queries only read the latest state, so they do not wait for that thread.
+///
+/// The supervisor also records why the node has *halted*, if it cannot continue, and tells the
+/// [listener][#onHalt] that closes it.
 public final class Supervisor implements Standby, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
@@ -57,7 +60,8 @@ public final class Supervisor implements Standby, AutoCloseable {
   private final Interpreter interpreter;
   private final CompletableFuture<Fault> halted = new CompletableFuture<>();
 
-  /// A copy of [#halted] that closing cancels, which ends the listener's thread.
+  /// What the [#onHalt] listener waits for. It is a copy of [#halted], so that [#close] can cancel
+  /// it, and end the listener's thread, without recording a halt.
   private final CompletableFuture<Fault> haltNotice = halted.copy();
 
   private volatile Optional<RunningMember> runningMember = Optional.empty();
@@ -71,7 +75,7 @@ public final class Supervisor implements Standby, AutoCloseable {
     NodeSettings settings = resources.settings();
     Lifecycle.Settings lifecycleSettings =
         new Lifecycle.Settings(
-            settings.listen().advertised().toString(),
+            settings.raft().advertised().toString(),
             new ExpectedDatabase(settings.database()),
             !settings.otherNodes().isEmpty(),
             settings.limits().probation());
@@ -170,6 +174,7 @@ public final class Supervisor implements Standby, AutoCloseable {
     member.failure().thenApply(fault -> onLifecycleThread(() -> onFailure(member, fault)));
   }
 
+  /// Reports a member's failure to the lifecycle, unless that member has been stopped meanwhile.
   private Lifecycle onFailure(RunningMember failed, Fault fault) {
     return runningMember().equals(Optional.of(failed))
         ? decideAndPerform(new Event.Failed(fault))
@@ -189,6 +194,8 @@ public final class Supervisor implements Standby, AutoCloseable {
     running.ifPresent(Supervisor::closeMember);
   }
 
+  /// Closes a member. A fault is only logged if the next start will repair it, or if the member had
+  /// failed already.
   private static void closeMember(RunningMember running) {
     boolean hasFailed = running.failure().isDone();
     try {
@@ -204,9 +211,9 @@ public final class Supervisor implements Standby, AutoCloseable {
     }
   }
 
-  /// Calls back at most once, on a thread that may close this object, if the node must exit.
-  public void onHalt(Consumer<Fault> halt) {
-    Halts.listen(resources.threads(), haltNotice, halt);
+  /// Calls a listener at most once, if the node halts. The listener may close this object.
+  public void onHalt(Consumer<Fault> listener) {
+    Halts.listen(resources.threads(), haltNotice, listener);
   }
 
   /// Halts the node, because one of its threads has failed in a way that nothing handles.
@@ -221,7 +228,8 @@ public final class Supervisor implements Standby, AutoCloseable {
     directory.faultIfReplaced().ifPresent(this::crash);
   }
 
-  /// A replaced directory makes other operations fail too, and is then the real cause.
+  /// Records the first reason to halt. If the data directory has been replaced, records that
+  /// instead, because it makes other operations fail too.
   private void halt(Fault reason) {
     halted.complete(directory.faultIfReplaced().orElse(reason));
   }
@@ -334,6 +342,7 @@ public final class Supervisor implements Standby, AutoCloseable {
   public void close() {
     isClosed = true;
     haltNotice.cancel(false);
+    // await() rejects the null result of runAsync.
     await(CompletableFuture.runAsync(this::stopMember, lifecycleThread).thenApply(_ -> true));
   }
 }

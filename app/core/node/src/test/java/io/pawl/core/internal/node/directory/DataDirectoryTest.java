@@ -260,7 +260,7 @@ final class DataDirectoryTest {
           directory.backups().download(), "deleted by any startup that gets far enough");
     }
     Layout layout = new Layout(() -> data);
-    write(layout.kind().resolve("application"));
+    write(layout.release5Kind().resolve("application"));
     Files.delete(layout.internal().resolve(Layout.LOCK));
     Files.delete(layout.version());
     if (versionFile != null) {
