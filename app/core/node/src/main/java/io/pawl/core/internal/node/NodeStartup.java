@@ -39,7 +39,7 @@ import java.util.function.Supplier;
 /// serving         Supervisor   has started, and has not failed    the node refuses requests
 /// admits writes   Admission    has asked its peers whether they   writes wait, if it leads
 ///                              have recovered without it
-/// confirmed       Lifecycle    knows that the cluster lists it    its predecessor is kept
+/// confirmed       Lifecycle    knows that the cluster lists it    any replaced member is kept
 /// ready           Readiness    has caught up with a quorum, and   the health check fails
 ///                              is confirmed if it has joined
 /// ```
@@ -47,7 +47,8 @@ public final class NodeStartup {
   private static final Duration STANDALONE_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration DIRECTORY_CHECK_INTERVAL = Duration.ofMillis(100);
 
-  /// Keeps a burst of functions that block from using up the threads of the process.
+  /// Keeps a burst of the application's functions that block from using up the threads of the
+  /// process.
   private static final int MAX_FUNCTION_THREADS = 512;
 
   /// Allows one thread per call. A callback may wait for another call, whose result needs a thread
@@ -70,6 +71,15 @@ public final class NodeStartup {
       awaitStandalone(node);
     }
     return node;
+  }
+
+  /// Runs a node only for as long as it takes to recover its cluster from its data.
+  public static DatabaseId recover(NodeSettings settings, boolean force) {
+    try (RunningNode node =
+        ResourceStack.ownedBy(
+            toClose -> assemble(settings, /* mayJoin= */ false, /* onHalt= */ _ -> {}, toClose))) {
+      return node.newStartupRecovery().recoverFromOwnData(force).database();
+    }
   }
 
   /// The steps of a start, none of which waits for a peer.
@@ -95,7 +105,8 @@ public final class NodeStartup {
     resources.backups().ifPresent(backups -> toClose.add(backups::abandon));
     toClose.add(() -> calls.abort(supervisor.stopReason()));
 
-    // 4. Serve the requests of members and operators. A standalone node gets only its own.
+    // 4. Serve the requests of members and operators. A standalone node opens no port, and
+    // receives only the requests that it sends to itself.
     Supplier<RouteContext> routeContext = () -> routeContext(supervisor, recovery);
     if (resources.transport() instanceof InProcessTransport loopback) {
       loopback.listen(routeContext);
@@ -106,8 +117,7 @@ public final class NodeStartup {
       toClose.add(frontend.listen(resources.credentials(), threads));
     }
 
-    // 5. Poll the directory, the peers and the node's health, each on another thread. Readiness
-    // waits for Membership only if the node has yet to join a cluster, or to rejoin one.
+    // 5. Poll the directory, the peers and the node's health, each on another thread.
     toClose.add(resources.scheduler().repeat(supervisor::checkDirectory, DIRECTORY_CHECK_INTERVAL));
     toClose.add(membership).start(threads);
     Supplier<Observation> observe = () -> observe(resources, supervisor, membership, calls);
@@ -169,14 +179,5 @@ public final class NodeStartup {
         .updateWarnings(
             observation.cluster(), membership.foreignPeerAdvice(), calls.watchFailures());
     return observation;
-  }
-
-  /// Runs a node only for as long as it takes to recover its cluster from its data.
-  public static DatabaseId recover(NodeSettings settings, boolean force) {
-    try (RunningNode node =
-        ResourceStack.ownedBy(
-            toClose -> assemble(settings, /* mayJoin= */ false, /* onHalt= */ _ -> {}, toClose))) {
-      return node.newStartupRecovery().recoverFromOwnData(force).database();
-    }
   }
 }

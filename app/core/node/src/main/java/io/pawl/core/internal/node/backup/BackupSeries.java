@@ -44,8 +44,12 @@ import java.util.stream.IntStream;
 /// *ledger* on the data disk lists the backups that this node has published, oldest first, each as
 /// a line `FINGERPRINT NAME`. Only a file that matches its line is the node's own.
 final class BackupSeries {
+  /// The highest sequence number that fits the nine digits of a name.
   private static final long MAX_SEQUENCE = 999_999_999;
+
+  /// How many of the latest lines stay in the ledger even if their files are not found.
   private static final int RECENT_LINES = 1000;
+
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
@@ -60,8 +64,9 @@ final class BackupSeries {
   private final Supplier<Path> ledger;
   private final NodeName node;
   private final String prefix;
-  private final Pattern names;
+  private final Pattern namePattern;
 
+  /// A file that is named like a backup of this series, and the numbers in its name.
   record Entry(Path file, long sequence, Instant time) {}
 
   BackupSeries(Path directory, Supplier<Path> ledger, NodeName node, ClusterId cluster) {
@@ -69,24 +74,23 @@ final class BackupSeries {
     this.ledger = ledger;
     this.node = node;
     this.prefix = node.value() + "-" + cluster;
-    this.names = Pattern.compile(Pattern.quote(prefix) + "-(\\d{6,9})-(\\w+)\\.backup");
+    this.namePattern = Pattern.compile(Pattern.quote(prefix) + "-(\\d{6,9})-(\\w+)\\.backup");
   }
 
   /// The newest of this node's own backups.
   Optional<Entry> latest() throws IOException {
-    return Optional.ofNullable(own().lastEntry()).map(Map.Entry::getValue);
+    return Optional.ofNullable(ownBackups().lastEntry()).map(Map.Entry::getValue);
   }
 
   /// Copies a file into the series. It appears under its name only once it is durable and verified,
   /// and never replaces another, which a clone of this node may have just published.
   Path publish(Path source, Instant time, Consumer<Path> verifier) throws IOException {
-    long highest = all().stream().mapToLong(Entry::sequence).max().orElse(0);
+    long highest = filesInSeries().stream().mapToLong(Entry::sequence).max().orElse(0);
     long sequence = Math.min(highest + 1, MAX_SEQUENCE);
     Path target =
         directory.resolve(
             String.format(Locale.ROOT, "%s-%06d-%s.backup", prefix, sequence, TIME.format(time)));
-    // Update the ledger first. A crash then leaves a line without a backup, which identifies the
-    // partial file.
+    // Update the ledger first. If a crash leaves a partial file, its line then lets prune find it.
     String fingerprint = fingerprint(source);
     List<String> lines = new ArrayList<>(linesToKeep());
     lines.add(fingerprint + " " + target.getFileName());
@@ -114,7 +118,7 @@ final class BackupSeries {
         Files.deleteIfExists(partial(fingerprint.group()));
       }
     }
-    Map<String, Entry> own = own();
+    Map<String, Entry> own = ownBackups();
     List<String> oldest = own.keySet().stream().limit(Math.max(0, own.size() - keep)).toList();
     for (String line : oldest) {
       Files.deleteIfExists(requireNonNull(own.get(line)).file());
@@ -136,8 +140,8 @@ final class BackupSeries {
   }
 
   /// This node's own backups, oldest first, by their lines in the ledger.
-  private SequencedMap<String, Entry> own() throws IOException {
-    List<Entry> files = all();
+  private SequencedMap<String, Entry> ownBackups() throws IOException {
+    List<Entry> files = filesInSeries();
     SequencedMap<String, Entry> own = new LinkedHashMap<>();
     for (String line : ledgerLines()) {
       files.stream().filter(it -> matches(line, it.file())).forEach(it -> own.put(line, it));
@@ -145,10 +149,10 @@ final class BackupSeries {
     return own;
   }
 
-  /// Returns the lines of this node's own backups, and the most recent other lines. The files of
-  /// those may only seem to be gone, because the backup disk is not mounted.
+  /// Returns the lines of this node's own backups, and the most recent other lines. A line without
+  /// a file is not dropped at once, because the backup disk may only be unmounted.
   private List<String> linesToKeep() throws IOException {
-    Set<String> own = own().keySet();
+    Set<String> own = ownBackups().keySet();
     List<String> lines = ledgerLines();
     return IntStream.range(0, lines.size())
         .filter(i -> own.contains(lines.get(i)) || lines.size() - i <= RECENT_LINES)
@@ -179,8 +183,8 @@ final class BackupSeries {
         .toString();
   }
 
-  /// The files that are named like backups of this series, by sequence number.
-  private List<Entry> all() throws IOException {
+  /// The files that are named like backups of this series, whoever wrote them, by sequence number.
+  private List<Entry> filesInSeries() throws IOException {
     return MoreFiles.listFiles(directory).stream()
         .flatMap(file -> parse(file).stream())
         .sorted(Comparator.comparingLong(Entry::sequence).thenComparing(Entry::time))
@@ -188,7 +192,7 @@ final class BackupSeries {
   }
 
   private Optional<Entry> parse(Path file) {
-    Matcher name = names.matcher(String.valueOf(file.getFileName()));
+    Matcher name = namePattern.matcher(String.valueOf(file.getFileName()));
     if (!name.matches() || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
       return Optional.empty();
     }

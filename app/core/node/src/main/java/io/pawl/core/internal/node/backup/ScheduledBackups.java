@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 /// Writes a node's backups. All file operations run on a thread of their own, so a hung backup disk
 /// stops neither requests nor a shutdown. Thread-safe.
 ///
+/// A backup is first written to a *staging* file on the data disk. It is then copied to the backup
+/// directory, verified, and published in the [BackupSeries].
+///
 /// Every member writes its own backups. If only the leader did, the newest backup could be on the
 /// machine that has just failed.
 public final class ScheduledBackups {
@@ -35,6 +38,8 @@ public final class ScheduledBackups {
 
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
   private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
+
+  /// How long an attempt may run before it is reported as stuck, unless the interval is shorter.
   private static final Duration MAX_DURATION = Duration.ofHours(1);
 
   private final BackupSchedule schedule;
@@ -80,7 +85,7 @@ public final class ScheduledBackups {
     void verify(Path file);
   }
 
-  /// The suppliers throw once the data directory has been replaced.
+  /// The two paths are suppliers, which throw once the data directory has been replaced.
   ///
   /// @param staging the file that a backup is written to first. It is on the data disk, because the
   ///   store cannot close during that write, and the backup disk may hang
@@ -111,15 +116,15 @@ public final class ScheduledBackups {
     needsRecheck = true;
   }
 
-  /// Starts a backup if one may be due. Does not block.
+  /// Starts a backup if one may be due, or reports the running one if it is stuck. Does not block.
   public synchronized void tick(Source source) {
     boolean isDue = clock.nanos() - deadlineNanos >= 0 || (needsRecheck && !isRunning);
     if (!isDue || isAbandoned) {
       return;
     }
-    waitFor(MAX_DURATION);
+    setDeadlineIn(MAX_DURATION);
     if (isRunning) {
-      fail("is taking too long. The disk may be hung, or the interval too short.");
+      recordFailure("is taking too long. The disk may be hung, or the interval too short.");
       return;
     }
     isRunning = true;
@@ -137,10 +142,11 @@ public final class ScheduledBackups {
     Duration delay = MAX_RETRY_DELAY;
     try {
       Optional<ClusterId> cluster = source.catchUp();
+      // If the member is not serving yet, try again at the next tick.
       delay = cluster.isPresent() ? backUpIfDue(source, cluster.get()) : Duration.ZERO;
     } catch (IOException | RuntimeException e) {
       if (!isAbandoned) {
-        fail("failed, and will be retried. " + Throwables.getRootCause(e));
+        recordFailure("failed, and will be retried. " + Throwables.getRootCause(e));
       }
     } finally {
       finish(delay);
@@ -151,7 +157,8 @@ public final class ScheduledBackups {
   /// the newest backup in the ledger, so restarts neither postpone nor multiply backups.
   private Duration backUpIfDue(Source source, ClusterId cluster) throws IOException {
     DurableFile.createDirectories(schedule.directory());
-    BackupSeries series = new BackupSeries(schedule.directory(), this::ledger, node, cluster);
+    BackupSeries series =
+        new BackupSeries(schedule.directory(), this::ledgerUnlessAbandoned, node, cluster);
     series.prune(schedule.keep());
     Instant now = Instant.ofEpochMilli(clock.millis());
     Optional<Instant> latest =
@@ -159,33 +166,38 @@ public final class ScheduledBackups {
             .latest()
             .filter(it -> !it.time().isAfter(now) && isUsable(it.file(), source))
             .map(BackupSeries.Entry::time);
-    latest.ifPresent(this::observe);
+    latest.ifPresent(this::recordLatest);
     Instant due = latest.map(time -> time.plus(schedule.interval())).orElse(now);
     if (due.isAfter(now)) {
-      succeed(latest.orElseThrow());
+      recordSuccess(latest.orElseThrow());
       return Duration.between(now, due);
     }
+    stageAndPublish(source, series, now);
+    series.prune(schedule.keep());
+    recordSuccess(now);
+    return schedule.interval();
+  }
+
+  private void stageAndPublish(Source source, BackupSeries series, Instant now) throws IOException {
     try {
       source.write(staging.get());
       requireSpace(source);
-      Path published = series.publish(staging.get(), now, copy -> approve(copy, source));
+      Path published = series.publish(staging.get(), now, copy -> verifyCopy(copy, source));
       LOG.info("Wrote and verified the backup {}.", published);
     } finally {
       Files.deleteIfExists(staging.get());
     }
-    series.prune(schedule.keep());
-    succeed(now);
-    return schedule.interval();
   }
 
   /// A closed node no longer owns its data directory, so an abandoned backup must not use it.
-  private Path ledger() {
+  private Path ledgerUnlessAbandoned() {
     requireNotAbandoned();
     return ledger.get();
   }
 
-  /// Verifies a copy before it is published.
-  private void approve(Path copy, Source source) {
+  /// Verifies a copy before it is published. An erasure of old keys deletes the staging file, and
+  /// the copy must then be discarded too.
+  private void verifyCopy(Path copy, Source source) {
     source.verify(copy);
     requireNotAbandoned();
     if (Files.notExists(staging.get())) {
@@ -215,6 +227,8 @@ public final class ScheduledBackups {
     }
   }
 
+  /// Throws if the backup directory is on the data disk, and a copy would leave too little free
+  /// there.
   private void requireSpace(Source source) throws IOException {
     Path staged = staging.get();
     boolean isDataDisk =
@@ -227,16 +241,16 @@ public final class ScheduledBackups {
     }
   }
 
-  private synchronized void observe(Instant backup) {
+  private synchronized void recordLatest(Instant backup) {
     lastSuccess = Optional.of(backup);
   }
 
-  private synchronized void succeed(Instant backup) {
-    observe(backup);
+  private synchronized void recordSuccess(Instant backup) {
+    recordLatest(backup);
     isFailing = false;
   }
 
-  private synchronized void fail(String problem) {
+  private synchronized void recordFailure(String problem) {
     failures++;
     isFailing = true;
     LOG.error("The backup to {} {}", schedule.directory(), problem);
@@ -244,11 +258,12 @@ public final class ScheduledBackups {
 
   private synchronized void finish(Duration delay) {
     isRunning = false;
-    waitFor(delay);
+    setDeadlineIn(delay);
   }
 
+  /// Sets the deadline after a delay, but no later than one interval from now.
   @GuardedBy("this")
-  private void waitFor(Duration delay) {
+  private void setDeadlineIn(Duration delay) {
     deadlineNanos = clock.nanos() + Comparators.min(delay, schedule.interval()).toNanos();
   }
 }

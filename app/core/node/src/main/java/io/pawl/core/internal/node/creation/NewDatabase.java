@@ -93,7 +93,7 @@ public final class NewDatabase {
   /// store.
   private MemberIdentity writeEmptyMember() {
     KekChoice.requireSingle(kek);
-    ClusterId cluster = ClusterId.initializedBy(settings.name().value(), random());
+    ClusterId cluster = ClusterId.initializedBy(settings.name().value(), randomIdPart());
     MemberIdentity member = newDisposableMember(cluster);
     directory.logOf(member).create();
     try (LocalStore store = createStore(member);
@@ -124,7 +124,8 @@ public final class NewDatabase {
     return member;
   }
 
-  /// Makes the database exist. The version comes first, so that no earlier release can open it.
+  /// Makes the database exist. Records the cluster version before the manifest, so that no earlier
+  /// release can open the database.
   private DatabaseId commit(MemberIdentity member) {
     directory.version().raiseTo(ClusterVersion.SUPPORTED);
     directory.members().writeManifest(member); // The commit point: atomic and durable.
@@ -135,7 +136,7 @@ public final class NewDatabase {
 
   /// Returns a random id, whose database ID marks it as a successor of the backup's database.
   private ClusterId newClusterIdFor(Backup backup) {
-    return backup.cluster().succeededBy(settings.name().value(), random());
+    return backup.cluster().succeededBy(settings.name().value(), randomIdPart());
   }
 
   /// Picks the id of the cluster's first member, which has no log or store yet.
@@ -151,8 +152,8 @@ public final class NewDatabase {
     return new KeyGenerator(settings.name(), keys, entropy, settings.wallClock()::millis);
   }
 
-  /// The random part of a new cluster's id.
-  long random() {
+  /// Draws the random part of a new cluster's id.
+  long randomIdPart() {
     return entropy.nextBytes(Long.BYTES).getLong();
   }
 
@@ -177,7 +178,8 @@ public final class NewDatabase {
     }
   }
 
-  /// The usual remedy for a disk error is to restart the node, which would find no database.
+  /// Replaces the remedy of a disk error. The usual one is to restart the node, which would find no
+  /// database after a failed restore.
   private static Fault withRemedyForRestore(Fault fault) {
     return fault.sentinel().isAnyOf(StoreError.STORE_UNAVAILABLE, LogError.LOG_FAILED)
         ? Faults.withRemedy(

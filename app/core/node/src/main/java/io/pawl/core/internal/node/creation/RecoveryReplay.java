@@ -42,7 +42,8 @@ import org.slf4j.LoggerFactory;
 public final class RecoveryReplay {
   private static final Logger LOG = LoggerFactory.getLogger(RecoveryReplay.class);
 
-  /// Errors for which a recovery ignores the store. A wrong KEK still fails the log replay.
+  /// Errors for which a recovery ignores the store, and uses only the snapshot and the log.
+  /// Ignoring `KEK_MISMATCH` is safe, because a wrong KEK also fails the replay of the log.
   private static final Set<Sentinel> UNUSABLE_STORE =
       Set.of(
           LogError.SNAPSHOT_EMPTY,
@@ -90,7 +91,8 @@ public final class RecoveryReplay {
 
     try {
       Backup backup = Backup.authenticate(backups.recovery(), kek);
-      ClusterId successor = mode.successorOf(backup.cluster(), node.value(), newDatabase.random());
+      ClusterId successor =
+          mode.successorOf(backup.cluster(), node.value(), newDatabase.randomIdPart());
       MemberIdentity first = newDatabase.writeRestoredMember(backup, successor);
       return new Rebuilt(first, applied, isComplete);
     } finally {
@@ -107,6 +109,7 @@ public final class RecoveryReplay {
     directory.backups().deleteRecovery();
   }
 
+  /// Writes a member's store to the recovery file. Returns false if the store is empty or unusable.
   private boolean exportStore(MemberIdentity stopped) {
     try (LocalStore store = stores.openStopped(stopped)) {
       StoreApplier source = new StoreApplier(stopped.clusterId(), store, kek::unwrap);
@@ -128,7 +131,9 @@ public final class RecoveryReplay {
       directory.logOf(stopped).replay(target, /* snapshots= */ target, cipher);
       return true;
     } catch (Fault fault) {
-      if (mode != RecoveryMode.FORCED || !Damage.isDamage(fault) || target.applied().index() == 0) {
+      boolean canSalvage =
+          mode == RecoveryMode.FORCED && Damage.isDamage(fault) && target.applied().index() != 0;
+      if (!canSalvage) {
         throw fault;
       }
       LOG.warn("Recovering only up to entry {}. {}", target.applied().index(), fault.detail());

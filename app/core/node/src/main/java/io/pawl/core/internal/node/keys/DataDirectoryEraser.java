@@ -31,16 +31,20 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Erases old keys from a real member's data directory. It rewrites the store after the key ring
-/// has changed, either on request or in the background, and keeps that rewrite within the
-/// [DiskBudget]. A requested erasure also deletes the staged backups. Thread-safe.
+/// Erases old keys from a member's data directory. Thread-safe.
+///
+/// Once the key ring has changed, the store is *outdated*: its files may hold the earlier ring.
+/// This class then rewrites the store, by copying its rows within the [DiskBudget]. It does so on
+/// [request][#erase], or else in the [background][#tick]. A requested erasure also deletes the
+/// staged backups, and fails while the directory holds data that the member does not use.
 public final class DataDirectoryEraser implements StoreEraser {
   /// How often to call [#tick].
   public static final Duration INTERVAL = Duration.ofSeconds(30);
 
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectoryEraser.class);
 
-  /// Long, because a failed attempt may have written most of a copy.
+  /// The pause after a failed rewrite. It is long, because the attempt may have written most of a
+  /// copy.
   private static final Duration RETRY_DELAY = Duration.ofMinutes(15);
 
   private static final Duration READER_POLL_INTERVAL = Duration.ofMillis(10);
@@ -53,10 +57,10 @@ public final class DataDirectoryEraser implements StoreEraser {
   private final Consumer<Fault> onCorruption;
   private final SingleFlight<Void> background = new SingleFlight<>();
 
-  private final AtomicInteger rewrites = new AtomicInteger();
-  private volatile Optional<KeyRing> previous = Optional.empty();
+  private final AtomicInteger runningRewrites = new AtomicInteger();
+  private volatile Optional<KeyRing> ringAtLastTick = Optional.empty();
 
-  /// Each raises the budget by a quarter, so that the next copy waits for more space.
+  /// The rewrites that have run out of space since the last one that succeeded.
   private final AtomicInteger copiesThatDidNotFit = new AtomicInteger();
 
   public DataDirectoryEraser(
@@ -107,7 +111,7 @@ public final class DataDirectoryEraser implements StoreEraser {
     if (store.isOutdated()) {
       budget(log).requireRoomForErasure();
     }
-    rewrites.incrementAndGet();
+    runningRewrites.incrementAndGet();
     try {
       store.rewriteIfOutdated(pacer(log));
       copiesThatDidNotFit.set(0);
@@ -119,7 +123,7 @@ public final class DataDirectoryEraser implements StoreEraser {
       }
       throw fault;
     } finally {
-      rewrites.decrementAndGet();
+      runningRewrites.decrementAndGet();
     }
   }
 
@@ -137,7 +141,8 @@ public final class DataDirectoryEraser implements StoreEraser {
     };
   }
 
-  /// Measures the disk.
+  /// Measures the disk. Each copy that did not fit raises the estimated size of the data by a
+  /// quarter, so that the next attempt waits for more space.
   DiskBudget budget(LogMaintenance log) {
     return new DiskBudget(
         settings.name().value(),
@@ -147,7 +152,7 @@ public final class DataDirectoryEraser implements StoreEraser {
 
   /// Whether the store has yet to be rewritten, and no rewrite is under way.
   boolean hasPendingWork() {
-    return rewrites.get() == 0 && store.isOutdated();
+    return runningRewrites.get() == 0 && store.isOutdated();
   }
 
   /// Starts a rewrite in the background, if one is due and there is room for it.
@@ -155,7 +160,7 @@ public final class DataDirectoryEraser implements StoreEraser {
     rewriteInBackground(log, this::hasSettled);
   }
 
-  /// Like [#tick], but does not wait for the keys to settle.
+  /// Like [#tick], but does not wait for the key ring to stay unchanged for an interval.
   public void rewriteSoon(LogMaintenance log) {
     rewriteInBackground(log, store::isOutdated);
   }
@@ -176,18 +181,20 @@ public final class DataDirectoryEraser implements StoreEraser {
     return canStart;
   }
 
-  /// Whether the store is outdated, and the keys have not changed for a whole interval. A rotation
-  /// is often followed by another, and a single rewrite covers both.
+  /// Whether the store is outdated, and the key ring is the same as at the previous call, which was
+  /// one tick ago. A rotation is often followed by another, and a single rewrite then covers both.
   private boolean hasSettled() {
     Optional<KeyRing> current = KeyRing.storedIn(new State(store)).filter(_ -> store.isOutdated());
-    boolean isDue = current.isPresent() && current.equals(previous);
-    previous = current;
+    boolean isDue = current.isPresent() && current.equals(ringAtLastTick);
+    ringAtLastTick = current;
     return isDue;
   }
 
+  /// Returns a future that completes when the next attempt may start. Until then, [#background] is
+  /// busy, and so ignores the ticks.
   private CompletableFuture<Void> postpone(Throwable failure) {
     Throwable cause = Failures.causeOf(failure);
-    // The budget decides when to retry after a lack of space.
+    // A lack of space needs no delay, because the next attempt waits until the budget allows it.
     if (cause instanceof Fault fault
         && fault.sentinel().isAnyOf(StoreError.STORE_CLOSED, StoreError.DISK_SPACE_LOW)) {
       return completedFuture(null);

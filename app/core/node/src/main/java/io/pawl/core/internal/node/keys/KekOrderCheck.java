@@ -14,8 +14,12 @@ import io.pawl.ports.system.Entropy;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Refuses to run a member whose two KEKs are swapped. The check needs the key ring. A store that
-/// was rebuilt, or has lost commits in a crash, has none until the log has been replayed.
+/// Refuses to run a member whose two KEKs are swapped. While its KEK is being replaced, a node has
+/// both the new one and the old one, and their order says which is which.
+///
+/// The check needs the key ring. A store that was rebuilt, or has lost commits in a crash, has none
+/// until the log has been replayed. The check is therefore repeated on the running member until it
+/// has passed once.
 public final class KekOrderCheck {
   private final Kek kek;
   private final MemberIdentity member;
@@ -31,14 +35,16 @@ public final class KekOrderCheck {
     this.hasPassed = !KekChoice.isReplacing(kek);
   }
 
-  /// Call this before the member starts, and so before a new database generates its keys. It also
-  /// tests the new KEK, so that a broken one is found before a rewrap.
+  /// Runs the check before the member starts. It also tests the new KEK, so that a broken one is
+  /// found before it must wrap the keys.
+  ///
+  /// @param mayBootstrap whether the member may start a new database, which must have only one KEK
   public void requireNotSwapped(Entropy entropy, DataDirectory directory, boolean mayBootstrap) {
     if (hasPassed) {
       return;
     }
     KeyGenerator.check(kek, entropy);
-    onceRingExists();
+    checkIfRingExists();
     if (!hasPassed && mayBootstrap && directory.logOf(member).summarize().members().isEmpty()) {
       KekChoice.requireSingle(kek);
     }
@@ -48,7 +54,7 @@ public final class KekOrderCheck {
   /// false.
   public boolean permitsKeys() {
     try {
-      onceRingExists();
+      checkIfRingExists();
     } catch (Fault fault) {
       // The replica reports any other problem with the KEKs or the store.
       if (fault.sentinel() == KekError.KEKS_SWAPPED) {
@@ -59,10 +65,11 @@ public final class KekOrderCheck {
     return true;
   }
 
-  /// Checks the KEKs against the first key ring that the store has.
+  /// Checks the KEKs against the store's key ring, unless there is none yet, or they have passed
+  /// already.
   ///
   /// @throws Fault `KEKS_SWAPPED`, or a failure of a KEK
-  private void onceRingExists() {
+  private void checkIfRingExists() {
     if (!hasPassed) {
       Optional<KeyRing> ring = KeyRing.storedIn(stored);
       ring.ifPresent(new KekChoice(kek, member.clusterId())::requireOrder);

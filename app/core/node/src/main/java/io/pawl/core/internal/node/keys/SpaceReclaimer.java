@@ -27,6 +27,7 @@ public final class SpaceReclaimer {
   /// as another compaction would gain too little.
   private OptionalLong snapshotBytesWhenCompacted = OptionalLong.empty();
 
+  /// Counts down after a failed compaction.
   private int ticksUntilRetry;
 
   public SpaceReclaimer(DataDirectoryEraser eraser, LogMaintenance log) {
@@ -44,13 +45,15 @@ public final class SpaceReclaimer {
     }
     if (budget.spareBytes() >= 0 || !eraser.hasPendingWork()) {
       pauseReason = Optional.empty();
-    } else if (ticksUntilRetry == 0
-        && budget.fitsSnapshot()
-        && snapshotBytesWhenCompacted.isEmpty()) {
+    } else if (mayCompact(budget)) {
       compact();
     } else {
       pauseReason = Optional.of(budget.describeShortage());
     }
+  }
+
+  private boolean mayCompact(DiskBudget budget) {
+    return ticksUntilRetry == 0 && budget.fitsSnapshot() && snapshotBytesWhenCompacted.isEmpty();
   }
 
   /// Another compaction is worthwhile once the data has shrunk, or the log has added half to the
@@ -74,7 +77,7 @@ public final class SpaceReclaimer {
   }
 
   /// Returns why the erasure is paused, if it is: which member lacks how much space. Never blocks.
-  public Optional<String> pause() {
+  public Optional<String> pauseReason() {
     return pauseReason;
   }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// What only a real node does for its keys: it caches and checks the KEK's work, and erases old
-/// keys from its store.
+/// The parts of key management that need a real KEK or a real disk: they cache, measure and check
+/// the calls to the KEK, and erase old keys from the store.
 @NullMarked
 package io.pawl.core.internal.node.keys;
 

@@ -24,8 +24,8 @@ import java.util.Optional;
 ///    `KeyMaintenance` first commits the keys.
 /// 2. **That leader admits writes.** It first surveys its peers, because they may have moved on to
 ///    a recovered cluster while it was down. `Membership` does that, and then calls [#admitWrites].
-///    A member without peers [skips this][#admitWritesUnlessSurveyIsNeeded]. A peer that does not
-///    respond is no obstacle, so that an outage of a minority does not stop writes.
+///    A member without peers [skips this][#admitWritesUnlessSurveyIsNeeded]. The survey ignores a
+///    peer that does not respond in time, so that an outage of a minority does not stop writes.
 /// 3. **No member is known to be short of disk space,** which is the [CapacityCheck].
 public final class Admission {
   private static final Duration DISK_CHECK_INTERVAL = Duration.ofMillis(100);

@@ -28,8 +28,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/// The background work of a running member, and the parts that depend on it: the monitor of the
-/// member's readiness, and its backups. None of this is needed to get the Raft log running.
+/// Runs the background work of a member: the replica's periodic tasks, those that need a real disk
+/// or KEK, and the scrubber. It also owns the parts that are tied to those tasks: the member's
+/// monitor, its backups and their spool. None of this is needed to get the Raft log running.
 final class Housekeeping {
   private static final Duration TASK_INTERVAL = Duration.ofSeconds(1);
 
@@ -37,25 +38,31 @@ final class Housekeeping {
   private final Replica replica;
   private final MemberDisk disk;
   private final DataDirectoryEraser eraser;
-  private final Consumer<Fault> fail;
-  private final BackgroundTasks tasks;
+  private final Consumer<Fault> failMember;
+  private final BackgroundTasks replicaTasks;
   private final SpaceReclaimer reclaimer;
   private final MemberMonitor monitor;
   private final MemberBackups backups;
   private final BackupSpool spool;
 
-  Housekeeping(NodeResources resources, Replica replica, Helpers helpers, Consumer<Fault> fail) {
+  Housekeeping(
+      NodeResources resources,
+      Replica replica,
+      Collaborators collaborators,
+      Consumer<Fault> failMember) {
     NodeSettings settings = resources.settings();
     this.resources = resources;
     this.replica = replica;
-    this.disk = helpers.disk();
-    this.eraser = helpers.eraser();
-    this.fail = fail;
-    this.tasks =
+    this.disk = collaborators.disk();
+    this.eraser = collaborators.eraser();
+    this.failMember = failMember;
+    this.replicaTasks =
         new BackgroundTasks(
-            replica, helpers.kekOrder()::permitsKeys, helpers.admission().capacity()::observe);
+            replica,
+            collaborators.kekOrder()::permitsKeys,
+            collaborators.admission().capacity()::observe);
     this.reclaimer = new SpaceReclaimer(eraser, log());
-    this.monitor = newMonitor(helpers.readiness());
+    this.monitor = newMonitor(collaborators.readiness());
     this.backups = new MemberBackups(settings, resources.kek(), replica, disk);
     this.spool =
         new BackupSpool(
@@ -66,9 +73,9 @@ final class Housekeeping {
     return new MemberMonitor(
         replica,
         readiness,
-        tasks.survey()::latest,
+        replicaTasks.survey()::latest,
         address -> resources.peers().lastFailure(address).map(PeerFailure::reason),
-        reclaimer::pause);
+        reclaimer::pauseReason);
   }
 
   /// Starts the periodic tasks, and the scrubber that checks the member's files.
@@ -76,7 +83,8 @@ final class Housekeeping {
     for (Task task : periodicTasks(isResumingJoin)) {
       toClose.add(resources.scheduler().repeat(() -> runOrFail(task), task.interval()));
     }
-    Scrubber scrubber = toClose.add(new Scrubber(identity.id(), replica.store(), log(), fail));
+    Scrubber scrubber =
+        toClose.add(new Scrubber(identity.id(), replica.store(), log(), failMember));
     Duration interval = resources.settings().limits().scrubInterval();
     scrubber.start(resources.threads(), resources.scrubThread(), interval);
   }
@@ -84,7 +92,7 @@ final class Housekeeping {
   /// Returns the replica's tasks, and those that need a real disk or KEK.
   private List<Task> periodicTasks(boolean isResumingJoin) {
     AtomicBoolean mustErase = new AtomicBoolean(isResumingJoin);
-    List<Task> periodic = new ArrayList<>(tasks.list());
+    List<Task> periodic = new ArrayList<>(replicaTasks.list());
     periodic.add(new Task(TASK_INTERVAL, this::clearKekCache));
     periodic.add(new Task(DataDirectoryEraser.INTERVAL, () -> eraser.tick(log())));
     periodic.add(new Task(TASK_INTERVAL, () -> eraseOnceJoined(mustErase)));
@@ -93,24 +101,26 @@ final class Housekeeping {
     periodic.add(
         new Task(BackupSpool.CHECK_INTERVAL, () -> spool.discardIfAbandoned(System.nanoTime())));
     if (resources.backups().isPresent()) {
-      ScheduledBackups schedule = resources.backups().get();
-      schedule.recheck();
-      periodic.add(new Task(ScheduledBackups.TICK_INTERVAL, () -> schedule.tick(backups)));
+      ScheduledBackups scheduledBackups = resources.backups().get();
+      scheduledBackups.recheck();
+      periodic.add(new Task(ScheduledBackups.TICK_INTERVAL, () -> scheduledBackups.tick(backups)));
     }
     return periodic;
   }
 
-  /// An error fails the member, because the scheduler would silently stop repeating the task.
+  /// An [Error] fails the member, because the scheduler would silently stop repeating the task.
   private void runOrFail(Task task) {
     try {
       task.action().run();
     } catch (Error e) {
-      fail.accept(Halts.faultOf(e));
+      failMember.accept(Halts.faultOf(e));
     }
   }
 
   /// Rewrites the files of a member that has resumed an interrupted join, once it is ready. It had
   /// stored rows before it was a member, so a rekey may have missed them.
+  ///
+  /// @param mustErase is cleared, so that this happens only once
   private void eraseOnceJoined(AtomicBoolean mustErase) {
     if (monitor.latest().problems().isEmpty() && mustErase.getAndSet(false)) {
       eraser.rewriteSoon(log());
@@ -134,7 +144,7 @@ final class Housekeeping {
   }
 
   PeriodicSurvey survey() {
-    return tasks.survey();
+    return replicaTasks.survey();
   }
 
   MemberMonitor monitor() {

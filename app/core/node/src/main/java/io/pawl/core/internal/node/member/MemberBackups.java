@@ -19,7 +19,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 
-/// Writes and verifies the backups of a running member.
+/// Writes and verifies the backups of a running member, both for the [ScheduledBackups] and when
+/// the application [asks for one][#publish].
 final class MemberBackups implements ScheduledBackups.Source {
   private final NodeSettings settings;
   private final Kek kek;

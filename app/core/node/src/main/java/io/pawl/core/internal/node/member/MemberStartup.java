@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 /// Starts a member: it opens the store, unwraps the keys, starts the Raft log, and returns the
 /// [RunningMember]. A node does this when it starts or joins, and again after each repair.
 public final class MemberStartup {
-  /// The messages of a start are the member's.
+  /// Uses the logger of [RunningMember], so that the messages about a member have one source.
   private static final Logger LOG = LoggerFactory.getLogger(RunningMember.class);
 
   private final NodeResources resources;
@@ -47,10 +47,13 @@ public final class MemberStartup {
   private final DataDirectory directory;
   private final MemberIdentity identity;
   private final MemberFiles files;
-  private final CompletableFuture<Fault> failure = new CompletableFuture<>();
-  private final Consumer<Fault> fail = failure::complete;
 
-  /// What a stop or a failed start closes, in reverse order. Adding to it starts nothing.
+  /// Becomes [RunningMember#failure]. Every part reports a fatal fault through [#failMember].
+  private final CompletableFuture<Fault> failure = new CompletableFuture<>();
+
+  private final Consumer<Fault> failMember = failure::complete;
+
+  /// What a stop or a failed start closes, in reverse order.
   private final ResourceStack toClose;
 
   private MemberStartup(NodeResources resources, MemberIdentity identity, ResourceStack toClose) {
@@ -70,6 +73,7 @@ public final class MemberStartup {
   /// @throws Fault if the member cannot start. Everything that was opened is closed
   public static RunningMember start(
       NodeResources resources, MemberIdentity identity, Supplier<Lifecycle> lifecycle) {
+    // The node's metrics count the faults that report data that is not authentic.
     KeyCounts counts = resources.status().keyCounts();
     try {
       RunningMember member =
@@ -87,32 +91,35 @@ public final class MemberStartup {
   private RunningMember startParts(Supplier<Lifecycle> lifecycle) {
     // 1. Open the store. This deletes a quarantined store, if the log can rebuild it.
     requireLogExists();
-    Stored stored = openStore();
+    OpenedStore opened = openStore();
 
     // 2. Unwrap the keys. If the KEK is being replaced, the two KEKs must not be swapped.
-    KekOrderCheck kekOrder = new KekOrderCheck(resources.kek(), identity, stored.state(), fail);
-    kekOrder.requireNotSwapped(resources.entropy(), directory, stored.mayBootstrap());
-    Helpers helpers = createHelpers(stored, kekOrder, lifecycle);
-    Replica.Prepared prepared = unwrapKeys(stored, helpers);
+    KekOrderCheck kekOrder =
+        new KekOrderCheck(resources.kek(), identity, opened.state(), failMember);
+    kekOrder.requireNotSwapped(resources.entropy(), directory, opened.mayBootstrap());
+    Collaborators collaborators = createCollaborators(opened, kekOrder, lifecycle);
+    Replica.Prepared prepared = unwrapKeys(opened, collaborators);
 
     // 3. Start the log, which holds its election and replays its entries in the background.
-    RunningLog log = startRaftLog(prepared, stored.mayBootstrap(), helpers.admission());
+    RunningLog log = startRaftLog(prepared, opened.mayBootstrap(), collaborators.admission());
     Replica replica = prepared.attach(log);
-    helpers.disk().attach(log);
-    helpers.admission().admitWritesUnlessSurveyIsNeeded(identity, log.members());
+    collaborators.disk().attach(log);
+    collaborators.admission().admitWritesUnlessSurveyIsNeeded(identity, log.members());
 
     // 4. Delete any store that an earlier choice of engine left, and start the background work.
     files.deleteOtherStores();
-    Housekeeping housekeeping = new Housekeeping(resources, replica, helpers, fail);
+    Housekeeping housekeeping = new Housekeeping(resources, replica, collaborators, failMember);
     DivergenceCheck divergence = new DivergenceCheck(replica.consensus().cluster());
-    housekeeping.start(identity, stored.isResumingJoin(), toClose);
+    housekeeping.start(identity, opened.isResumingJoin(), toClose);
     RaftMember self = settings.self(identity.id());
     return new RunningMember(
-        self, replica, helpers.admission(), housekeeping, divergence, failure, toClose);
+        self, replica, collaborators.admission(), housekeeping, divergence, failure, toClose);
   }
 
   /// The open store, and what it showed before the log applied anything to it.
-  private record Stored(
+  ///
+  /// @param isResumingJoin whether it has rows from an earlier, interrupted attempt to join
+  private record OpenedStore(
       LocalStore store, State state, boolean isResumingJoin, boolean mayBootstrap) {}
 
   /// Every member gets a log before the manifest names it, so a missing log means data loss.
@@ -122,19 +129,19 @@ public final class MemberStartup {
     }
   }
 
-  private Stored openStore() {
+  private OpenedStore openStore() {
     LocalStore store =
         new StoreOpener(settings, directory, resources.kek(), resources.entropy())
-            .open(identity, resources.scheduler()::nanos, fail);
+            .open(identity, resources.scheduler()::nanos, failMember);
     toClose.add(store);
     toClose.add(() -> syncBeforeRepair(store));
     State state = new State(store);
     boolean isResumingJoin = identity.isJoining() && ApplicationRows.count(state) > 0;
-    return new Stored(store, state, isResumingJoin, identity.mayBootstrap(state));
+    return new OpenedStore(store, state, isResumingJoin, identity.mayBootstrap(state));
   }
 
-  /// Syncs the store if the log or the snapshot is damaged. Closing a store may drop its latest
-  /// commits, because the next start normally replays them from the log.
+  /// Syncs the store before it is closed, if the log or the snapshot is damaged. Closing may drop
+  /// the latest commits, which is harmless only if the next start can replay them from the log.
   private void syncBeforeRepair(LocalStore store) {
     Fault cause = failure.getNow(null);
     if (cause != null && Damage.isDamage(cause) && cause.sentinel() != StoreError.STORE_CORRUPTED) {
@@ -146,38 +153,38 @@ public final class MemberStartup {
     }
   }
 
-  /// Creates what the replica and the log will call.
-  private Helpers createHelpers(
-      Stored stored, KekOrderCheck kekOrder, Supplier<Lifecycle> lifecycle) {
-    LocalStore store = stored.store();
-    MemberDisk disk = new MemberDisk(settings::diskSpace, store, files::storeDirectory, fail);
+  private Collaborators createCollaborators(
+      OpenedStore opened, KekOrderCheck kekOrder, Supplier<Lifecycle> lifecycle) {
+    LocalStore store = opened.store();
+    MemberDisk disk = new MemberDisk(settings::diskSpace, store, files::storeDirectory, failMember);
     DataDirectoryEraser eraser =
-        new DataDirectoryEraser(settings, directory, resources.scheduler(), identity, store, fail);
-    Admission admission = new Admission(settings, disk, stored.state());
+        new DataDirectoryEraser(
+            settings, directory, resources.scheduler(), identity, store, failMember);
+    Admission admission = new Admission(settings, disk, opened.state());
     NodeStatus status = resources.status();
     Readiness readiness = new Readiness(status::shutdown, status::certificateProblem, lifecycle);
     StatusReporter reporter =
         new StatusReporter(status, identity, disk, admission.capacity(), readiness);
-    return new Helpers(kekOrder, disk, eraser, admission, readiness, reporter);
+    return new Collaborators(kekOrder, disk, eraser, admission, readiness, reporter);
   }
 
   /// Unwraps the data keys with the KEK. A new database generates its first keys instead.
-  private Replica.Prepared unwrapKeys(Stored stored, Helpers helpers) {
+  private Replica.Prepared unwrapKeys(OpenedStore opened, Collaborators collaborators) {
     Replica.Settings replicaSettings =
         new Replica.Settings(
             identity.clusterId(),
             settings.self(identity.id()).name(),
-            stored.mayBootstrap(),
+            opened.mayBootstrap(),
             new Replica.Ports(
                 resources.kek(), resources.peers(), resources.entropy(), resources.scheduler()),
             settings.diskSpace().reserve(),
             directory.version()::raiseTo,
-            helpers.reporter()::status,
-            helpers.eraser(),
-            helpers.disk()::compactStore,
+            collaborators.reporter()::status,
+            collaborators.eraser(),
+            collaborators.disk()::compactStore,
             /* onJobFailure= */ _ -> {},
             resources.status().keyCounts());
-    Replica.Prepared prepared = Replica.unwrapKeys(replicaSettings, stored.store());
+    Replica.Prepared prepared = Replica.unwrapKeys(replicaSettings, opened.store());
     toClose.add(prepared);
     return prepared;
   }
@@ -201,6 +208,6 @@ public final class MemberStartup {
     resources.credentials().ifPresent(it -> log.tls(it.members().context(), settings.wallClock()));
     return settings
         .logEngine()
-        .start(log.build(), applier, /* snapshots= */ applier, replica.cipher(), fail);
+        .start(log.build(), applier, /* snapshots= */ applier, replica.cipher(), failMember);
   }
 }

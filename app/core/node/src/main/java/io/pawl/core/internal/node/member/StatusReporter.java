@@ -34,7 +34,7 @@ final class StatusReporter {
 
   MemberStatus status(ReplicaStatus replica) {
     Headroom headroom = disk.headroom();
-    return nodeStatus.of(
+    return nodeStatus.ofMember(
         identity,
         replica.log(),
         replica.leader(),

@@ -23,14 +23,15 @@ import java.util.regex.Pattern;
 public final class ClusterRecovery implements RecoveryRequests {
   private static final int MAX_MORE_PEERS = 64;
 
-  /// Excludes a path or a query, which would let the caller send any request as this member.
+  /// Matches `HOST:PORT`. It excludes a path or a query, with which the caller could make this
+  /// member send any request.
   private static final Pattern ADDRESS = Pattern.compile("[\\w.:\\[\\]-]+:\\d+");
 
-  private final NodeResources node;
+  private final NodeResources resources;
   private final Supervisor supervisor;
 
-  public ClusterRecovery(NodeResources node, Supervisor supervisor) {
-    this.node = node;
+  public ClusterRecovery(NodeResources resources, Supervisor supervisor) {
+    this.resources = resources;
     this.supervisor = supervisor;
   }
 
@@ -46,7 +47,7 @@ public final class ClusterRecovery implements RecoveryRequests {
 
   @CanIgnoreReturnValue
   ClusterId surveyAndRecover(RecoveryMode mode, List<String> morePeers) {
-    Survey survey = new RecoverySurvey(node, supervisor, morePeers).take(mode);
+    Survey survey = new RecoverySurvey(resources, supervisor, morePeers).take(mode);
     Event request = new Event.Recover(survey, mode);
     return supervisor.handleOnLifecycleThread(request).cluster().orElseThrow();
   }

@@ -27,13 +27,16 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Surveys a cluster for one recovery, with a [RollCall] over the real network. Not thread-safe.
+/// Surveys a cluster for one recovery, with a [RollCall] over the real network. Every round refuses
+/// the recovery as soon as it finds that the cluster can elect a leader, or has been recovered
+/// already. Not thread-safe.
 final class RecoverySurvey implements RollCall.Network {
   private static final Logger LOG = LoggerFactory.getLogger(RecoverySurvey.class);
 
@@ -44,7 +47,10 @@ final class RecoverySurvey implements RollCall.Network {
   private final NodeStatus nodeStatus;
   private final Supervisor supervisor;
   private final List<String> morePeers;
+
+  /// The status of this node's member when the survey began.
   private final MemberStatus self;
+
   private final Stopwatch elapsed = Stopwatch.createStarted();
 
   /// @param morePeers addresses to ask besides those of the members and of the configured peers
@@ -54,14 +60,14 @@ final class RecoverySurvey implements RollCall.Network {
     this.nodeStatus = resources.status();
     this.supervisor = supervisor;
     this.morePeers = morePeers;
-    this.self = surveyOf(List.of()).self();
+    this.self = localSurvey().self();
   }
 
   /// Surveys this member's cluster. Refuses to recover one that can still elect a leader.
   Survey take(RecoveryMode mode) {
     Map<String, Response> responses = RollCall.take(this);
     requireNoOwnQuorum();
-    Survey survey = requireLost(responses);
+    Survey survey = requireClusterLost(responses);
     if (mode == RecoveryMode.LOSSLESS && survey.members().size() == 1) {
       requireNoLaterMember(survey, responses);
     }
@@ -80,14 +86,14 @@ final class RecoverySurvey implements RollCall.Network {
 
   private Map<String, Response> askWithin(Duration timeout) {
     requireNoOwnQuorum();
-    Set<String> addresses = settings.addressesOf(surveyOf(List.of()).members());
+    Set<String> addresses = settings.addressesOf(localSurvey().members());
     addresses.addAll(morePeers);
     addresses.remove(self.member().httpAddress());
     Map<String, CompletableFuture<MemberStatus>> requests =
         Maps.toMap(addresses, address -> peers.status(address, timeout));
     Map<String, Response> responses = new HashMap<>();
     requests.forEach((address, request) -> responses.put(address, responseTo(address, request)));
-    requireLost(responses);
+    requireClusterLost(responses);
     return responses;
   }
 
@@ -110,7 +116,8 @@ final class RecoverySurvey implements RollCall.Network {
     }
   }
 
-  /// A running member may reach nodes that this one cannot, and may have a newer configuration.
+  /// Throws if the cluster has a quorum or can elect a leader, as a running peer sees it. That peer
+  /// may reach nodes that this one cannot, and may have a newer configuration.
   private Response askAboutQuorum(String address, MemberStatus peer) {
     if (peer.leader().isPresent() && peers.hasQuorum(peer)) {
       throw ClusterError.RECOVERY_REFUSED.fault("%s has a quorum.", peer.member().node());
@@ -118,12 +125,16 @@ final class RecoverySurvey implements RollCall.Network {
     try {
       List<MemberApi.MemberReport> members = peers.members(address).join().members();
       Fault.throwIfPresent(
-          Survey.runningMajority(
-              members.stream().map(it -> it.cluster().map(up -> it.toStatus())).toList()));
+          Survey.runningMajority(members.stream().map(RecoverySurvey::statusIfUp).toList()));
       return new RollCall.Present(peer);
     } catch (CompletionException e) {
       return new RollCall.Unknown(PeerFailure.of(e).reason(), /* isRunning= */ true);
     }
+  }
+
+  /// The report on a member that is down names no cluster.
+  private static Optional<MemberStatus> statusIfUp(MemberApi.MemberReport report) {
+    return report.cluster().map(_ -> report.toStatus());
   }
 
   @Override
@@ -141,7 +152,7 @@ final class RecoverySurvey implements RollCall.Network {
 
   /// Returns the survey of a cluster that cannot elect a leader, and that has not been recovered.
   @CanIgnoreReturnValue
-  private Survey requireLost(Map<String, Response> responses) {
+  private Survey requireClusterLost(Map<String, Response> responses) {
     Survey survey = surveyOf(RollCall.statuses(responses));
     if (!survey.self().member().equals(self.member())) {
       throw ClusterError.RECOVERY_REFUSED.fault(
@@ -152,6 +163,12 @@ final class RecoverySurvey implements RollCall.Network {
     return survey;
   }
 
+  /// Returns what this node knows without asking any peer.
+  private Survey localSurvey() {
+    return surveyOf(List.of());
+  }
+
+  /// Combines responses with the current status of the suspended or running member.
   private Survey surveyOf(List<MemberStatus> responses) {
     Lifecycle lifecycle = supervisor.lifecycle();
     return lifecycle

@@ -14,28 +14,33 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides whether a node that is starting may recover its cluster from its own data. A standalone
-/// node has no peers to repair or outvote it, so it must either recover by itself or fail at once.
+/// Recovers a cluster from the data of a node that has just started, in two cases: when the
+/// application [asks for that][#recoverFromOwnData], and when a standalone node [finds its member
+/// suspended][#recoverIfSuspended]. A standalone node has no peers to rejoin, so it must either
+/// recover by itself or fail at once.
 public final class StartupRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(StartupRecovery.class);
 
-  private final NodeResources node;
+  private final NodeResources resources;
   private final Supervisor supervisor;
   private final ClusterRecovery recovery;
 
-  public StartupRecovery(NodeResources node, Supervisor supervisor) {
-    this.node = node;
+  public StartupRecovery(NodeResources resources, Supervisor supervisor) {
+    this.resources = resources;
     this.supervisor = supervisor;
-    this.recovery = new ClusterRecovery(node, supervisor);
+    this.recovery = new ClusterRecovery(resources, supervisor);
   }
 
-  /// Recovers the cluster. A standalone node cannot ask other members, so it must have none.
+  /// Recovers the cluster. A standalone node cannot ask other members to leave, so its member must
+  /// have been the only one.
   public ClusterId recoverFromOwnData(boolean force) {
-    if (node.settings().isStandalone()) {
+    if (resources.settings().isStandalone()) {
       NodeState state = supervisor.lifecycle().state();
       state.suspended().ifPresent(this::requireAlone);
       if (!force && state instanceof NodeState.Running running && !running.self().isJoining()) {
-        return running.self().clusterId(); // It was only renamed, or has been recovered already.
+        // There is nothing to recover. The directory was only renamed, which its marker survives,
+        // or it has been recovered already.
+        return running.self().clusterId();
       }
     }
     return recovery.recover(force, /* morePeers= */ List.of());
@@ -46,7 +51,7 @@ public final class StartupRecovery {
     switch (supervisor.lifecycle().state()) {
       case NodeState.Suspended(Suspension member, _) -> resume(member);
       case NodeState.Active active when active.self().isJoining() ->
-          throw notStandalone("a node that is joining a cluster");
+          throw notStandaloneFault("a node that is joining a cluster");
       default -> {}
     }
   }
@@ -55,53 +60,54 @@ public final class StartupRecovery {
   private void resume(Suspension member) {
     requireAlone(member);
     if (!member.role().hasCompleteLog()) {
-      throw damaged(member);
+      throw damagedFault(member);
     }
-    if (node.directory().isCopy()) {
+    if (resources.directory().isCopy()) {
       resumeCopy();
     } else {
       LOG.warn(
           "{} has lost its vote, or its recovery was interrupted. Continuing under new keys.",
-          node.settings().data());
+          resources.settings().data());
       recovery.surveyAndRecover(RecoveryMode.LOSSLESS, /* morePeers= */ List.of());
     }
   }
 
-  /// A move cannot be told from a copy, whose original may still be running under the same ID. The
-  /// directory therefore needs a new ID, which a configured ID rules out.
+  /// Continues a copied directory as a separate database. A move cannot be told from a copy, whose
+  /// original may still be running under the same ID. The directory therefore gets a new ID, which
+  /// is refused if the node is configured with the old one.
   private void resumeCopy() {
-    if (node.settings().database().isPresent()) {
+    if (resources.settings().database().isPresent()) {
       throw ClusterError.NODE_NOT_READY.fault(
           "%s was copied or moved, or has lost its identity. "
               + "If this is the only current copy, and the original will never run again, call"
               + " `NodeBuilder.recover`, which keeps the ID. To run this directory as a separate"
               + " database with a new ID, start it once without `NodeBuilder.database`.",
-          node.settings().data());
+          resources.settings().data());
     }
     LOG.warn(
         "{} was copied or moved, or has lost its identity. Continuing under new keys and a new database ID.",
-        node.settings().data());
+        resources.settings().data());
     recovery.surveyAndRecover(RecoveryMode.FORK, /* morePeers= */ List.of());
   }
 
   private void requireAlone(Suspension member) {
     int size = member.log().members().size();
     if (size > 1) {
-      throw notStandalone("a cluster of %s members".formatted(size));
+      throw notStandaloneFault("a cluster of %s members".formatted(size));
     }
   }
 
-  private Fault notStandalone(String owner) {
+  private Fault notStandaloneFault(String owner) {
     return ClusterError.NODE_NOT_READY.fault(
         "%s belongs to %s, but this node is standalone. Configure it with `NodeBuilder.listen`, and with its name, peers and database ID.",
-        node.settings().data(), owner);
+        resources.settings().data(), owner);
   }
 
   /// Returns the error for a damaged member. If the store of a previous engine still exists, the
   /// error advises switching back to that engine first, because a forced recovery would not read
   /// that store.
-  private Fault damaged(Suspension member) {
-    Optional<String> engine = node.directory().filesOf(member.identity()).previousEngine();
+  private Fault damagedFault(Suspension member) {
+    Optional<String> engine = resources.directory().filesOf(member.identity()).previousEngine();
     return engine.isPresent()
         ? ClusterError.NODE_NOT_READY.fault(
             "The new engine cannot build its store, because the log or the snapshot is damaged. First start this node with the engine %s, whose store may repair them.",

@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Rereads a store's files when its engine reports `STORE_UNAVAILABLE`, and reports
-/// `STORE_CORRUPTED` instead if one has a bad sector. No engine needs to tell the two apart.
+/// `STORE_CORRUPTED` instead if one has a bad sector. That spares every engine from telling a
+/// damaged file from a passing I/O error.
 final class DiagnosingEngine implements Engine {
   /// Lets operations that fail together share one pass over the files.
   private static final Duration DIAGNOSIS_TTL = Duration.ofSeconds(1);

@@ -35,10 +35,11 @@ import java.util.function.LongSupplier;
 
 /// Opens a member's store.
 ///
-/// A corrupt store is quarantined and rebuilt from the snapshot and the log. Two checks protect its
-/// data. Before the quarantine, the KEK must authenticate the snapshot or the log, if the member
-/// has either, so that starting with a wrong KEK changes nothing. Before the quarantined store is
-/// deleted, the snapshot and the log must prove to be authentic and complete.
+/// If that fails with `STORE_CORRUPTED`, the lifecycle *quarantines* the store by moving it aside,
+/// and the next start rebuilds it from the snapshot and the log. This class makes the two checks
+/// that protect the store's data. Before the quarantine, the KEK must authenticate the snapshot or
+/// the log, if the member has either, so that starting with a wrong KEK changes nothing. Before the
+/// quarantined store is deleted, the snapshot and the log must prove to be authentic and complete.
 public final class StoreOpener {
   private final NodeSettings settings;
   private final DataDirectory directory;
@@ -72,13 +73,14 @@ public final class StoreOpener {
               onFailure,
               nanoClock));
     } catch (Fault fault) {
-      if (fault.sentinel() == KekError.KEK_MISMATCH && requireKekUnlessEmpty(member)) {
+      if (fault.sentinel() == KekError.KEK_MISMATCH && verifyKek(member)) {
         // The KEK is correct, so the store's wrapped key is damaged, or is left over from an
         // abandoned KEK replacement.
         throw new Fault(StoreError.STORE_CORRUPTED, fault.detail(), fault);
       }
       if (fault.sentinel() == StoreError.STORE_CORRUPTED) {
-        requireKekUnlessEmpty(member);
+        // With a wrong KEK, this throws, so that the store is not quarantined.
+        verifyKek(member);
       }
       throw fault;
     }
@@ -89,19 +91,21 @@ public final class StoreOpener {
     return openFiles(member, StoreSettings.OFFLINE);
   }
 
-  private LocalStore openFiles(MemberIdentity member, StoreSettings use) {
+  private LocalStore openFiles(MemberIdentity member, StoreSettings storeSettings) {
     StoreLocation location =
         new DiskLocation(
             new DiagnosingEngine(settings.engine()), directory.filesOf(member)::storeDirectory);
-    return LocalStore.open(location, new StoreEncryption(member.clusterId(), kek, entropy), use);
+    return LocalStore.open(
+        location, new StoreEncryption(member.clusterId(), kek, entropy), storeSettings);
   }
 
   /// Throws unless the snapshot and the log are authentic and complete.
   private void verifyRebuild(MemberIdentity member) {
+    // The log verifies the snapshot before it uses the cipher, which takes its keys from there.
     AtomicReference<KeyRing> ring = new AtomicReference<>();
-    Function<Path, AppliedEntry> verifySnapshot =
+    Function<Path, AppliedEntry> verifyAndKeepRing =
         file -> {
-          SnapshotFile snapshot = verify(file).requireOf(member.clusterId());
+          SnapshotFile snapshot = verifySnapshot(file).requireOf(member.clusterId());
           ring.set(snapshot.ring());
           return snapshot.lastApplied();
         };
@@ -110,25 +114,26 @@ public final class StoreOpener {
       // one could just as well delete the store.
       RaftCipher cipher =
           new RaftCipher(keys, () -> Optional.ofNullable(ring.get()), /* isRetired= */ _ -> false);
-      directory.logOf(member).verifyRebuild(verifySnapshot, cipher);
+      directory.logOf(member).verifyRebuild(verifyAndKeepRing, cipher);
     }
   }
 
-  private SnapshotFile verify(Path snapshot) {
+  private SnapshotFile verifySnapshot(Path snapshot) {
     return SnapshotFile.verify(snapshot, kek::unwrap).requireSupported();
   }
 
   /// Checks that the KEK authenticates the snapshot or the log, and could protect a new store.
   ///
-  /// @return false if the member has neither, so that the KEK may still be wrong
+  /// @return true if the KEK is proven correct. False if the member has neither a snapshot nor an
+  ///   entry, so that the KEK may still be wrong
   /// @throws Fault `KEK_MISMATCH`
   @CanIgnoreReturnValue
-  private boolean requireKekUnlessEmpty(MemberIdentity member) {
+  private boolean verifyKek(MemberIdentity member) {
     KeyGenerator.check(kek, entropy);
     try (UnwrappedKeys keys = new UnwrappedKeys(kek, new Keystore(member.clusterId()))) {
       return directory
           .logOf(member)
-          .verifyStart(this::verify, RaftCipher.of(keys, new State(OrderedBytes.EMPTY)));
+          .verifyStart(this::verifySnapshot, RaftCipher.of(keys, new State(OrderedBytes.EMPTY)));
     }
   }
 }

@@ -29,7 +29,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Gathers what a node reports about itself, whether or not a member is running. Thread-safe.
+/// Gathers what a node reports about itself: the [MemberStatus] for its peers, its warnings, the
+/// figures for its metrics, and the readiness problems of the node as a whole. It outlives the
+/// node's members, so it can report while none is running. Thread-safe.
 public final class NodeStatus {
   private final NodeSettings settings;
   private final DataDirectory directory;
@@ -65,6 +67,7 @@ public final class NodeStatus {
     isShuttingDown = true;
   }
 
+  /// Returns a problem once [#announceShutdown] has been called.
   public Optional<ReadinessProblem> shutdown() {
     return isShuttingDown
         ? Optional.of(Kind.SHUTTING_DOWN.because("This member is shutting down."))
@@ -78,9 +81,10 @@ public final class NodeStatus {
 
   public MemberStatus ofSuspended(Suspension member) {
     LogPosition last = member.log().last();
-    return of(
+    return ofMember(
         member.identity(),
-        new ReplicatedLog.Status(member.role(), last.term(), 0, 0, last),
+        new ReplicatedLog.Status(
+            member.role(), last.term(), /* applied= */ 0, /* committed= */ 0, last),
         /* leader= */ Optional.empty(),
         /* revision= */ 0,
         /* writesRefused= */ Optional.empty(),
@@ -90,7 +94,7 @@ public final class NodeStatus {
   }
 
   /// Returns the status that this node reports for a member, running or suspended.
-  public MemberStatus of(
+  public MemberStatus ofMember(
       MemberIdentity member,
       ReplicatedLog.Status log,
       Optional<String> leader,
@@ -138,7 +142,8 @@ public final class NodeStatus {
     return settings.wallClock().instant();
   }
 
-  /// Measures the disk, and may read the TLS files.
+  /// Evaluates the warnings again. Measures the disk, and may read the TLS files. [NodeCondition]
+  /// describes the other parameters.
   ///
   /// @param cluster empty while no member is serving
   public void updateWarnings(
@@ -166,6 +171,7 @@ public final class NodeStatus {
     return nodes.size();
   }
 
+  /// Returns the database's ID if it differs from the configured one, as after a forced recovery.
   private Optional<DatabaseId> newDatabase() {
     return directory
         .manifest()

@@ -6,8 +6,9 @@ import io.pawl.core.internal.node.keys.DataDirectoryEraser;
 import io.pawl.core.internal.node.keys.KekOrderCheck;
 import io.pawl.core.internal.node.monitor.Readiness;
 
-/// What a member's replica, log and housekeeping call. None of these runs by itself.
-record Helpers(
+/// The objects that [MemberStartup] creates before it starts the log, because the replica, the log
+/// or the [Housekeeping] call them. None of them has a thread or a timer of its own.
+record Collaborators(
     KekOrderCheck kekOrder,
     MemberDisk disk,
     DataDirectoryEraser eraser,
