@@ -39,7 +39,7 @@ final class PawlTest {
 
   /// Returns the rows that the table of commands in the reference must have, in order.
   private static Stream<String> referenceRows() {
-    return withSubcommands(Pawl.commandLine())
+    return withSubcommands(CommandParser.create())
         .skip(1)
         .filter(commandLine -> commandLine.getSubcommands().isEmpty())
         .map(commandLine ->
@@ -82,17 +82,18 @@ final class PawlTest {
       throws IOException {
     String name = "@" + Files.writeString(directory.resolve("token"), "s3cret");
 
-    assertThat(Pawl.commandLine().parseArgs("inspect", "--", name).expandedArgs()).endsWith(name);
+    assertThat(CommandParser.create().parseArgs("inspect", "--", name).expandedArgs())
+        .endsWith(name);
   }
 
   @Test
   void every_help_example_parses() {
-    assertThat(withSubcommands(Pawl.commandLine()))
+    assertThat(withSubcommands(CommandParser.create()))
         .allSatisfy(commandLine -> {
           String example = example(commandLine).replaceAll(".*\\((.*)\\)", "$1");
           List<String> words = Splitter.on(' ').splitToList(example);
           String[] arguments = words.stream().skip(1).toArray(String[]::new);
-          assertThat(Pawl.commandLine(arguments).parseArgs(arguments).errors()).isEmpty();
+          assertThat(CommandParser.create(arguments).parseArgs(arguments).errors()).isEmpty();
           assertThat(words).startsWith("pawl");
         });
   }
@@ -101,7 +102,7 @@ final class PawlTest {
   @Test
   void every_argument_has_an_explicit_label() {
     assertThat(
-            withSubcommands(Pawl.commandLine())
+            withSubcommands(CommandParser.create())
                 .flatMap(commandLine -> commandLine.getCommandSpec().args().stream()))
         .filteredOn(argument -> argument.arity().max() > 0)
         .isNotEmpty()
@@ -110,7 +111,7 @@ final class PawlTest {
 
   @Test
   void a_noun_needs_a_verb_and_every_command_has_help() {
-    for (CommandLine command : withSubcommands(Pawl.commandLine()).skip(1).toList()) {
+    for (CommandLine command : withSubcommands(CommandParser.create()).skip(1).toList()) {
       String name = command.getCommandSpec().qualifiedName().substring("pawl ".length());
       Set<String> verbs = command.getSubcommands().keySet();
 

@@ -28,8 +28,9 @@ public final class Console {
     this(out, err, /* isErrTerminal= */ false);
   }
 
-  /// Returns the streams of this process. It asks the launcher about the terminal, because
-  /// [System#console()] does not tell the streams apart.
+  /// Returns the streams of this process. The launch script, `bin/pawl`, sets a property if
+  /// standard error is a terminal. [System#console()] cannot tell that, because it ignores standard
+  /// error.
   public static Console system() {
     return new Console(
         new FileOutputStream(FileDescriptor.out),
@@ -59,9 +60,11 @@ public final class Console {
     }
   }
 
-  /// Prints a record as a one-line JSON object whose first field is `schema`.
-  public void print(String schema, Record fields) {
-    print("{\"schema\":\"%s/1\",%s".formatted(schema, Json.writeLine(fields).substring(1)));
+  /// Prints a record as a one-line JSON object, after a first field such as
+  /// `"schema":"pawl.status/1"`. The record must have at least one field.
+  public void printJson(String schema, Record fields) {
+    String afterOpeningBrace = Json.writeLine(fields).substring(1);
+    print("{\"schema\":\"%s/1\",%s".formatted(schema, afterOpeningBrace));
   }
 
   /// Prints a message to standard error, collapsed to a single line.
