@@ -62,7 +62,7 @@ final class CommandRules {
               not(
                   named(
                       "io.pawl.app.cli.certs.CertificateAuthority",
-                      "io.pawl.app.cli.certs.CertificateDirectory")))
+                      "io.pawl.app.cli.certs.CertificateFiles")))
           .should(neverDependOn(resideInAPackage("org.bouncycastle..")));
 
   private CommandRules() {}

@@ -34,7 +34,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /// Issues X.509 certificates. Bouncy Castle encodes them, and the JDK signs them.
 ///
-/// @param expiry no certificate outlives it
+/// @param expiry when the CA expires. No certificate that it issues outlives it
 record CertificateAuthority(X500Principal name, KeyPair keys, Instant expiry) {
   /// Certificates are backdated, to allow for clock skew.
   private static final Duration BACKDATING = Duration.ofHours(1);
@@ -77,13 +77,19 @@ record CertificateAuthority(X500Principal name, KeyPair keys, Instant expiry) {
     return sign(certificate);
   }
 
-  static GeneralName encode(String host) {
+  /// Compares two hosts as a certificate encodes them, because an IP address has several spellings.
+  static boolean isSameHost(String one, String other) {
+    return encode(one).equals(encode(other));
+  }
+
+  private static GeneralName encode(String host) {
     return new GeneralName(
         InetAddresses.isInetAddress(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
   }
 
   private X509v3CertificateBuilder builder(X500Principal subject, PublicKey key, Instant notAfter)
       throws IOException, GeneralSecurityException {
+    // A serial number must be positive.
     BigInteger serial = new BigInteger(SERIAL_BITS, new SecureRandom()).add(BigInteger.ONE);
     Date notBefore = Date.from(Instant.now().minus(BACKDATING));
     JcaX509ExtensionUtils ids = new JcaX509ExtensionUtils();
@@ -97,7 +103,8 @@ record CertificateAuthority(X500Principal name, KeyPair keys, Instant expiry) {
             ids.createAuthorityKeyIdentifier(keys.getPublic()));
   }
 
-  /// Also verifies the signature, which fails if the CA's private key is the wrong one.
+  /// Signs a certificate, and verifies the signature. That fails if the CA's private key does not
+  /// match its public key.
   private X509Certificate sign(X509v3CertificateBuilder content) throws GeneralSecurityException {
     try {
       var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate());

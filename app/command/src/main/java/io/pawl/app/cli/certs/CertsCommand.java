@@ -17,6 +17,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,15 +25,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/// `pawl certs`. This class parses and validates the names and hosts, and a [CertificateDirectory]
+/// does the rest.
 @Command(
     description = "Generate and renew the CA and the certificates.",
     footer = "pawl certs generate ./certs --members n1,n2,n3",
     subcommands = {CertsCommand.Generate.class, CertsCommand.Renew.class})
 public final class CertsCommand extends PawlCommand {
-  /// Names that are safe to use unquoted in a certificate subject and a file name.
+  /// Names that are safe to use unquoted in a certificate subject and a file name, except the CA's
+  /// own.
   private static final Pattern VALID_NAME =
       Pattern.compile("(?!members-ca$)[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
+  /// A host name, which may start with the wildcard `*.`.
   private static final Pattern DNS_NAME =
       Pattern.compile("(\\*\\.)?[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)*");
 
@@ -59,7 +64,7 @@ public final class CertsCommand extends PawlCommand {
   }
 
   /// A command that issues certificates.
-  abstract static class Issuing extends PawlCommand {
+  abstract static class IssuingCommand extends PawlCommand {
     @Option(
         names = "--days",
         paramLabel = "N",
@@ -84,7 +89,7 @@ public final class CertsCommand extends PawlCommand {
             + " CA's key."
       },
       footer = "pawl certs generate ./certs --members n1,n2,n3 --operator alice")
-  static final class Generate extends Issuing {
+  static final class Generate extends IssuingCommand {
     @Parameters(
         paramLabel = "DIRECTORY",
         description = "Output directory. Created if it does not exist.")
@@ -127,12 +132,12 @@ public final class CertsCommand extends PawlCommand {
       CertificateDirectory certificates = open(directory);
       List<Certificate> all = new ArrayList<>();
       try {
-        all.add(certificates.ca());
+        all.add(certificates.ensureCa());
         for (Member node : nodes) {
-          all.add(certificates.issue(Kind.MEMBER, node.name(), node.hosts()));
+          all.add(certificates.ensureLeaf(Kind.MEMBER, node.name(), node.hosts()));
         }
         for (String operator : operators) {
-          all.add(certificates.issue(Kind.OPERATOR, operator, /* hosts= */ List.of()));
+          all.add(certificates.ensureLeaf(Kind.OPERATOR, operator, /* hosts= */ List.of()));
         }
       } catch (GeneralSecurityException e) {
         throw unusable(directory, e);
@@ -143,23 +148,23 @@ public final class CertsCommand extends PawlCommand {
     /// Parses `NAME[=HOST]`. A port after the host is ignored.
     private Member parseMember(String member) {
       List<String> parts = Splitter.on('=').limit(2).splitToList(member);
-      List<String> all = new ArrayList<>(List.of("localhost", "127.0.0.1"));
+      List<String> memberHosts = new ArrayList<>(List.of("localhost", "127.0.0.1"));
       if (parts.size() == 2) {
-        all.add(parseArgument(() -> HostAndPort.fromString(parts.get(1)).getHost()));
+        memberHosts.add(parseArgument(() -> HostAndPort.fromString(parts.get(1)).getHost()));
       }
-      all.addAll(hosts);
-      for (String host : all) {
+      memberHosts.addAll(hosts);
+      for (String host : memberHosts) {
         if (!InetAddresses.isInetAddress(host) && !DNS_NAME.matcher(host).matches()) {
           throw usageError("'%s' is neither a host name nor an IP address.".formatted(host));
         }
       }
-      return new Member(parts.get(0), all);
+      return new Member(parts.get(0), memberHosts);
     }
 
     /// Validates all names up front, so that an invalid one leaves no files behind.
     private void validateNames(List<String> names) {
       for (String name : names) {
-        if (!VALID_NAME.matcher(name).matches() || names.indexOf(name) != names.lastIndexOf(name)) {
+        if (!VALID_NAME.matcher(name).matches() || Collections.frequency(names, name) > 1) {
           throw usageError(
               ("Invalid name '%s'. Names must be unique, must not be members-ca, and must"
                       + " consist of up to 64 letters, digits, dots, hyphens and underscores,"
@@ -179,7 +184,7 @@ public final class CertsCommand extends PawlCommand {
             + " --members remains a member's."
       },
       footer = "pawl certs renew ./certs n1 n2 n3 alice")
-  static final class Renew extends Issuing {
+  static final class Renew extends IssuingCommand {
     @Parameters(
         index = "0",
         paramLabel = "DIRECTORY",
