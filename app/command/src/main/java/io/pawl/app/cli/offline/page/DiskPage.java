@@ -109,7 +109,7 @@ final class DiskPage {
                     + " do about each problem."))
         .add(
             new FoldingTable("errors", "Error", "Detail")
-                .of(
+                .draw(
                     problems,
                     problem ->
                         List.of(CODE.with(problem.sentinel()), SPAN.with(problem.detail()))));
@@ -127,7 +127,8 @@ final class DiskPage {
     }
   }
 
-  /// A browser normalizes line endings before it compares the hash.
+  /// Returns the hash by which the Content Security Policy allows the style sheet. A browser
+  /// normalizes line endings before it compares the hash.
   private static String hashOf(String style) {
     return Base64.getEncoder()
         .encodeToString(Hashing.sha256().hashString(style.replace("\r\n", "\n"), UTF_8).asBytes());

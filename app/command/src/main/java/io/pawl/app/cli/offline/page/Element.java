@@ -45,7 +45,7 @@ final class Element {
 
   /// Sets a length or a coordinate in an SVG, as a fraction of the SVG's size.
   @CanIgnoreReturnValue
-  Element set(Attribute attribute, double fraction) {
+  Element setFraction(Attribute attribute, double fraction) {
     return set(attribute, String.format(Locale.ROOT, "%.3f%%", 100 * fraction));
   }
 

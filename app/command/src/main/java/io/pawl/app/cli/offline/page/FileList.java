@@ -10,7 +10,8 @@ import io.pawl.app.cli.offline.report.DiskFile;
 import java.util.Comparator;
 import java.util.List;
 
-/// Lists the files of the directory with their keys. The encrypted files come first.
+/// Draws a table of the files with their keys. It is sorted by kind, which puts the encrypted files
+/// first.
 final class FileList {
   private FileList() {}
 
@@ -18,7 +19,7 @@ final class FileList {
     List<DiskFile> byKind =
         files.items().stream().sorted(Comparator.comparing(DiskFile::kind)).toList();
     return new FoldingTable("files", "File", "Kind", "Size", "Protected by")
-        .of(
+        .draw(
             new Bounded<>(byKind, files.omitted()),
             file ->
                 List.of(
@@ -39,6 +40,7 @@ final class FileList {
     };
   }
 
+  /// The storage key encrypts snapshots and stores. Any other key that a file names is a raft key.
   static String purposeOfKeys(DiskFile file) {
     return switch (file.kind()) {
       case SNAPSHOT, STORE -> "storage";

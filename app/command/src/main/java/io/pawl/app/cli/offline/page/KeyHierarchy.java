@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Draws the KEK above the data keys that it wraps, each with the files that it protects. The files
-/// name their keys, so a thief can draw most of this too.
+/// Draws the key encryption key (KEK) above the data keys that it wraps, each with the files that
+/// it protects. The files name their keys, so a thief can draw most of this too.
 final class KeyHierarchy {
   private final List<DiskFile> files;
   private final Optional<StateOutline> state;
@@ -40,26 +40,22 @@ final class KeyHierarchy {
     long omitted = state.map(outline -> outline.keys().omitted()).orElse(0L);
     Element kek = DIV.styled("kek").add(STRONG.with("The KEK")).add(" wraps these data keys.");
     state.flatMap(StateOutline::kek).ifPresent(id -> kek.add(" Its ID is " + id + "."));
+    String statusHeading = ring().findAny().isPresent() ? "In the key ring" : "";
+    Element table =
+        new FoldingTable("keys", "Data key", "Protects", statusHeading)
+            .draw(new Bounded<>(keys, omitted), this::row);
     return FIGURE.with(
         FIGCAPTION.with(
             "A raft key encrypts the commits in the log, and authenticates every entry. A storage"
                 + " key encrypts the store and the snapshots. Only the active key of each kind"
                 + " encrypts new data."),
         kek,
-        DIV.styled("wrapped")
-            .add(
-                new FoldingTable(
-                        "keys",
-                        "Data key",
-                        "Protects",
-                        ring().findAny().isPresent() ? "In the key ring" : "")
-                    .of(
-                        new Bounded<>(keys, omitted),
-                        key ->
-                            List.of(
-                                Labels.key(key.purpose(), key.id()),
-                                SPAN.with(protectedBy(key)),
-                                statusOf(key)))));
+        DIV.styled("wrapped").add(table));
+  }
+
+  private List<Element> row(DataKey key) {
+    return List.of(
+        Labels.key(key.purpose(), key.id()), SPAN.with(filesProtectedBy(key)), statusOf(key));
   }
 
   private Stream<StateOutline.Key> ring() {
@@ -76,6 +72,7 @@ final class KeyHierarchy {
             file -> file.keys().stream().map(id -> new DataKey(FileList.purposeOfKeys(file), id)));
   }
 
+  /// Says what the decrypted state knows of a key, which is nothing without the KEK.
   private Element statusOf(DataKey key) {
     if (state.filter(outline -> outline.retiredKeys().items().contains(key.id())).isPresent()) {
       return Labels.needsKek("retired");
@@ -92,7 +89,7 @@ final class KeyHierarchy {
         .orElseGet(SPAN::with);
   }
 
-  private String protectedBy(DataKey key) {
+  private String filesProtectedBy(DataKey key) {
     List<DiskFile.Kind> kinds =
         files.stream().filter(file -> file.keys().contains(key.id())).map(DiskFile::kind).toList();
     if (kinds.isEmpty()) {

@@ -13,8 +13,8 @@ import static io.pawl.app.cli.offline.page.Tag.SVG;
 import io.pawl.app.cli.offline.report.Bounded;
 import java.util.Optional;
 
-/// The things that look the same in every figure. Each says in words what it is, so that its color
-/// is never the only clue.
+/// The small elements that look the same in every figure, such as the label of a key or a nonce.
+/// Each says in words what it is, so that its color is never the only clue.
 final class Labels {
   private Labels() {}
 
@@ -82,7 +82,7 @@ final class Labels {
     return SVG.styled("bar")
         .add(
             RECT.with()
-                .set(Element.Attribute.WIDTH, (double) value / Math.max(1, maximum))
-                .set(Element.Attribute.HEIGHT, 1));
+                .setFraction(Element.Attribute.WIDTH, (double) value / Math.max(1, maximum))
+                .setFraction(Element.Attribute.HEIGHT, 1));
   }
 }

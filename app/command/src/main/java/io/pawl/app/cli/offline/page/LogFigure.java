@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Draws the log as a strip of [tiles][LogTile] under the keys that protect them. Entries that the
-/// disk lacks get a tile too, so that a gap cannot be overlooked. A long log is folded below its
-/// [LogOverview].
+/// Draws the log as a strip of [tiles][LogTile]. Neighboring tiles under the same keys form a band,
+/// whose title names those keys. Entries that the disk lacks get a tile too, so that a gap cannot
+/// be overlooked. A long log is folded below its [LogOverview].
 final class LogFigure {
   private LogFigure() {}
 
@@ -34,7 +34,8 @@ final class LogFigure {
                     + " node, and the epoch to one run of that node."));
     List<Element> bands = bands(report, log.get());
     int tiles = log.get().spans().size();
-    if (log.get().entries() == tiles) {
+    boolean hasTileForEachEntry = log.get().entries() == tiles;
+    if (hasTileForEachEntry) {
       figure.addAll(bands);
     } else {
       String summary =
@@ -50,6 +51,7 @@ final class LogFigure {
                 + " transaction asks for its turn, is counted as a commit."));
   }
 
+  /// Starts a new band wherever the keys change.
   private static List<Element> bands(DiskReport report, LogOutline log) {
     List<Element> bands = new ArrayList<>();
     List<LogOutline.Span> spans = log.spans();
@@ -63,7 +65,7 @@ final class LogFigure {
     return bands;
   }
 
-  /// Draws a range of spans that have the same keys.
+  /// Draws the spans from `start` to just before `end`, which have the same keys.
   private static Element band(DiskReport report, LogOutline log, int start, int end) {
     List<Long> keys = log.spans().get(start).keys();
     Element title = DIV.styled("band-title").add(keys.isEmpty() ? "Under no key" : "Under ");
@@ -89,6 +91,7 @@ final class LogFigure {
         .map(log -> log.get(position));
   }
 
+  /// Draws absent entries. They are no damage if the log starts late, and a snapshot covers them.
   private static Element gap(DiskReport.Exposed disk, long first, long last) {
     boolean isCompacted =
         first == 0

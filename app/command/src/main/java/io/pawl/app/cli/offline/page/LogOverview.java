@@ -11,8 +11,9 @@ import io.pawl.app.cli.offline.report.LogOutline;
 import java.util.List;
 import java.util.Optional;
 
-/// Summarizes a log that has too many entries for a tile each. Every process gets a row, with bars
-/// where in the log its commits are.
+/// Summarizes a log that has too many entries for a tile each. Every process gets a row, with a bar
+/// for each span of the log. The height of the bar is the process's share of the commits in that
+/// span.
 final class LogOverview {
   /// Keeps a process's only commit visible beside a busy one.
   private static final double MIN_BAR_HEIGHT = 0.15;
@@ -31,11 +32,11 @@ final class LogOverview {
 
   /// @param log must have an entry
   static Element draw(LogOutline log) {
-    Element overview = DIV.with(new LogOverview(log).writers());
+    Element overview = DIV.with(new LogOverview(log).tableOfWriters());
     if (!log.events().isEmpty()) {
       overview.add(
           new FoldingTable("events", "Entry", "Unencrypted command, newest first")
-              .of(
+              .draw(
                   new Bounded<>(log.events().items().reversed(), log.events().omitted()),
                   event ->
                       List.of(
@@ -44,14 +45,15 @@ final class LogOverview {
     return overview;
   }
 
-  private Element writers() {
+  private Element tableOfWriters() {
     List<Writer> writers =
         spans.stream().flatMap(span -> span.writers().stream()).map(Writer::of).distinct().toList();
-    String axis =
+    String axisHeading =
         "Where in "
             + Words.range("entry", spans.getFirst().firstIndex(), spans.getLast().lastIndex());
     Element listing =
-        new FoldingTable("overview", "Under", "Process", "Commits", axis).of(writers, this::row);
+        new FoldingTable("overview", "Under", "Process", "Commits", axisHeading)
+            .draw(writers, this::row);
     if (spans.stream().anyMatch(span -> span.writers().size() == LogOutline.Span.MAX_WRITERS)) {
       listing.add(
           Labels.note("So many processes wrote at once that some commits may not be counted."));
@@ -70,13 +72,8 @@ final class LogOverview {
               .mapToLong(LogOutline.Writes::count)
               .sum();
       if (commits > 0) {
-        bars.add(
-            bar(
-                position,
-                Math.max(
-                    MIN_BAR_HEIGHT,
-                    (double) commits
-                        / span.commands().getOrDefault(LogOutline.Kind.ENCRYPTED, commits))));
+        long commitsOfAll = span.commands().getOrDefault(LogOutline.Kind.ENCRYPTED, commits);
+        bars.add(bar(position, Math.max(MIN_BAR_HEIGHT, (double) commits / commitsOfAll)));
       }
       total += commits;
     }
@@ -89,9 +86,9 @@ final class LogOverview {
 
   private Element bar(int position, double height) {
     return RECT.with()
-        .set(Element.Attribute.X, (double) position / spans.size())
-        .set(Element.Attribute.Y, 1 - height)
-        .set(Element.Attribute.WIDTH, 1.0 / spans.size())
-        .set(Element.Attribute.HEIGHT, height);
+        .setFraction(Element.Attribute.X, (double) position / spans.size())
+        .setFraction(Element.Attribute.Y, 1 - height)
+        .setFraction(Element.Attribute.WIDTH, 1.0 / spans.size())
+        .setFraction(Element.Attribute.HEIGHT, height);
   }
 }

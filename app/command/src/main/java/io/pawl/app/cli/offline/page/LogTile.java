@@ -37,15 +37,15 @@ final class LogTile {
               ? oneCommit(span.writers().getFirst())
               : manyCommits(commits, span.writers()));
     }
-    content.ifPresent(decrypted -> tile.addAll(decrypted(decrypted)));
+    content.map(LogTile::decryptedLines).ifPresent(tile::addAll);
     tile.addAll(otherCommands(span, events));
 
-    long unreadable = span.lastIndex() - span.firstIndex() + 1 - span.entries();
+    long indexes = span.lastIndex() - span.firstIndex() + 1;
+    long unreadable = indexes - span.entries();
     if (unreadable > 0) {
       tile.add(Labels.damage(Words.number(unreadable) + " missing or damaged"));
     }
-    long unverified =
-        span.entries() - content.map(SpanContent::authenticEntries).orElse(span.entries());
+    long unverified = content.map(it -> span.entries() - it.authenticEntries()).orElse(0L);
     if (unverified > 0) {
       tile.add(Labels.damage(Words.number(unverified) + " not authenticated"));
     }
@@ -63,8 +63,9 @@ final class LogTile {
   private static List<Element> manyCommits(long commits, List<LogOutline.Writes> writers) {
     List<Element> lines = new ArrayList<>();
     lines.add(DIV.with(Words.count(commits, "commit")));
-    writers.stream().limit(MAX_WRITERS).map(LogTile::process).forEach(lines::add);
-    if (writers.stream().limit(MAX_WRITERS).mapToLong(LogOutline.Writes::count).sum() < commits) {
+    List<LogOutline.Writes> shown = writers.stream().limit(MAX_WRITERS).toList();
+    shown.forEach(writes -> lines.add(process(writes)));
+    if (shown.stream().mapToLong(LogOutline.Writes::count).sum() < commits) {
       lines.add(DIV.with("and others"));
     }
     return lines;
@@ -74,7 +75,7 @@ final class LogTile {
     return Labels.process(writes.name(), writes.slot(), writes.epoch());
   }
 
-  private static List<Element> decrypted(SpanContent content) {
+  private static List<Element> decryptedLines(SpanContent content) {
     List<Element> lines = new ArrayList<>();
     if (content.commits() > 0) {
       Element rows = Labels.needsKek(Words.count(content.rowsWritten(), "row"));

@@ -18,12 +18,13 @@ import io.pawl.app.cli.offline.report.DiskReport;
 import io.pawl.app.cli.offline.report.NonceLane;
 import io.pawl.app.cli.offline.report.StateOutline;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
-/// Draws the nonces in the log as a lane for each slot, divided into its epochs. With the KEK, it
-/// adds the registry that granted those epochs.
+/// Draws three figures: the parts of a nonce, the nonces in the log as a lane for each slot, and,
+/// with the KEK, the registry that granted their epochs.
 final class NonceSpace {
-  private static final int MAX_EPOCHS_PER_LANE = 4;
+  private static final int UNFOLDED_EPOCHS = 4;
   private static final int UNFOLDED_KEYS = 3;
 
   private NonceSpace() {}
@@ -74,8 +75,10 @@ final class NonceSpace {
     if (lanes.isEmpty()) {
       return Labels.absent("The log has no commit and no registration, so it shows no nonce.");
     }
+    Map<Long, List<NonceLane>> lanesByKey =
+        lanes.stream().collect(groupingBy(NonceLane::key, TreeMap::new, toList()));
     List<Element> bands =
-        lanes.stream().collect(groupingBy(NonceLane::key, TreeMap::new, toList())).values().stream()
+        lanesByKey.values().stream()
             .sorted(comparingLong(NonceSpace::latestIndexIn))
             .map(NonceSpace::band)
             .toList();
@@ -96,7 +99,8 @@ final class NonceSpace {
     return figure.addAll(bands.subList(fold, bands.size()));
   }
 
-  /// Orders the keys by time, which their random IDs do not.
+  /// The last log entry that involves a key's lanes. It orders the keys by time, which their random
+  /// IDs do not.
   private static long latestIndexIn(List<NonceLane> lanes) {
     return lanes.stream()
         .flatMap(lane -> lane.epochs().stream())
@@ -119,7 +123,7 @@ final class NonceSpace {
             DIV.with(STRONG.with(lane.name().orElse("Unknown node"))),
             DIV.with("slot ").add(CODE.with(lane.slot())));
     List<Element> epochs = lane.epochs().stream().map(epoch -> epoch(lane.slot(), epoch)).toList();
-    int fold = Math.max(0, epochs.size() - MAX_EPOCHS_PER_LANE);
+    int fold = Math.max(0, epochs.size() - UNFOLDED_EPOCHS);
     Element track = DIV.with();
     if (fold > 0) {
       track.add(
@@ -166,17 +170,15 @@ final class NonceSpace {
                         + " keeps its history."))
         .add(
             new FoldingTable("registry", "Key", "Slot", "Owner", "Granted")
-                .of(
-                    state.registry(),
-                    row ->
-                        List.of(
-                            SPAN.with(Labels.raftKey(row.key()))
-                                .add(
-                                    state.retiredKeys().items().contains(row.key())
-                                        ? " retired"
-                                        : ""),
-                            CODE.with(row.slot()),
-                            STRONG.with(row.name().orElse("node ID " + row.nodeId())),
-                            SPAN.with(Words.range("epoch", row.firstEpoch(), row.lastEpoch())))));
+                .draw(state.registry(), row -> registryRow(row, state)));
+  }
+
+  private static List<Element> registryRow(StateOutline.Writer row, StateOutline state) {
+    boolean isRetired = state.retiredKeys().items().contains(row.key());
+    return List.of(
+        SPAN.with(Labels.raftKey(row.key())).add(isRetired ? " retired" : ""),
+        CODE.with(row.slot()),
+        STRONG.with(row.name().orElse("node ID " + row.nodeId())),
+        SPAN.with(Words.range("epoch", row.firstEpoch(), row.lastEpoch())));
   }
 }

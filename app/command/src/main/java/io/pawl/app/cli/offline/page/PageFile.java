@@ -14,9 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/// The file that receives the page of a directory. The directory may be evidence, so the file must
-/// be outside it. The file must also be new, because an existing one could be a link into the
-/// directory, or the KEK.
+/// The file to which `pawl inspect --html` writes its page. The inspected directory may be
+/// evidence, so the file must be outside it. The file must also be new, because an existing one
+/// could be a link into that directory, or the file of the KEK.
 public final class PageFile {
   private final Path file;
 

@@ -17,7 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// Sets each effect of a rekey beside what this disk shows of it.
+/// Draws a table that compares each effect of a rekey with what this disk shows.
 ///
 /// A disk does not record that a rekey took place, and an ordinary compaction or a retirement
 /// leaves some of the same traces. So this figure states the facts, and draws no conclusion.
@@ -56,7 +56,7 @@ final class RekeyEvidence {
                 + " rekey erases it, by replacing every data key and every encrypted file. The live"
                 + " rows and the KEK stay the same."),
         new FoldingTable("rekey", "", "A rekey", "On this disk")
-            .of(
+            .draw(
                 effects,
                 effect ->
                     List.of(

@@ -66,7 +66,7 @@ final class StoredPages {
   private static Element histogram(List<StoreOutline.SizeClass> sizes) {
     long most = sizes.stream().mapToLong(StoreOutline.SizeClass::pages).max().orElse(0);
     return new FoldingTable("sizes", "Size in bytes", "Pages", "")
-        .of(
+        .draw(
             sizes,
             size ->
                 List.of(

@@ -47,7 +47,7 @@ final class TableSizes {
             .toList();
     long largest = tables.items().stream().mapToLong(StateOutline.Table::bytes).max().orElse(0);
     return new FoldingTable("tables", "Table", "Rows", "Size", "")
-        .of(new Bounded<>(largestFirst, tables.omitted()), table -> row(table, largest));
+        .draw(new Bounded<>(largestFirst, tables.omitted()), table -> row(table, largest));
   }
 
   private static List<Element> row(StateOutline.Table table, long largest) {

@@ -33,6 +33,7 @@ enum Tag {
   TR,
   UL;
 
+  /// Returns a new element that contains this text.
   Element with(String text) {
     return new Element(this).add(text);
   }

@@ -12,7 +12,8 @@ import io.pawl.app.cli.offline.report.LogOutline;
 import io.pawl.app.cli.offline.report.StoreOutline;
 import java.util.List;
 
-/// Sets what the disk reveals without the KEK beside what it hides, as the threat model does.
+/// Draws two lists: what the disk reveals to a thief, and what only the key encryption key (KEK)
+/// reveals.
 final class ThiefSummary {
   private ThiefSummary() {}
 

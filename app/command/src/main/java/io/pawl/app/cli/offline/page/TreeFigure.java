@@ -95,7 +95,8 @@ final class TreeFigure {
         : DIV.with(Words.count(group.rows(), "row"));
   }
 
-  /// Names the application's tables, which Pawl's own would otherwise crowd out.
+  /// Names the application's tables. Pawl's own, which start with `!`, would crowd them out, and so
+  /// only get a note.
   private static Element tablesOf(TreeShape.Group group) {
     List<String> names = group.tables().stream().filter(name -> !name.startsWith("!")).toList();
     Element tables = Labels.names(Bounded.of(names, MAX_TABLES_PER_BOX));
@@ -105,25 +106,28 @@ final class TreeFigure {
   }
 
   /// Connects two boxes if a page in the upper one points to a page in the lower one.
+  ///
+  /// Number the pages of the lower level from the left. An upper box points to one range of those
+  /// numbers, and a lower box holds another. The boxes are connected if the two ranges overlap.
   private static Element edges(TreeShape.Level parents, TreeShape.Level children) {
     Element edges = SVG.styled("edges");
-    long firstChild = 0;
+    long linkedStart = 0;
     for (int parent = 0; parent < parents.groups().size(); parent++) {
-      long endOfChildren = firstChild + parents.groups().get(parent).children();
-      long firstPage = 0;
+      long linkedEnd = linkedStart + parents.groups().get(parent).children();
+      long heldStart = 0;
       for (int child = 0; child < children.groups().size(); child++) {
-        long endOfPages = firstPage + children.groups().get(child).pages();
-        if (Math.max(firstChild, firstPage) < Math.min(endOfChildren, endOfPages)) {
+        long heldEnd = heldStart + children.groups().get(child).pages();
+        if (Math.max(linkedStart, heldStart) < Math.min(linkedEnd, heldEnd)) {
           edges.add(
               LINE.with()
-                  .set(Element.Attribute.X1, centerOf(parent, parents))
-                  .set(Element.Attribute.Y1, 0)
-                  .set(Element.Attribute.X2, centerOf(child, children))
-                  .set(Element.Attribute.Y2, 1));
+                  .setFraction(Element.Attribute.X1, centerOf(parent, parents))
+                  .setFraction(Element.Attribute.Y1, 0)
+                  .setFraction(Element.Attribute.X2, centerOf(child, children))
+                  .setFraction(Element.Attribute.Y2, 1));
         }
-        firstPage = endOfPages;
+        heldStart = heldEnd;
       }
-      firstChild = endOfChildren;
+      linkedStart = linkedEnd;
     }
     return edges;
   }

@@ -44,6 +44,7 @@ final class Words {
     return String.format(Locale.ROOT, "%.1f %s", amount, UNITS.get(unit));
   }
 
+  /// Covers only the nouns on the page, such as `page`, `entry` and `process`.
   private static String pluralOf(String noun) {
     return noun.replaceFirst("ry$", "rie").replaceFirst("ss$", "sse") + "s";
   }

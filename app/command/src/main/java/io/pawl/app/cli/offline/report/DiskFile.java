@@ -5,8 +5,9 @@ import java.util.List;
 
 /// A file in a data directory.
 ///
-/// @param keys the keys that the file names as its protection, in ascending order: raft keys for
-///   the log, and a storage key for a snapshot or a store. Empty if it names none, or was not read
+/// @param keys the IDs of the keys that the file names as its protection, in ascending order: raft
+///   keys for the log, and a storage key for a snapshot or a store. Empty if it names none, or was
+///   not read
 public record DiskFile(String path, Kind kind, long bytes, List<Long> keys) {
 
   /// What a file is for.

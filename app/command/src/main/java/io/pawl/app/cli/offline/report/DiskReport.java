@@ -28,7 +28,8 @@ public record DiskReport(
     Bounded<ScanProblem> problems)
     implements IExitCodeGenerator {
 
-  /// A disk with a member or a store that was not read does not pass, although it may be intact.
+  /// Fails if there is a problem. It also fails if another member or store was not read, although
+  /// the disk may then be intact.
   @Override
   public int getExitCode() {
     return problems.isEmpty() && !unexamined.directories().isEmpty()

@@ -22,7 +22,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Writes a [DiskReport] as plain text: a series of short explanations, each with a table.
+/// Writes a [DiskReport] as plain text, in four parts: what a thief learns, what the KEK adds, the
+/// verdict, and the problems. The first two are series of tables, each below a short explanation.
 final class ReportText {
   private final List<String> paragraphs = new ArrayList<>();
 
@@ -74,7 +75,8 @@ final class ReportText {
         "Files. Each encrypted file names its key.",
         "PATH, KIND, BYTES, KEYS",
         exposed.files(),
-        file -> List.of(file.path(), words(file.kind()), file.bytes(), list(file.keys())));
+        file ->
+            List.of(file.path(), inWords(file.kind()), file.bytes(), commaSeparated(file.keys())));
     exposed.log().ifPresent(this::addLog);
     addNonces(exposed.nonces());
     addTable(
@@ -97,7 +99,7 @@ final class ReportText {
             List.of(
                 indexesOf(span),
                 range(span.firstTerm(), span.lastTerm()),
-                list(span.keys()),
+                commaSeparated(span.keys()),
                 span.bytes(),
                 commandsOf(span),
                 span.writers().stream().map(ReportText::describe).collect(joining("; "))));
@@ -110,7 +112,7 @@ final class ReportText {
 
   private static String commandsOf(Span span) {
     return span.commands().entrySet().stream()
-        .map(it -> (it.getValue() == 1 ? "" : it.getValue() + " ") + words(it.getKey()))
+        .map(it -> (it.getValue() == 1 ? "" : it.getValue() + " ") + inWords(it.getKey()))
         .collect(joining(", "));
   }
 
@@ -151,7 +153,7 @@ final class ReportText {
         "Store. The engine %s holds numbered pages, encrypted and padded. Pages: %s. Bytes: %s. Listed as replaced: %s."
             .formatted(store.engine(), store.pages(), store.bytes(), store.replacedPages());
     if (store.sizes().isEmpty()) {
-      add(caption);
+      add(caption); // Without rows, addTable would leave out these totals too.
     }
     addTable(
         caption,
@@ -244,7 +246,7 @@ final class ReportText {
                 row.content().commits(),
                 row.content().claims(),
                 row.content().rowsWritten(),
-                list(row.content().tables()),
+                commaSeparated(row.content().tables()),
                 row.unauthenticated()));
   }
 
@@ -253,17 +255,17 @@ final class ReportText {
       return;
     }
     add("== Problems ==");
-    // Many problems have the same remedy, so only the last of each kind states it.
     Multimaps.index(problems.items(), ScanProblem::sentinel)
         .asMap()
         .values()
-        .forEach(alike -> add(describe(List.copyOf(alike))));
+        .forEach(alike -> add(describeAlike(List.copyOf(alike))));
     if (problems.omitted() > 0) {
       add("(%s not shown)".formatted(problems.omitted()));
     }
   }
 
-  private static String describe(List<ScanProblem> alike) {
+  /// Problems of one kind have the same remedy, so only the last one is printed with it.
+  private static String describeAlike(List<ScanProblem> alike) {
     return alike.subList(0, alike.size() - 1).stream()
             .map(problem -> problem.sentinel() + ": " + problem.detail() + "\n")
             .collect(joining())
@@ -278,11 +280,11 @@ final class ReportText {
     return first == last ? Long.toString(first) : first + "-" + last;
   }
 
-  private static String words(Enum<?> constant) {
+  private static String inWords(Enum<?> constant) {
     return Json.name(constant).replace('_', ' ');
   }
 
-  private static String list(List<?> items) {
+  private static String commaSeparated(List<?> items) {
     return Joiner.on(", ").join(items);
   }
 }
