@@ -25,7 +25,8 @@ public record BackupTables(List<Size> tables) {
 
   /// Returns the tables of a backup that have rows.
   ///
-  /// @throws Fault `TABLE_UNKNOWN`, because skipping a row could hide data
+  /// @throws Fault `TABLE_UNKNOWN` for a row that this release does not recognize. Skipping it
+  ///   could hide data
   public static BackupTables of(Backup backup) {
     Tally tally = new Tally();
     backup.forEachRow(tally::add);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// Summarizes a sequence of unknown length in a limited number of buckets. All but the last bucket
 /// hold the same number of items. That number starts at 1, and doubles whenever the buckets run
-/// out.
+/// out, because neighboring buckets are then merged in pairs.
 final class Buckets<T> {
   private final int limit;
   private final BinaryOperator<T> merge;
@@ -30,7 +30,8 @@ final class Buckets<T> {
     if (items == limit * itemsPerBucket) {
       mergePairs();
     }
-    buckets.add(items % itemsPerBucket == 0 ? item : merge.apply(buckets.removeLast(), item));
+    boolean startsBucket = items % itemsPerBucket == 0;
+    buckets.add(startsBucket ? item : merge.apply(buckets.removeLast(), item));
     items++;
   }
 
@@ -51,7 +52,7 @@ final class Buckets<T> {
     return List.copyOf(buckets);
   }
 
-  /// Returns the first distinct elements of two lists, for use in a merge.
+  /// Returns the distinct elements of two lists, in order and up to a limit, for use in a merge.
   static <E> List<E> union(List<E> first, List<E> second, int limit) {
     return Stream.concat(first.stream(), second.stream()).distinct().limit(limit).toList();
   }

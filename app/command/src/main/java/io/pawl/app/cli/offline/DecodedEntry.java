@@ -7,6 +7,7 @@ import io.pawl.domain.commit.SealedCommand;
 import io.pawl.domain.dispatch.Commands;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.seal.Envelope;
@@ -32,10 +33,26 @@ record DecodedEntry(Path file, StoredEntry stored, Optional<List<Proposal>> prop
     if (stored.memberIds().isPresent()) {
       return Optional.of(List.of());
     }
-    return MacEnvelope.decode(stored.data()) instanceof Decoded.Value(MacEnvelope mac)
-            && Commands.decodeEntry(mac.content()) instanceof Decoded.Value(List<Proposal> decoded)
-        ? Optional.of(decoded)
-        : Optional.empty();
+    if (MacEnvelope.decode(stored.data()) instanceof Decoded.Value(MacEnvelope mac)
+        && Commands.decodeEntry(mac.content()) instanceof Decoded.Value(List<Proposal> decoded)) {
+      return Optional.of(decoded);
+    }
+    return Optional.empty();
+  }
+
+  /// Whether the entry lists the cluster's members, instead of carrying commands.
+  boolean isConfiguration() {
+    return stored.memberIds().isPresent();
+  }
+
+  /// The [Printable] IDs of the members, if the entry is a configuration.
+  Optional<List<String>> members() {
+    return stored.memberIds().map(ids -> ids.stream().map(Printable::of).toList());
+  }
+
+  /// The ID of the raft key of the entry's MAC and ciphertexts, or nothing if it names no key.
+  List<Long> keyIds() {
+    return stored.requiredKey().map(DekId::value).stream().toList();
   }
 
   /// The envelopes of the entry's commits and claims.
@@ -53,11 +70,11 @@ record DecodedEntry(Path file, StoredEntry stored, Optional<List<Proposal>> prop
   ///
   /// @throws Fault if the entry is not authentic, or its key cannot be unwrapped
   @CanIgnoreReturnValue
-  List<Command> decrypt(OfflineKeys.Log keys) {
+  List<Command> decrypt(LogKeys keys) {
     try {
       keys.verify(stored);
       return proposals.orElseThrow(this::undecodable).stream()
-          .map(proposal -> keys.open(proposal).command())
+          .map(proposal -> keys.decrypt(proposal).command())
           .toList();
     } catch (Fault fault) {
       throw fault.sentinel().fault(fault, "%s: %s", file, fault.detail());

@@ -6,14 +6,11 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import com.google.common.io.MoreFiles;
 import io.pawl.adapters.ratis.OfflineLog;
 import io.pawl.adapters.ratis.RatisEngine;
-import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.app.cli.command.Progress;
 import io.pawl.app.cli.offline.FileListing.Listing;
 import io.pawl.app.cli.offline.report.Bounded;
 import io.pawl.app.cli.offline.report.DiskReport;
-import io.pawl.app.cli.offline.report.DiskReport.Decrypted;
 import io.pawl.app.cli.offline.report.DiskReport.Exposed;
-import io.pawl.app.cli.offline.report.DiskReport.Member;
 import io.pawl.app.cli.offline.report.Unexamined;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.node.directory.DataDirectory;
@@ -26,7 +23,6 @@ import io.pawl.domain.fault.LogError;
 import io.pawl.domain.fault.RequestError;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.key.ClusterId;
-import io.pawl.domain.key.KeyRing;
 import io.pawl.domain.machine.ClusterVersion;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.kek.Kek;
@@ -35,18 +31,16 @@ import io.pawl.ports.support.SectorReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/// Turns a member's data directory into a [DiskReport].
+/// Turns a data directory into a [DiskReport]. This class checks that no node is running there, and
+/// finds the member whose data it holds. A [MemberScan] then reads that member's files.
 ///
 /// The directory may be evidence, so nothing here creates, changes or repairs a file. It may also
 /// be damaged or hostile, so each part is read on its own, and a failure only adds to the
-/// [Problems]. The store and the snapshots come first, because their key ring decrypts the log.
+/// [Problems].
 public final class DiskReader {
   private static final String INTERNAL = "pawl.internal";
   private static final int MAX_UNEXAMINED_PATHS = 20;
@@ -55,23 +49,16 @@ public final class DiskReader {
   private final OfflineKeys keys;
   private final Optional<Kek> kek;
   private final Progress progress;
-  private final FileListing files;
   private final Problems problems = new Problems();
-  private final WriterNames names = new WriterNames();
 
   /// A member's directory, and the cluster that it belongs to.
-  private record Home(Path directory, ClusterId cluster) {
-    Path log() {
-      return directory.resolve("log");
-    }
-  }
+  private record Home(Path directory, ClusterId cluster) {}
 
   private DiskReader(Path root, OfflineKeys keys, Progress progress) {
     this.root = root;
     this.keys = keys;
     this.kek = keys.configuredKek();
     this.progress = progress;
-    this.files = new FileListing(root);
   }
 
   /// Reads a data directory.
@@ -95,16 +82,14 @@ public final class DiskReader {
   private DiskReport read() throws IOException {
     Path internal = root.resolve(INTERNAL);
     requireStopped();
-    Optional<Home> named =
-        problems.check(internal, () -> FileListing.requireOrdinary(root, internal))
-            ? readInternal(internal)
-            : Optional.empty();
-    Optional<Home> home = named.isPresent() ? named : findHome();
+    boolean isSafe = problems.check(internal, () -> OrdinaryFiles.requireTree(root, internal));
+    Optional<Home> inManifest = isSafe ? readManifest(internal) : Optional.empty();
+    Optional<Home> home = inManifest.isPresent() ? inManifest : findMemberWithLog();
     if (home.isEmpty() && Files.notExists(internal, NOFOLLOW_LINKS)) {
       throw RequestError.FILE_UNREADABLE.fault(
           "%s is not a data directory. Pass the directory that contains %s.", root, INTERNAL);
     }
-    DiskReport report = home.isPresent() ? readMember(home.get()) : withoutMember();
+    DiskReport report = home.isPresent() ? readMember(home.get()) : reportWithoutMember();
     // A member that has started meanwhile has made the report meaningless.
     requireStopped();
     return report;
@@ -119,14 +104,16 @@ public final class DiskReader {
     }
   }
 
-  /// Checks the version, and returns the member that the manifest names. During a repair, that is
-  /// the predecessor, because its successor may have no data yet.
-  private Optional<Home> readInternal(Path internal) {
+  /// Checks the version, and returns the member that the node's manifest names. During a repair, it
+  /// names the damaged member and its replacement. This takes the damaged one, because the
+  /// replacement may have no data yet.
+  private Optional<Home> readManifest(Path internal) {
     Path version = internal.resolve("version");
+    // Data of another release ends the inspection. A damaged version file is only reported.
     if (Files.isRegularFile(version) || Files.notExists(version)) {
       DataDirectory.requireOpenableVersion(root);
     }
-    problems.check(version, () -> requireVersion(version));
+    problems.check(version, () -> requireReadableVersion(version));
     Path manifest = internal.resolve("node");
     return problems.attempt(
         manifest,
@@ -137,15 +124,15 @@ public final class DiskReader {
         });
   }
 
-  private static void requireVersion(Path file) {
+  private static void requireReadableVersion(Path file) {
     if (!VersionMarker.open(() -> file).get().isAfter(ClusterVersion.INITIAL)) {
       throw RequestError.FILE_UNREADABLE.fault("%s is missing or corrupt.", file);
     }
   }
 
   /// Without a manifest, settles for the first member that has a log.
-  private Optional<Home> findHome() throws IOException {
-    for (Path directory : members()) {
+  private Optional<Home> findMemberWithLog() throws IOException {
+    for (Path directory : memberDirectories()) {
       Optional<OfflineLog> log = new RatisEngine().findIn(directory.resolve("log"));
       if (log.isPresent()) {
         return Optional.of(new Home(directory, log.get().cluster()));
@@ -154,7 +141,7 @@ public final class DiskReader {
     return Optional.empty();
   }
 
-  private List<Path> members() throws IOException {
+  private List<Path> memberDirectories() throws IOException {
     return MoreFiles.listFiles(root).stream()
         .filter(path -> MemberIdentity.isValidId(String.valueOf(path.getFileName())))
         .filter(path -> !Files.isRegularFile(path))
@@ -162,8 +149,14 @@ public final class DiskReader {
         .toList();
   }
 
-  private DiskReport withoutMember() throws IOException {
-    Listing listing = files.list(Optional.empty(), Optional.empty(), _ -> Optional.empty());
+  private DiskReport reportWithoutMember() throws IOException {
+    Listing listing =
+        new FileListing(
+                root,
+                /* memberDirectory= */ Optional.empty(),
+                /* storeDirectory= */ Optional.empty(),
+                new OpenedFiles())
+            .list();
     Exposed exposed =
         new Exposed(
             /* member= */ Optional.empty(),
@@ -173,85 +166,50 @@ public final class DiskReader {
             /* snapshots= */ new Bounded<>(List.of(), 0),
             /* store= */ Optional.empty());
     Unexamined unexamined =
-        new Unexamined(namesOf(members()), namesOf(List.of()), listing.otherFiles());
+        new Unexamined(
+            namesOf(memberDirectories()),
+            /* tornSegments= */ namesOf(List.of()),
+            listing.otherFiles());
     return new DiskReport(
-        Printable.of(root), exposed, Optional.empty(), unexamined, problems.toBounded());
+        Printable.of(root),
+        exposed,
+        /* decrypted= */ Optional.empty(),
+        unexamined,
+        problems.toBounded());
   }
 
   private DiskReport readMember(Home home) throws IOException {
     Path directory = home.directory();
     if (!problems.check(directory, () -> requireDirectory(directory))) {
-      return withoutMember();
+      return reportWithoutMember();
     }
     Inspection inspection =
-        new Inspection(home.cluster(), kek, files, problems, progress, new HashMap<>());
-    Member member = new Member(files.nameOf(directory), home.cluster().database().toString());
-    names.addMember(member.id());
-
-    Optional<StoreScan> location =
-        problems.attempt(directory, () -> StoreScan.locate(inspection, directory));
-    Optional<StoreScan.Findings> store =
-        location.flatMap(it -> problems.attempt(it.directory(), it::read));
-
-    StoredLog log = StoredLog.of(new OfflineLog(home.log(), home.cluster()));
-    boolean isLogSafe = problems.check(home.log(), () -> requireLog(home, log));
-    SnapshotScan snapshots = new SnapshotScan(inspection);
-    if (isLogSafe) {
-      problems.check(log.directory(), () -> snapshots.read(log));
-    }
-
-    Optional<StateTally> stored = store.flatMap(StoreScan.Findings::state);
-    Optional<StateTally> state = bestOf(stored, snapshots.state());
-    Optional<KeyRing> ring = state.flatMap(StateTally::ring);
-    LogScan entries =
-        new LogScan(inspection, log, kek.map(it -> keys.logOf(home.cluster(), ring, it)), names);
-    boolean hasEntries = log.exists() && problems.check(log.directory(), entries::readSegments);
-    if (isLogSafe && hasEntries) {
-      entries.checkFiles(snapshots.latestIndex(), state.map(StateTally::appliedIndex).orElse(0L));
-    }
-    stored.ifPresent(entries::checkSameHistory);
-    snapshots.state().ifPresent(entries::checkSameHistory);
-    stored.ifPresent(one -> snapshots.state().ifPresent(other -> checkSameState(one, other)));
-
-    Optional<Path> generation = location.map(StoreScan::directory);
-    Listing listing = files.list(Optional.of(directory), generation, inspection::keysOf);
-    Exposed exposed =
-        new Exposed(
-            Optional.of(member),
-            listing.files(),
-            hasEntries ? Optional.of(entries.outline()) : Optional.empty(),
-            entries.lanes(),
-            snapshots.snapshots(),
-            store.map(StoreScan.Findings::outline));
-    Optional<Decrypted> decrypted =
-        kek.map(it ->
-                new Decrypted(
-                    it.id(),
-                    state.map(tally -> tally.outline(exposed.files().items(), names)),
-                    store.flatMap(StoreScan.Findings::tree),
-                    entries.contents()))
-            .filter(DiskReader::hasFindings);
+        new Inspection(root, home.cluster(), kek, new OpenedFiles(), problems, progress);
+    MemberScan.Findings found = new MemberScan(inspection, keys, directory).read();
     List<Path> alternatives =
-        problems.attempt(directory, () -> alternativesTo(directory, generation)).orElse(List.of());
+        problems
+            .attempt(directory, () -> alternativesTo(directory, found.storeDirectory()))
+            .orElse(List.of());
     Unexamined unexamined =
-        new Unexamined(
-            namesOf(alternatives), namesOf(entries.tornSegments()), listing.otherFiles());
-    return new DiskReport(Printable.of(root), exposed, decrypted, unexamined, problems.toBounded());
+        new Unexamined(namesOf(alternatives), namesOf(found.tornSegments()), found.otherFiles());
+    return new DiskReport(
+        Printable.of(root), found.exposed(), found.decrypted(), unexamined, problems.toBounded());
   }
 
   /// Returns the members and the stores other than those that were read. They are only named,
   /// because a sound directory can have one that is incomplete, or too old for the KEK.
-  private List<Path> alternativesTo(Path member, Optional<Path> generation) throws IOException {
+  private List<Path> alternativesTo(Path member, Optional<Path> storeDirectory) throws IOException {
     Stream<Path> stores =
         MoreFiles.listFiles(member).stream()
             .filter(StoreScan::isStore)
-            .filter(store -> generation.filter(it -> it.startsWith(store)).isEmpty());
-    return Stream.concat(members().stream().filter(it -> !it.equals(member)), stores.sorted())
+            .filter(store -> storeDirectory.filter(it -> it.startsWith(store)).isEmpty());
+    return Stream.concat(
+            memberDirectories().stream().filter(it -> !it.equals(member)), stores.sorted())
         .toList();
   }
 
   private Bounded<String> namesOf(List<Path> paths) {
-    return Bounded.of(paths, MAX_UNEXAMINED_PATHS).map(files::nameOf);
+    return Bounded.of(paths, MAX_UNEXAMINED_PATHS).map(path -> Printable.relativePath(root, path));
   }
 
   private static void requireDirectory(Path directory) {
@@ -261,36 +219,5 @@ public final class DiskReader {
     if (!Files.isDirectory(directory)) {
       throw LogError.LOG_DAMAGED.fault("%s is missing.", directory);
     }
-  }
-
-  private static void requireLog(Home home, StoredLog log) throws IOException {
-    FileListing.requireOrdinary(home.directory(), home.log());
-    if (!log.exists()) {
-      throw LogError.LOG_DAMAGED.fault("The log in %s is missing.", log.directory());
-    }
-  }
-
-  /// The log may have no entry that links a store to a snapshot at the same index.
-  private void checkSameState(StateTally store, StateTally snapshot) {
-    if (store.appliedIndex() == snapshot.appliedIndex()
-        && !store.lastApplied().equals(snapshot.lastApplied())) {
-      problems.add(
-          LogError.SNAPSHOT_MALFORMED.fault(
-              "%s and %s end at the same entry, but are from different histories.",
-              snapshot.source(), store.source()));
-    }
-  }
-
-  /// Prefers a complete state, then the newer one, and then that of the store.
-  private static Optional<StateTally> bestOf(
-      Optional<StateTally> store, Optional<StateTally> snapshot) {
-    Comparator<StateTally> quality =
-        Comparator.comparing(StateTally::isComplete).thenComparingLong(StateTally::appliedIndex);
-    return Stream.concat(store.stream(), snapshot.stream()).reduce(BinaryOperator.maxBy(quality));
-  }
-
-  private static boolean hasFindings(Decrypted decrypted) {
-    return decrypted.state().isPresent()
-        || decrypted.log().stream().anyMatch(span -> span.authenticEntries() > 0);
   }
 }

@@ -19,22 +19,25 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Finds the envelopes of the sealed commands in log segments. No other file has registered nonces.
+/// Finds the envelopes of the encrypted commands in log segments. An envelope holds a ciphertext
+/// with its nonce. Only logs are searched, because no other file has nonces from the writer
+/// registry.
 final class EnvelopeSearch {
 
   /// The lock file in each log directory. Ratis holds it while the server is running.
   private static final String LOCK_FILE = "in_use.lock";
 
   private final List<Path> roots;
-  private final OfflineKeys keys;
+  private final SegmentKeys keys;
   private final BiConsumer<Envelope, String> onEnvelope;
   private final Set<Path> visited = new HashSet<>();
   private final List<ScanProblem> problems = new ArrayList<>();
 
   private EnvelopeSearch(
-      List<Path> roots, OfflineKeys keys, BiConsumer<Envelope, String> onEnvelope) {
+      List<Path> roots, SegmentKeys keys, BiConsumer<Envelope, String> onEnvelope) {
     this.roots = roots;
     this.keys = keys;
     this.onEnvelope = onEnvelope;
@@ -47,7 +50,7 @@ final class EnvelopeSearch {
   static List<ScanProblem> in(
       List<Path> paths, KekLocation kek, BiConsumer<Envelope, String> onEnvelope) {
     try (OfflineKeys keys = new OfflineKeys(kek)) {
-      EnvelopeSearch search = new EnvelopeSearch(paths, keys, onEnvelope);
+      EnvelopeSearch search = new EnvelopeSearch(paths, new SegmentKeys(keys), onEnvelope);
       paths.forEach(search::search);
       return search.problems;
     }
@@ -57,17 +60,13 @@ final class EnvelopeSearch {
   private void search(Path path) {
     try {
       // Symbolic links can form cycles.
-      if (visited.add(path.toRealPath())) {
-        if (Files.isDirectory(path)) {
-          requireStopped(path.resolve(LOCK_FILE));
-          try (Stream<Path> children = Files.list(path)) {
-            children.sorted().forEach(this::search);
-          }
-        } else if (!read(path) && roots.contains(path)) {
-          throw RequestError.FILE_UNREADABLE.fault(
-              "%s is not a log segment. Only logs have registered nonces, so pass a data directory.",
-              path);
-        }
+      if (!visited.add(path.toRealPath())) {
+        return;
+      }
+      if (Files.isDirectory(path)) {
+        searchDirectory(path);
+      } else {
+        searchFile(path);
       }
     } catch (IOException | UncheckedIOException e) {
       problems.add(ScanProblem.of(RequestError.FILE_UNREADABLE, "%s: %s.".formatted(path, e)));
@@ -80,35 +79,47 @@ final class EnvelopeSearch {
     }
   }
 
-  private boolean read(Path file) throws IOException {
-    return Files.isRegularFile(file)
-        && SegmentFile.read(
-            file,
-            this::search,
-            damage -> {
-              throw damage;
-            });
+  private void searchDirectory(Path directory) throws IOException {
+    requireStopped(directory.resolve(LOCK_FILE));
+    try (Stream<Path> children = Files.list(directory)) {
+      children.sorted().forEach(this::search);
+    }
+  }
+
+  private void searchFile(Path file) throws IOException {
+    Consumer<Fault> stopAtDamage =
+        damage -> {
+          throw damage;
+        };
+    boolean isSegment =
+        Files.isRegularFile(file) && SegmentFile.read(file, this::searchEntry, stopAtDamage);
+    if (!isSegment && roots.contains(file)) {
+      throw RequestError.FILE_UNREADABLE.fault(
+          "%s is not a log segment. Only logs have registered nonces, so pass a data directory.",
+          file);
+    }
+  }
+
+  private void searchEntry(DecodedEntry entry) {
+    if (!entry.isConfiguration()) {
+      // Decrypt the entry only to authenticate it. Its nonces are not encrypted.
+      entry.decrypt(keys.of(entry.file()));
+      String location = "entry %s in %s".formatted(entry.stored().index(), entry.file());
+      entry.envelopes().forEach(envelope -> onEnvelope.accept(envelope, location));
+    }
   }
 
   /// Rejects the log of a running server, which could purge entries before they are scanned.
   private static void requireStopped(Path lock) throws IOException {
     if (Files.exists(lock)) {
       try (FileChannel file = FileChannel.open(lock)) {
-        if (file.tryLock(0, Long.MAX_VALUE, true) != null) {
+        if (file.tryLock(0, Long.MAX_VALUE, /* shared= */ true) != null) {
           return;
         }
       } catch (OverlappingFileLockException _) {
         // The lock is held by a server in this JVM.
       }
       throw StoreError.STORE_LOCKED.fault("%s is locked by a running server.", lock);
-    }
-  }
-
-  private void search(DecodedEntry entry) {
-    if (entry.stored().memberIds().isEmpty()) {
-      entry.decrypt(keys.logOf(entry.file()));
-      String location = "entry %s in %s".formatted(entry.stored().index(), entry.file());
-      entry.envelopes().forEach(envelope -> onEnvelope.accept(envelope, location));
     }
   }
 }

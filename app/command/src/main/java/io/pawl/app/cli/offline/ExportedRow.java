@@ -8,11 +8,12 @@ import io.pawl.domain.wire.Bytes;
 import java.util.Map;
 import java.util.Optional;
 
-/// One line of an export. It has either the readable or the hexadecimal form of the key, and
-/// likewise of the value. Each form determines the stored bytes exactly.
+/// One line of `pawl backup export`. It has either the readable or the hexadecimal form of the key,
+/// and likewise of the value. Each form determines the stored bytes exactly.
 ///
 /// @param key present if the key is valid UTF-8
-/// @param value present if the value is valid UTF-8: an object for a record, and otherwise a string
+/// @param value present if the value is valid UTF-8: a JSON object for a record, and otherwise a
+///   string
 public record ExportedRow(
     String table,
     Optional<String> key,
@@ -38,7 +39,8 @@ public record ExportedRow(
         valueText.isPresent() ? Optional.empty() : Optional.of(value.toHex()));
   }
 
-  /// Returns an object only if it prints as exactly this text, as those of the record codec do.
+  /// Parses a JSON object, such as the record codec writes. It returns the text itself unless the
+  /// object prints as exactly that text again, so that the export loses nothing.
   private static Object objectOrText(String text) {
     try {
       return text.startsWith("{")

@@ -5,35 +5,22 @@ import io.pawl.app.cli.command.Progress;
 import io.pawl.domain.key.ClusterId;
 import io.pawl.ports.kek.Kek;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
-/// What the readers of one data directory share.
+/// What the readers of one member's store, snapshots and log share.
 ///
-/// @param kek empty for the view of a thief
-/// @param keysByPath each file or store that a reader has opened, with the keys that it names
+/// @param root the data directory
+/// @param kek the key encryption key, or empty to read only what a thief of the disk could
 record Inspection(
+    Path root,
     ClusterId cluster,
     Optional<Kek> kek,
-    FileListing files,
+    OpenedFiles opened,
     Problems problems,
-    Progress progress,
-    Map<Path, List<Long>> keysByPath) {
+    Progress progress) {
 
-  /// Records that a reader has opened a file, or the directory of a store.
-  void markRead(Path path) {
-    keysByPath.putIfAbsent(path, List.of());
-  }
-
-  /// Records that a file, or the directory of a store, names some keys as its protection.
-  void addKeys(Path path, List<Long> keys) {
-    keysByPath.put(
-        path, Buckets.union(keysByPath.getOrDefault(path, List.of()), keys, LogStrip.MAX_KEYS));
-  }
-
-  /// Returns the keys that a file or a store names, or empty if no reader has opened it.
-  Optional<List<Long>> keysOf(Path path) {
-    return Optional.ofNullable(keysByPath.get(path)).map(keys -> keys.stream().sorted().toList());
+  /// Returns a path as the report shows it.
+  String nameOf(Path file) {
+    return Printable.relativePath(root, file);
   }
 }

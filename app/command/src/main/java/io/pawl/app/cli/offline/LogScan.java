@@ -26,8 +26,11 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Reads a member's log. It outlines every entry. With a KEK, it also decrypts the entry, and
-/// checks that it continues the history of the previous one, as a member does when it starts.
+/// Reads a member's log for `pawl inspect`. It outlines every entry, and reports damage to the
+/// [Problems]. With a KEK, it also decrypts each entry, and checks that it continues the history of
+/// the previous one, as a member does when it starts.
+///
+/// Call [#readSegments] first, then the checks, and then the methods that return the results.
 final class LogScan {
   private static final int MAX_EVENTS = 100;
   private static final int MAX_MEMBERS = 64;
@@ -35,38 +38,45 @@ final class LogScan {
   private final Inspection inspection;
   private final Problems problems;
   private final StoredLog log;
-  private final Optional<OfflineKeys.Log> keys;
+  private final Optional<LogKeys> keys;
   private final WriterNames names;
 
-  /// [LogAuthenticator#finish] must not be called, because it can delete a file.
-  private final Optional<LogAuthenticator> history;
+  /// Checks that each entry continues the previous one. Empty without a KEK. Never call
+  /// [LogAuthenticator#finish] on it, because that can delete a file.
+  private final Optional<LogAuthenticator> authenticator;
 
   private final LogStrip strip = new LogStrip();
   private final NonceTally nonces = new NonceTally();
   private final Queue<Event> latestEvents = EvictingQueue.create(MAX_EVENTS);
   private long eventCount;
-  private List<String> members = List.of();
-  private long membersIndex = -1;
-  private long lastIndex = -1;
   private long bytesRead;
   private List<Path> tornSegments = List.of();
 
+  /// The highest index so far, or -1 before the first entry.
+  private long lastIndex = -1;
+
+  /// The members in the latest configuration so far, and its index.
+  private List<String> members = List.of();
+
+  private long membersIndex = -1;
+
   /// The keys that the KEK could not unwrap. Asking it again for each entry could take hours.
-  private final Set<DekId> foreignKeys = new HashSet<>();
+  private final Set<DekId> keysOfAnotherKek = new HashSet<>();
 
   /// @param names receives the members that the log mentions
-  LogScan(Inspection inspection, StoredLog log, Optional<OfflineKeys.Log> keys, WriterNames names) {
+  LogScan(Inspection inspection, StoredLog log, Optional<LogKeys> keys, WriterNames names) {
     this.inspection = inspection;
     this.problems = inspection.problems();
     this.log = log;
     this.keys = keys;
     this.names = names;
-    this.history = keys.map(it -> it.authenticatorOf(log));
+    this.authenticator = keys.map(it -> it.authenticatorOf(log));
   }
 
   /// Reads the entries of each segment that is safe to open.
   void readSegments() throws IOException {
-    inspection.files().requireOrdinaryPath(log.directory().resolve(StoredLog.SEGMENT_DIRECTORY));
+    OrdinaryFiles.requirePath(
+        inspection.root(), log.directory().resolve(StoredLog.SEGMENT_DIRECTORY));
     List<Path> segments = log.segmentFiles();
     long totalBytes = segments.stream().mapToLong(file -> file.toFile().length()).sum();
     for (Path segment : segments) {
@@ -75,8 +85,8 @@ final class LogScan {
   }
 
   private void readSegment(Path segment, long totalBytes) throws IOException {
-    inspection.files().requireOrdinaryPath(segment);
-    inspection.markRead(segment);
+    OrdinaryFiles.requirePath(inspection.root(), segment);
+    inspection.opened().add(segment);
     Consumer<DecodedEntry> visitor =
         entry -> {
           add(entry);
@@ -93,13 +103,13 @@ final class LogScan {
   void checkFiles(long snapshotIndex, long appliedIndex) {
     problems.check(log.configuration().file(), this::readConfiguration);
     problems.check(log.directory(), () -> requireComplete(snapshotIndex, appliedIndex));
-    problems.check(log.directory(), this::requireVoteAndSyncMark);
+    problems.check(log.directory(), this::checkVoteAndSyncMark);
   }
 
   /// Reports a state that is from another history than the entries that were read.
   void checkSameHistory(StateTally state) {
     try {
-      history.ifPresent(entries -> state.lastApplied().ifPresent(entries::requireSameHistory));
+      authenticator.ifPresent(it -> state.lastApplied().ifPresent(it::requireSameHistory));
     } catch (Fault fault) {
       problems.add(fault.sentinel().fault(fault, "%s: %s", state.source(), fault.detail()));
     }
@@ -127,21 +137,23 @@ final class LogScan {
 
   private void add(DecodedEntry entry) {
     long index = entry.stored().index();
-    if (index <= lastIndex) {
+    boolean overlaps = index <= lastIndex;
+    if (overlaps) {
       problems.add(
           LogError.LOG_DAMAGED.fault(
               "%s overlaps an earlier segment. If it is from another history, nonces may repeat, which `pawl check-nonces` can tell.",
               entry.file()));
     }
-    List<VisibleCommand> commands = commandsOf(entry);
+    List<VisibleCommand> commands = VisibleCommand.allIn(entry);
     for (VisibleCommand command : commands) {
       command.writers().forEach(writer -> nonces.add(index, writer));
       command.description().ifPresent(text -> addEvent(new Event(index, command.kind(), text)));
     }
     entry.envelopes().forEach(envelope -> nonces.add(index, envelope));
-    Optional<List<Command>> decrypted = examine(entry, commands);
-    if (decrypted.isPresent() && index > lastIndex) {
-      problems.check(entry.file(), () -> history.orElseThrow().verify(entry.stored()));
+    noteKeyAndMembers(entry);
+    Optional<List<Command>> decrypted = checkAndDecrypt(entry, commands);
+    if (decrypted.isPresent() && !overlaps) {
+      problems.check(entry.file(), () -> authenticator.orElseThrow().verify(entry.stored()));
     }
     strip.add(entry, commands, decrypted);
     lastIndex = Math.max(lastIndex, index);
@@ -153,39 +165,12 @@ final class LogScan {
     eventCount++;
   }
 
-  private static List<VisibleCommand> commandsOf(DecodedEntry entry) {
-    Optional<List<String>> ids = membersIn(entry);
-    if (ids.isPresent()) {
-      return List.of(VisibleCommand.ofConfiguration(ids.get()));
-    }
-    return entry
-        .proposals()
-        .map(all -> all.stream().map(it -> VisibleCommand.of(it.command())).toList())
-        .orElse(List.of(VisibleCommand.MALFORMED));
+  private void noteKeyAndMembers(DecodedEntry entry) {
+    inspection.opened().addKeys(entry.file(), entry.keyIds());
+    entry.members().ifPresent(ids -> noteMembers(entry.stored().index(), ids));
   }
 
-  private static Optional<List<String>> membersIn(DecodedEntry entry) {
-    return entry.stored().memberIds().map(ids -> ids.stream().map(Printable::of).toList());
-  }
-
-  /// Notes an entry's key and members, and reports what is wrong with it. Returns its commands if
-  /// it could be decrypted.
-  @CanIgnoreReturnValue
-  private Optional<List<Command>> examine(DecodedEntry entry, List<VisibleCommand> commands) {
-    long index = entry.stored().index();
-    inspection.addKeys(entry.file(), LogStrip.keysOf(entry));
-    membersIn(entry).ifPresent(ids -> addMembers(index, ids));
-    Optional<DekId> key = entry.stored().requiredKey();
-    if (key.isEmpty() || commands.contains(VisibleCommand.MALFORMED)) {
-      problems.add(
-          LogError.LOG_ENTRY_ALTERED.fault("%s: Entry %s is malformed.", entry.file(), index));
-      return Optional.empty();
-    }
-    return keys.filter(_ -> !foreignKeys.contains(key.get()))
-        .flatMap(known -> decrypt(entry, key.get(), known));
-  }
-
-  private void addMembers(long index, List<String> ids) {
+  private void noteMembers(long index, List<String> ids) {
     ids.forEach(names::addMember);
     if (index >= membersIndex) {
       members = ids;
@@ -193,17 +178,35 @@ final class LogScan {
     }
   }
 
-  private Optional<List<Command>> decrypt(DecodedEntry entry, DekId key, OfflineKeys.Log known) {
+  /// Reports what is wrong with an entry. Returns its commands if it could be decrypted.
+  @CanIgnoreReturnValue
+  private Optional<List<Command>> checkAndDecrypt(
+      DecodedEntry entry, List<VisibleCommand> commands) {
+    Optional<DekId> key = entry.stored().requiredKey();
+    if (key.isEmpty() || commands.contains(VisibleCommand.MALFORMED)) {
+      problems.add(
+          LogError.LOG_ENTRY_ALTERED.fault(
+              "%s: Entry %s is malformed.", entry.file(), entry.stored().index()));
+      return Optional.empty();
+    }
+    return keys.filter(_ -> !keysOfAnotherKek.contains(key.get()))
+        .flatMap(logKeys -> decrypt(entry, key.get(), logKeys));
+  }
+
+  private Optional<List<Command>> decrypt(DecodedEntry entry, DekId key, LogKeys logKeys) {
     try {
-      return Optional.of(entry.decrypt(known));
+      return Optional.of(entry.decrypt(logKeys));
     } catch (Fault fault) {
-      if (fault.sentinel() == KekError.KEK_MISMATCH && known.has(key)) {
-        foreignKeys.add(key);
+      if (fault.sentinel() == KekError.KEK_MISMATCH && logKeys.contains(key)) {
+        keysOfAnotherKek.add(key);
       }
-      // After a wrong KEK or a damaged file, an unknown key is no evidence of a forgery.
-      boolean isExplained =
-          fault.sentinel() == LogError.LOG_ENTRY_ALTERED && !known.has(key) && !problems.isEmpty();
-      if (!isExplained) {
+      // An entry under an unknown key looks forged. But an earlier problem, such as a wrong KEK or
+      // a damaged file, may have hidden that key, and then only that problem is reported.
+      boolean isDueToEarlierProblem =
+          fault.sentinel() == LogError.LOG_ENTRY_ALTERED
+              && !logKeys.contains(key)
+              && !problems.isEmpty();
+      if (!isDueToEarlierProblem) {
         problems.add(fault);
       }
       return Optional.empty();
@@ -212,9 +215,12 @@ final class LogScan {
 
   private void readConfiguration() throws IOException {
     Path file = log.configuration().file();
-    inspection.markRead(file);
+    inspection.opened().add(file);
     Optional<DecodedEntry> entry = log.configuration().read().map(it -> DecodedEntry.of(file, it));
-    entry.ifPresent(it -> examine(it, commandsOf(it)));
+    if (entry.isPresent()) {
+      noteKeyAndMembers(entry.get());
+      checkAndDecrypt(entry.get(), VisibleCommand.allIn(entry.get()));
+    }
     if (members.isEmpty() && lastIndex >= 0) {
       throw LogError.LOG_DAMAGED.fault("Neither %s nor the log names any member.", file);
     }
@@ -231,7 +237,7 @@ final class LogScan {
     }
   }
 
-  private void requireVoteAndSyncMark() throws IOException {
+  private void checkVoteAndSyncMark() throws IOException {
     if (!log.voteFile().isIntact()) {
       problems.add(LogError.LOG_DAMAGED.fault("%s is missing or corrupt.", log.voteFile().file()));
     }

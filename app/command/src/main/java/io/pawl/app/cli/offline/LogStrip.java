@@ -13,7 +13,6 @@ import io.pawl.app.cli.offline.report.SpanContent;
 import io.pawl.domain.commit.Claim;
 import io.pawl.domain.commit.Commit;
 import io.pawl.domain.commit.Write;
-import io.pawl.domain.key.DekId;
 import io.pawl.domain.machine.Command;
 import io.pawl.domain.registry.NodeSlot;
 import io.pawl.domain.seal.Envelope;
@@ -26,7 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Summarizes the entries of a log in a limited number of [spans][Span].
+/// Summarizes the entries of a log in a limited number of [spans][Span]. Each entry starts as a
+/// span of its own, and neighboring spans are merged as the log grows. What the KEK reveals of each
+/// span is kept in a second list, which is merged in step with the first.
 final class LogStrip {
   /// The most keys that a span or a file lists. An intact one has few.
   static final int MAX_KEYS = 16;
@@ -50,22 +51,18 @@ final class LogStrip {
             stored.term(),
             /* entries= */ 1,
             stored.size(),
-            keysOf(entry),
+            entry.keyIds(),
             Maps.immutableEnumMap(kinds),
-            byProcess(entry.envelopes().stream().map(LogStrip::writesOf))));
+            mergeByProcess(entry.envelopes().stream().map(LogStrip::writesOf))));
     contents.add(decrypted.map(LogStrip::contentOf).orElse(NOT_AUTHENTIC));
-  }
-
-  /// The key of an entry's MAC is also that of its ciphertexts.
-  static List<Long> keysOf(DecodedEntry entry) {
-    return entry.stored().requiredKey().map(DekId::value).stream().toList();
   }
 
   long entryCount() {
     return spans.itemCount();
   }
 
-  /// The names are added last, because a later entry can reveal the name of an earlier writer.
+  /// Returns the spans with their writers' names. Those are added last, because a later entry can
+  /// reveal the name of an earlier writer.
   List<Span> spans(WriterNames names) {
     return spans.toList().stream()
         .map(span ->
@@ -78,7 +75,7 @@ final class LogStrip {
                 span.bytes(),
                 span.keys(),
                 span.commands(),
-                span.writers().stream().map(writes -> named(writes, names)).toList()))
+                span.writers().stream().map(writes -> withName(writes, names)).toList()))
         .toList();
   }
 
@@ -96,10 +93,15 @@ final class LogStrip {
         nonce.counter(),
         nonce.counter(),
         /* count= */ 1,
-        Envelope.HEADER_LENGTH + envelope.ciphertext().length() - Envelope.OVERHEAD);
+        plaintextLengthOf(envelope));
   }
 
-  private static Writes named(Writes writes, WriterNames names) {
+  private static int plaintextLengthOf(Envelope envelope) {
+    int tagLength = Envelope.OVERHEAD - Envelope.HEADER_LENGTH;
+    return envelope.ciphertext().length() - tagLength;
+  }
+
+  private static Writes withName(Writes writes, WriterNames names) {
     return new Writes(
         writes.key(),
         writes.slot(),
@@ -111,7 +113,7 @@ final class LogStrip {
         writes.bytes());
   }
 
-  private static List<Writes> byProcess(Stream<Writes> writes) {
+  private static List<Writes> mergeByProcess(Stream<Writes> writes) {
     record Writer(long key, String slot, int epoch) {}
     Map<Writer, Writes> merged = new LinkedHashMap<>();
     writes.forEach(
@@ -147,7 +149,7 @@ final class LogStrip {
         earlier.bytes() + later.bytes(),
         Buckets.union(earlier.keys(), later.keys(), MAX_KEYS),
         Maps.immutableEnumMap(commands),
-        byProcess(Stream.concat(earlier.writers().stream(), later.writers().stream())));
+        mergeByProcess(Stream.concat(earlier.writers().stream(), later.writers().stream())));
   }
 
   private static Writes merge(Writes earlier, Writes later) {

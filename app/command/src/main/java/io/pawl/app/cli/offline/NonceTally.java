@@ -19,29 +19,29 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Sorts the registrations and the nonces in a log into [lanes][NonceLane].
+/// Sorts the registrations and the nonces in a log into [lanes][NonceLane], one for each slot under
+/// each key. To limit its memory, it forgets the epochs that appeared first.
 final class NonceTally {
   /// In the order of their first appearance.
-  private final SequencedMap<Session, Epoch> epochs = new LinkedHashMap<>();
+  private final SequencedMap<EpochId, Epoch> epochs = new LinkedHashMap<>();
 
-  /// One process's use of one key.
-  private record Session(WriterKey lane, int epoch) {}
+  /// Identifies an epoch of a lane, which is one process's use of one key.
+  private record EpochId(WriterKey lane, int epoch) {}
 
   void add(long index, Registration registration) {
-    Session session = new Session(registration.rowKey(), registration.epoch().value());
-    merge(session, new Epoch(session.epoch(), Optional.of(index), Optional.empty()));
+    EpochId id = new EpochId(registration.rowKey(), registration.epoch().value());
+    note(id, new Epoch(id.epoch(), Optional.of(index), /* used= */ Optional.empty()));
   }
 
   void add(long index, Envelope envelope) {
     Nonce nonce = envelope.nonce();
-    Session session =
-        new Session(new WriterKey(envelope.dek(), nonce.slot()), nonce.epoch().value());
-    Use use = new Use(1, nonce.counter(), nonce.counter(), index, index);
-    merge(session, new Epoch(session.epoch(), Optional.empty(), Optional.of(use)));
+    EpochId id = new EpochId(new WriterKey(envelope.dek(), nonce.slot()), nonce.epoch().value());
+    Use use = new Use(/* count= */ 1, nonce.counter(), nonce.counter(), index, index);
+    note(id, new Epoch(id.epoch(), /* registeredAt= */ Optional.empty(), Optional.of(use)));
   }
 
-  private void merge(Session session, Epoch later) {
-    epochs.merge(session, later, NonceTally::merge);
+  private void note(EpochId id, Epoch later) {
+    epochs.merge(id, later, NonceTally::merge);
     if (epochs.size() > NonceLane.MAX_EPOCHS) {
       epochs.pollFirstEntry();
     }
@@ -70,8 +70,8 @@ final class NonceTally {
         new TreeMap<>(
             Comparator.comparingInt((WriterKey lane) -> keys.indexOf(lane.dek()))
                 .thenComparing(WriterKey::slot));
-    epochs.forEach((session, epoch) ->
-        lanes.computeIfAbsent(session.lane(), _ -> new ArrayList<>()).add(epoch));
+    epochs.forEach(
+        (id, epoch) -> lanes.computeIfAbsent(id.lane(), _ -> new ArrayList<>()).add(epoch));
     return lanes.entrySet().stream()
         .map(lane ->
             new NonceLane(

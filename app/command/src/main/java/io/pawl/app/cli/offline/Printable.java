@@ -2,6 +2,7 @@
 package io.pawl.app.cli.offline;
 
 import com.google.common.base.Ascii;
+import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,5 +21,9 @@ final class Printable {
     return UNSAFE
         .matcher(Ascii.truncate(untrusted.toString(), MAX_LENGTH, "..."))
         .replaceAll(it -> Matcher.quoteReplacement("\\x{%x}".formatted(it.group().codePointAt(0))));
+  }
+
+  static String relativePath(Path root, Path file) {
+    return of(root.relativize(file));
   }
 }

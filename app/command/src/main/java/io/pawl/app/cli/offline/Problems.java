@@ -21,7 +21,7 @@ import java.util.Set;
 final class Problems {
   private static final int MAX_PROBLEMS = 50;
 
-  private final Set<ScanProblem> first = new LinkedHashSet<>();
+  private final Set<ScanProblem> kept = new LinkedHashSet<>();
   private long omitted;
 
   /// A step that reads files, and has a result.
@@ -34,13 +34,13 @@ final class Problems {
     void run() throws IOException;
   }
 
-  /// Records a fault. Rethrows an outage of the KEK, which says nothing about the disk.
+  /// Records a fault. Rethrows an outage of the key service, which says nothing about the disk.
   void add(Fault fault) {
     if (fault.sentinel() == KekError.KEK_UNAVAILABLE) {
       throw fault;
     }
-    if (first.size() < MAX_PROBLEMS) {
-      first.add(ScanProblem.of(fault.sentinel(), Printable.of(fault.detail())));
+    if (kept.size() < MAX_PROBLEMS) {
+      kept.add(ScanProblem.of(fault.sentinel(), Printable.of(fault.detail())));
     } else {
       omitted++;
     }
@@ -51,7 +51,7 @@ final class Problems {
     try {
       return Optional.of(step.run());
     } catch (Fault fault) {
-      add(naming(path, fault));
+      add(withPath(path, fault));
     } catch (IOException | UncheckedIOException | InvalidPathException e) {
       add(RequestError.FILE_UNREADABLE.fault("%s: %s.", path, e));
     } catch (RuntimeException e) {
@@ -73,17 +73,17 @@ final class Problems {
   }
 
   /// Adds a path to a fault that does not mention it yet.
-  static Fault naming(Path path, Fault fault) {
+  static Fault withPath(Path path, Fault fault) {
     return fault.detail().contains(path.toString())
         ? fault
         : fault.sentinel().fault(fault, "%s: %s", path, fault.detail());
   }
 
   boolean isEmpty() {
-    return first.isEmpty();
+    return kept.isEmpty();
   }
 
   Bounded<ScanProblem> toBounded() {
-    return new Bounded<>(List.copyOf(first), omitted);
+    return new Bounded<>(List.copyOf(kept), omitted);
   }
 }

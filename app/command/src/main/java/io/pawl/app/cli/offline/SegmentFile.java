@@ -26,6 +26,7 @@ final class SegmentFile {
   ///
   /// @param onDamage may throw to stop reading
   /// @return false if the file is not a log segment
+  /// @throws Fault if the file has the header of a segment, but not the name of one
   @CanIgnoreReturnValue
   static boolean read(Path file, Consumer<DecodedEntry> entries, Consumer<Fault> onDamage)
       throws IOException {

@@ -31,15 +31,16 @@ final class SnapshotScan {
     this.inspection = inspection;
   }
 
+  /// Reads the snapshots in the directory of a log, newest first.
   void read(StoredLog log) throws IOException {
+    Problems problems = inspection.problems();
     for (StoredSnapshot snapshot : StoredSnapshot.allIn(log.directory())) {
       Path file = snapshot.file();
-      Problems problems = inspection.problems();
       latestIndex = Math.max(latestIndex, snapshot.index());
-      inspection.markRead(file);
+      inspection.opened().add(file);
       problems.check(file, () -> snapshot.requireUnchanged(progressOf("Checking", file)));
       if (problems.check(file, () -> readHeader(snapshot))) {
-        inspection.kek().ifPresent(kek -> problems.check(file, () -> decrypt(snapshot, kek)));
+        inspection.kek().ifPresent(kek -> problems.check(file, () -> authenticate(snapshot, kek)));
       }
     }
   }
@@ -47,17 +48,18 @@ final class SnapshotScan {
   private void readHeader(StoredSnapshot snapshot) throws IOException {
     Path file = snapshot.file();
     long key = SnapshotFile.claimedKey(file).value();
-    inspection.addKeys(file, List.of(key));
+    inspection.opened().addKeys(file, List.of(key));
     snapshots.add(
         new Snapshot(
-            inspection.files().nameOf(file),
+            inspection.nameOf(file),
             snapshot.index(),
             Files.size(file),
             key,
             SnapshotFile.claimedKek(file).toString()));
   }
 
-  private void decrypt(StoredSnapshot snapshot, Kek kek) throws IOException {
+  /// Authenticates a snapshot, and reads its rows unless a newer one has supplied the state.
+  private void authenticate(StoredSnapshot snapshot, Kek kek) throws IOException {
     Path file = snapshot.file();
     SnapshotFile authentic =
         SnapshotFile.verify(file, kek::unwrap, progressOf("Authenticating", file))
@@ -65,7 +67,7 @@ final class SnapshotScan {
             .requireOf(inspection.cluster());
     snapshot.requireNamedAfter(authentic.lastApplied().position());
     if (state.isEmpty()) {
-      StateTally tally = new StateTally(inspection.files().nameOf(file));
+      StateTally tally = new StateTally(inspection.nameOf(file));
       authentic.forEachRow(tally::add, progressOf("Reading", file));
       state = Optional.of(tally);
     }

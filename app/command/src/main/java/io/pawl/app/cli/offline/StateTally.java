@@ -46,14 +46,17 @@ final class StateTally {
   private final Top<Retirement> retired =
       new Top<>(MAX_KEYS, Comparator.comparingLong(Retirement::revision).reversed());
 
-  /// The key ring sorts before the registry, so it is known by the time that this compares rows.
+  /// The registry's rows, starting with those of the newest key. That order needs the key ring,
+  /// whose row arrives before those of the registry.
   private final Top<StoredRow> writers =
       new Top<>(
           MAX_WRITERS,
           Comparator.comparingLong((StoredRow row) -> -revisionOf(row.key().dek()))
               .thenComparing(StoredRow::key));
 
+  /// The first [#MAX_TABLES] tables. The others are only counted.
   private final List<Table> tables = new ArrayList<>();
+
   private String currentTable = "";
   private long tableCount;
 
@@ -72,7 +75,7 @@ final class StateTally {
   }
 
   void add(Bytes key, Bytes row) {
-    count(tableOf(key), (long) key.length() + row.length());
+    addToTable(tableOf(key), (long) key.length() + row.length());
     switch (StateTable.of(key)) {
       case APPLIED -> lastApplied = Optional.of(State.readLastApplied(row));
       case REVISION -> revision = Rows.number(row);
@@ -86,8 +89,9 @@ final class StateTally {
     }
   }
 
-  /// The rows of a table are neighbors, so only the last table can still grow.
-  private void count(String table, long bytes) {
+  /// Adds a row to the size of its table. The rows of a table arrive together, so that is either
+  /// the last table or a new one.
+  private void addToTable(String table, long bytes) {
     if (tableCount == 0 || !table.equals(currentTable)) {
       currentTable = table;
       tableCount++;
@@ -131,6 +135,7 @@ final class StateTally {
     return ring;
   }
 
+  /// @param files those of the data directory, to list the ones that each key protects
   StateOutline outline(List<DiskFile> files, WriterNames names) {
     List<StateOutline.Key> keys = ring.map(it -> keysOf(it, files)).orElse(List.of());
     return new StateOutline(

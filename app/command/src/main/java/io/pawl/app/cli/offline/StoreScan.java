@@ -24,12 +24,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Reads a member's store. It lists the pages as a thief would, and with a KEK, walks their tree.
+/// Reads a member's store, whose engine holds the encrypted pages of a B+ tree. It lists the pages,
+/// as a thief could. With a KEK, it also decrypts them and walks the tree.
 final class StoreScan {
   private static final String DIRECTORY_PREFIX = "store-";
   private static final int MAX_LISTED_PAGES = 64;
 
-  /// A ciphertext is a tag of 16 bytes, and a multiple of this.
+  /// A page is padded to a multiple of this many bytes. Encrypting it adds a tag of 16 bytes.
   private static final int PADDING_UNIT = 512;
 
   /// The size of a full page of the tree, in units of padding.
@@ -43,8 +44,8 @@ final class StoreScan {
   private final Top<Page> firstPages =
       new Top<>(MAX_LISTED_PAGES, Comparator.comparingLong(Page::id));
   private final SortedMap<Integer, SizeClass> sizes = new TreeMap<>();
-  private long pages;
-  private long bytes;
+  private long pageCount;
+  private long pageBytes;
 
   /// What was found in a store. The tree and the state are present if it could be decrypted.
   record Findings(StoreOutline outline, Optional<TreeShape> tree, Optional<StateTally> state) {}
@@ -61,25 +62,25 @@ final class StoreScan {
   ///
   /// @throws Fault `STORE_CORRUPTED` if there is none, or `STORE_UNSUPPORTED` if there may be one
   ///   of an engine that is not installed
-  static StoreScan locate(Inspection inspection, Path home) throws IOException {
+  static StoreScan locate(Inspection inspection, Path memberDirectory) throws IOException {
     List<String> installed = Engines.names();
+    Comparator<String> installedFirst = Comparator.comparing(name -> !installed.contains(name));
     List<String> engines =
-        MoreFiles.listFiles(home).stream()
+        MoreFiles.listFiles(memberDirectory).stream()
             .filter(StoreScan::isStore)
             .map(path -> String.valueOf(path.getFileName()).substring(DIRECTORY_PREFIX.length()))
-            .sorted()
-            .sorted(Comparator.comparing(name -> !installed.contains(name)))
+            .sorted(installedFirst.thenComparing(Comparator.naturalOrder()))
             .toList();
     for (String name : engines) {
-      Path store = home.resolve(DIRECTORY_PREFIX + name);
-      FileListing.requireOrdinary(home, store);
+      Path store = memberDirectory.resolve(DIRECTORY_PREFIX + name);
+      OrdinaryFiles.requireTree(memberDirectory, store);
       Engine engine = Engines.named(name);
       Optional<Path> current = new DiskLocation(engine, () -> store).currentDirectory();
       if (current.isPresent()) {
         return new StoreScan(inspection, engine, current.get());
       }
     }
-    throw StoreError.STORE_CORRUPTED.fault("%s has no complete store.", home);
+    throw StoreError.STORE_CORRUPTED.fault("%s has no complete store.", memberDirectory);
   }
 
   /// Whether a path in a member's directory is named like the store of some engine.
@@ -92,7 +93,7 @@ final class StoreScan {
   }
 
   Findings read() {
-    inspection.markRead(directory);
+    inspection.opened().add(directory);
     inspection.progress().show("Verifying the store's files");
     try (ReadOnly rows = engine.openReadOnly(directory)) {
       problems.check(directory, rows::verify);
@@ -106,28 +107,29 @@ final class StoreScan {
 
   private StoreOutline outline(OfflineStore store) {
     Optional<Long> key = problems.attempt(directory, () -> store.claimedKey().value());
-    inspection.addKeys(directory, key.stream().toList());
+    inspection.opened().addKeys(directory, key.stream().toList());
     store.listPages(this::addPage, this::addProblem);
     return new StoreOutline(
         engine.name(),
-        inspection.files().nameOf(directory),
+        inspection.nameOf(directory),
         key,
-        pages,
-        bytes,
+        pageCount,
+        pageBytes,
         List.copyOf(sizes.values()),
         firstPages.toBounded(),
         problems.attempt(directory, store::countReplacedPages).orElse(0L));
   }
 
   private void addPage(long id, int size) {
-    pages++;
-    bytes += size;
+    pageCount++;
+    pageBytes += size;
     firstPages.add(new Page(id, size));
-    sizes.merge(classOf(size), new SizeClass(size, size, 1), StoreScan::merge);
-    inspection.progress().show("Listing the store's pages", bytes, /* totalBytes= */ 0);
+    sizes.merge(sizeClassOf(size), new SizeClass(size, size, 1), StoreScan::merge);
+    inspection.progress().show("Listing the store's pages", pageBytes, /* totalBytes= */ 0);
   }
 
-  private static int classOf(int size) {
+  /// Each size up to a full page is a class of its own. Above that, the classes double in width.
+  private static int sizeClassOf(int size) {
     int units = size / PADDING_UNIT;
     return units <= UNITS_PER_PAGE ? units : IntMath.ceilingPowerOfTwo(units);
   }
@@ -144,7 +146,7 @@ final class StoreScan {
         new TreeTally(
             state,
             this::addProblem,
-            done -> inspection.progress().show("Decrypting the store", done, bytes));
+            done -> inspection.progress().show("Decrypting the store", done, pageBytes));
     return problems.attempt(directory, () -> shapeOf(store, kek, tree));
   }
 
@@ -153,7 +155,7 @@ final class StoreScan {
       store.walkTree(inspection.cluster(), kek::unwrap, tree);
       return tree.shape();
     } catch (Fault fault) {
-      // A wrapped key is bound to its cluster, so unwrapping cannot tell the two causes apart.
+      // A wrapped key is bound to its cluster, so another cluster's key fails as a wrong KEK does.
       throw fault.sentinel() == KekError.KEK_MISMATCH
           ? KekError.KEK_MISMATCH.fault(
               fault,
@@ -164,6 +166,6 @@ final class StoreScan {
   }
 
   private void addProblem(Fault fault) {
-    problems.add(Problems.naming(directory, fault));
+    problems.add(Problems.withPath(directory, fault));
   }
 }

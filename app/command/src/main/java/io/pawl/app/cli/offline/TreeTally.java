@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
-/// Summarizes the shape of a store's tree, and passes its rows on to a [StateTally].
+/// Summarizes the shape of a store's tree, and passes its rows on to a [StateTally]. Each page
+/// starts as a [Group] of its own, and the neighboring groups of a level are merged when there are
+/// too many.
 final class TreeTally implements OfflineStore.TreeVisitor {
   private final StateTally state;
   private final Consumer<Fault> onDamage;
@@ -32,19 +34,52 @@ final class TreeTally implements OfflineStore.TreeVisitor {
 
   @Override
   public void branch(Position at, int bytes, int children) {
-    add(at, new Group(at.id(), at.parentId(), 1, 0, bytes, children, 0, 0, List.of()));
+    add(
+        at,
+        new Group(
+            at.id(),
+            at.parentId(),
+            /* pages= */ 1,
+            /* unreadablePages= */ 0,
+            bytes,
+            children,
+            /* rows= */ 0,
+            /* overflowPages= */ 0,
+            /* tables= */ List.of()));
   }
 
   @Override
   public void leaf(Position at, int bytes, List<Bytes> keys, int overflowPages) {
     List<String> tables =
         keys.stream().map(StateTally::tableOf).distinct().limit(Group.MAX_TABLES).toList();
-    add(at, new Group(at.id(), at.parentId(), 1, 0, bytes, 0, keys.size(), overflowPages, tables));
+    add(
+        at,
+        new Group(
+            at.id(),
+            at.parentId(),
+            /* pages= */ 1,
+            /* unreadablePages= */ 0,
+            bytes,
+            /* children= */ 0,
+            keys.size(),
+            overflowPages,
+            tables));
   }
 
   @Override
   public void unreadablePage(Position at, Fault cause) {
-    add(at, new Group(at.id(), at.parentId(), 1, /* unreadablePages= */ 1, 0, 0, 0, 0, List.of()));
+    add(
+        at,
+        new Group(
+            at.id(),
+            at.parentId(),
+            /* pages= */ 1,
+            /* unreadablePages= */ 1,
+            /* bytes= */ 0,
+            /* children= */ 0,
+            /* rows= */ 0,
+            /* overflowPages= */ 0,
+            /* tables= */ List.of()));
     state.markIncomplete();
     onDamage.accept(cause);
   }

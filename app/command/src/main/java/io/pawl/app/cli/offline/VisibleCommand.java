@@ -18,16 +18,26 @@ import java.util.Optional;
 
 /// What a command in the log reveals without a key, apart from its wrapped keys.
 ///
-/// @param description empty for a routine command
+/// @param description empty for a routine command, which the report only counts
 /// @param writers the registrations that the command carries
 record VisibleCommand(Kind kind, Optional<String> description, List<Registration> writers) {
   static final VisibleCommand MALFORMED = routine(Kind.MALFORMED);
 
+  /// Returns the commands in an entry. A configuration, or a malformed entry, counts as one.
+  static List<VisibleCommand> allIn(DecodedEntry entry) {
+    Optional<List<String>> members = entry.members();
+    if (members.isPresent()) {
+      return List.of(ofConfiguration(members.get()));
+    }
+    return entry
+        .proposals()
+        .map(proposals -> proposals.stream().map(it -> of(it.command())).toList())
+        .orElse(List.of(MALFORMED));
+  }
+
   /// The switch is on the opcode, so that a new command does not compile until it is described.
-  static VisibleCommand of(Command command) {
-    return switch (Decoded.parse(
-            command.encode().prefix(1), CoreError.ENTRY_MALFORMED, Opcode::read)
-        .orElseThrow()) {
+  private static VisibleCommand of(Command command) {
+    return switch (opcodeOf(command)) {
       case SEALED -> routine(Kind.ENCRYPTED);
       case COMMIT, CLAIM -> MALFORMED; // No leader appends these without their envelope.
       case EXPIRE_RESULTS -> routine(Kind.EXPIRE_RESULTS);
@@ -46,8 +56,13 @@ record VisibleCommand(Kind kind, Optional<String> description, List<Registration
     };
   }
 
-  /// @param members [Printable] IDs
-  static VisibleCommand ofConfiguration(List<String> members) {
+  /// The opcode is the first byte of an encoded command.
+  private static Opcode opcodeOf(Command command) {
+    return Decoded.parse(command.encode().prefix(1), CoreError.ENTRY_MALFORMED, Opcode::read)
+        .orElseThrow();
+  }
+
+  private static VisibleCommand ofConfiguration(List<String> members) {
     return event(Kind.CONFIGURATION, Printable.of("members " + String.join(", ", members)));
   }
 

@@ -7,13 +7,15 @@ import io.pawl.domain.registry.NodeName;
 import io.pawl.domain.registry.NodeSlot;
 import io.pawl.ports.log.RaftMember;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// Finds the names behind slots and node IDs, by hashing the names of the members. A thief can do
-/// the same, because the membership is not encrypted.
+/// Finds the names behind slots and node IDs. Both are hashes of a node's name, so this hashes the
+/// names of the members and compares. A thief can do the same, because the membership is not
+/// encrypted.
 final class WriterNames {
   private static final int MAX_NODES = 64;
 
@@ -36,17 +38,21 @@ final class WriterNames {
     return find(node::equals);
   }
 
-  /// Tries the members' own names first, and then each round of their fallback names.
+  /// After a slot collision, a node registers under a fallback name. This tries the members' own
+  /// names first, then their first fallback names, and so on. The first round with any match
+  /// decides.
   private Optional<String> find(Predicate<NodeId> isWanted) {
-    return IntStream.range(0, NodeName.MAX_NAMES)
-        .mapToObj(collisions ->
-            nodes.stream()
-                .map(node -> node.afterCollisions(collisions))
-                .filter(name -> isWanted.test(NodeId.of(name)))
-                .toList())
-        .filter(matches -> !matches.isEmpty())
-        .findFirst()
-        .filter(matches -> matches.size() == 1)
-        .map(matches -> matches.getFirst().value());
+    for (int collisions = 0; collisions < NodeName.MAX_NAMES; collisions++) {
+      List<NodeName> matches =
+          namesAfter(collisions).filter(name -> isWanted.test(NodeId.of(name))).toList();
+      if (!matches.isEmpty()) {
+        return matches.size() == 1 ? Optional.of(matches.getFirst().value()) : Optional.empty();
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Stream<NodeName> namesAfter(int collisions) {
+    return nodes.stream().map(node -> node.afterCollisions(collisions));
   }
 }
