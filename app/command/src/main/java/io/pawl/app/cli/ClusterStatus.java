@@ -13,10 +13,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.IExitCodeGenerator;
 
-/// The state of a cluster, as its members report it.
+/// The result of `pawl status`: the state of a cluster, as its members report it. The components
+/// are the fields that `--json` prints.
 ///
 /// @param leader empty without a quorum
+/// @param members 0 if no node has listed its members
 /// @param problems why nodes are not ready
+/// @param writesRefused why the cluster serves only reads, if that is so
 record ClusterStatus(
     boolean quorum,
     String database,
@@ -60,14 +63,18 @@ record ClusterStatus(
     Members:   %s%s%s\
     """
         .formatted(
-            quorum
-                ? writesRefused.map(reason -> "serving reads. " + reason).orElse("serving")
-                : "no quorum. This is what the reachable nodes last knew, and may be out of date.",
+            describeService(),
             database,
             leader.orElse("none"),
             members,
             labeled("Problem:", problems),
             labeled("Warning:", warnings));
+  }
+
+  private String describeService() {
+    return quorum
+        ? writesRefused.map(reason -> "serving reads. " + reason).orElse("serving")
+        : "no quorum. This is what the reachable nodes last knew, and may be out of date.";
   }
 
   /// Formats lines that continue a status, each under the same label.

@@ -5,10 +5,10 @@ import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.client.ClusterSurvey;
 import io.pawl.app.client.OperatorClient;
-import io.pawl.app.client.SurveyedCluster;
 import java.util.List;
 import picocli.CommandLine.Command;
 
+/// `pawl status`. It asks every address, because a single node may be partitioned from the others.
 @Command(
     description = {
       "Show whether the cluster serves requests, and its warnings.",
@@ -19,7 +19,7 @@ final class ClusterStatusCommand extends ClusterCommand {
   @Override
   protected List<ClusterStatus> run(OperatorClient operator, Console console) {
     ClusterSurvey survey = survey(operator);
-    SurveyedCluster cluster = onlySide(survey, console, side -> ClusterStatus.of(side, survey));
-    return List.of(ClusterStatus.of(cluster, survey));
+    return List.of(
+        describeOneCluster(survey, console, cluster -> ClusterStatus.of(cluster, survey)));
   }
 }

@@ -7,6 +7,7 @@ import io.pawl.app.client.OperatorClient;
 import java.util.List;
 import picocli.CommandLine.Command;
 
+/// `pawl compact`, which prints the names of the members that have compacted their files.
 @Command(
     description = {
       "Compact every member's log and store.",

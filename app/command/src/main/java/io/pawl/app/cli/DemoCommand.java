@@ -26,7 +26,7 @@ import picocli.CommandLine.ParentCommand;
         "Show an attack on a repeated nonce, how the registry prevents it, and what a temporary cluster survives.",
     footer = "pawl demo")
 final class DemoCommand extends PawlCommand {
-  /// Runs another command, and returns its exit code.
+  /// Runs another command, and returns its exit code. [Pawl] implements this.
   interface Dispatcher {
     int dispatch(Console console, String... args);
   }
@@ -46,7 +46,7 @@ final class DemoCommand extends PawlCommand {
   @Override
   protected List<Line> run(Console console) throws IOException {
     keepIn.ifPresent(this::createDirectory);
-    Demo.play(this::capture, keepIn, line -> show(console, line));
+    Demo.play(this::runAndCapture, keepIn, line -> show(console, line));
     return List.of();
   }
 
@@ -79,7 +79,8 @@ final class DemoCommand extends PawlCommand {
     return style.on() + line.text() + Style.reset.on();
   }
 
-  private String capture(List<String> arguments) {
+  /// Runs a command in this process, and returns its standard output.
+  private String runAndCapture(List<String> arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Console console = new Console(out, err);

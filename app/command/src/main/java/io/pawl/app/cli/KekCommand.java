@@ -9,7 +9,6 @@ import io.pawl.app.cli.command.Progress;
 import io.pawl.app.client.OperatorClient;
 import io.pawl.core.internal.kek.KekLocation;
 import io.pawl.core.internal.protocol.KeyApi;
-import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.replica.keys.KeyGenerator;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.ports.kek.Kek;
@@ -21,6 +20,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
+/// `pawl kek`. The commands `generate` and `check` work offline, and `status` and `replace` connect
+/// to a cluster.
 @Command(
     description = "Manage the key encryption key (KEK), which wraps the data encryption keys.",
     footer = "pawl kek generate /etc/pawl/kek",
@@ -40,6 +41,7 @@ final class KekCommand extends PawlCommand {
     @Parameters(paramLabel = "FILE", description = "File to create. Must not already exist.")
     private Path file = Path.of("");
 
+    /// @param kind always `file`. It appears only in the output of `--json`
     private record Generated(String kind, String source) {
       @Override
       public String toString() {
@@ -74,10 +76,11 @@ final class KekCommand extends PawlCommand {
 
     @Override
     protected List<Checked> run(Console console) {
-      KekLocation source = parseArgument(options::source);
-      try (Kek kek = source.open()) {
+      KekLocation location = parseArgument(options::location);
+      try (Kek kek = location.open()) {
+        // With --old-kek, this checks both KEKs.
         kek.all().forEach(each -> KeyGenerator.check(each, new SystemEntropy()));
-        return List.of(new Checked(kek.kind(), source.toString(), kek.id()));
+        return List.of(new Checked(kek.kind(), location.toString(), kek.id()));
       }
     }
   }
@@ -113,13 +116,6 @@ final class KekCommand extends PawlCommand {
     }
   }
 
-  private static KeyApi.Keks keksOf(OperatorClient operator) {
-    return operator
-        .keys()
-        .kek()
-        .orElseThrow(() -> CoreError.NOT_BOOTSTRAPPED.fault("No KEK is in use yet."));
-  }
-
   @Command(
       name = "replace",
       description = {
@@ -131,7 +127,8 @@ final class KekCommand extends PawlCommand {
       footer = "pawl kek replace")
   static final class Replace extends ClusterCommand {
 
-    /// @param outcome `unchanged` if the replacement had finished before the command began
+    /// @param outcome `accepted`, or `unchanged` if the replacement had finished before the command
+    ///   began
     private record Replaced(String outcome, String kek, List<String> members) {
       @Override
       public String toString() {
@@ -152,14 +149,21 @@ final class KekCommand extends PawlCommand {
     protected List<Replaced> run(OperatorClient operator, Console console) {
       KeyApi.Keks before = keksOf(operator);
       try (Progress display = new Progress(console, /* isVisible= */ true)) {
-        operator.keyChanges().replaceKek(progress -> RekeyCommand.show(progress, display));
+        operator.keyChanges().replaceKek(progress -> RekeyCommand.showProgress(progress, display));
       }
       KeyApi.Keks after = keksOf(operator);
       return List.of(
           new Replaced(
               after.equals(before) ? "unchanged" : "accepted",
               after.current(),
-              operator.members().stream().map(MemberApi.MemberReport::name).toList()));
+              operator.memberNames()));
     }
+  }
+
+  private static KeyApi.Keks keksOf(OperatorClient operator) {
+    return operator
+        .keys()
+        .kek()
+        .orElseThrow(() -> CoreError.NOT_BOOTSTRAPPED.fault("No KEK is in use yet."));
   }
 }

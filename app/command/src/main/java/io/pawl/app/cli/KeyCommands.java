@@ -5,14 +5,11 @@ import io.pawl.app.cli.command.ClusterCommand;
 import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.cli.command.TextTable;
-import io.pawl.app.cli.command.TimeArguments;
 import io.pawl.app.client.OperatorClient;
 import io.pawl.core.internal.protocol.KeyApi;
-import io.pawl.core.internal.protocol.MemberApi;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.Purpose;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,8 +53,11 @@ final class KeyCommands extends PawlCommand {
       }
     }
 
+    /// The IDs of the keys that encrypt new data. They are null until the cluster has keys.
     private record ActiveKeys(@Nullable Long storage, @Nullable Long raft) {}
 
+    /// The result. `--json` prints all components, and the text shows only the keys and the
+    /// schedule.
     private record KeyList(
         String clusterId, ActiveKeys active, List<ListedKey> keys, long rotationPeriodSeconds) {
       private static KeyList of(KeyApi.KeyList response) {
@@ -73,7 +73,7 @@ final class KeyCommands extends PawlCommand {
 
       @Override
       public String toString() {
-        return "%s\n%s".formatted(table(), new Schedule(rotationPeriodSeconds));
+        return "%s\n%s".formatted(table(), new RotationSchedule(rotationPeriodSeconds));
       }
 
       private String table() {
@@ -94,17 +94,6 @@ final class KeyCommands extends PawlCommand {
     @Override
     protected List<KeyList> run(OperatorClient operator, Console console) {
       return List.of(KeyList.of(operator.keys()));
-    }
-  }
-
-  /// The rotation schedule, as `pawl keys list` and `pawl rotate` print it.
-  record Schedule(long rotationPeriodSeconds) {
-    @Override
-    public String toString() {
-      return rotationPeriodSeconds == 0
-          ? "scheduled rotation: off"
-          : "scheduled rotation: every "
-              + TimeArguments.format(Duration.ofSeconds(rotationPeriodSeconds));
     }
   }
 
@@ -134,7 +123,7 @@ final class KeyCommands extends PawlCommand {
     protected List<Retired> run(OperatorClient operator, Console console) {
       List<DekId> keys = parseArgument(() -> ids.stream().map(DekId::new).toList());
       operator.keyChanges().retire(keys);
-      List<String> members = operator.members().stream().map(MemberApi.MemberReport::name).toList();
+      List<String> members = operator.memberNames();
       return ids.stream().map(id -> new Retired(id, members)).toList();
     }
   }

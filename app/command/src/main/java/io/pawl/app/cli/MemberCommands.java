@@ -6,7 +6,6 @@ import io.pawl.app.cli.command.Console;
 import io.pawl.app.cli.command.PawlCommand;
 import io.pawl.app.client.ClusterSurvey;
 import io.pawl.app.client.OperatorClient;
-import io.pawl.app.client.SurveyedCluster;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -31,9 +30,9 @@ final class MemberCommands extends PawlCommand {
     @Override
     protected List<MemberTable> run(OperatorClient operator, Console console) {
       ClusterSurvey survey = survey(operator);
-      SurveyedCluster cluster =
-          onlySide(survey, console, side -> MemberTable.of(side.list(), survey.problems()));
-      return List.of(MemberTable.of(cluster.list(), survey.problems()));
+      return List.of(
+          describeOneCluster(
+              survey, console, cluster -> MemberTable.of(cluster.list(), survey.problems())));
     }
   }
 

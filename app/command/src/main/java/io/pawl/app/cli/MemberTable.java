@@ -22,8 +22,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IExitCodeGenerator;
 
-/// The result of `pawl members list`.
+/// The result of `pawl members list`. The components are the fields that `--json` prints, and
+/// [#toString] shows the most useful ones as a table, with notes below it.
 ///
+/// @param leader null without a quorum
 /// @param newest the members with the most recent log. Empty while there is a quorum
 /// @param problems what is wrong at the addresses that have no member
 record MemberTable(
@@ -34,7 +36,11 @@ record MemberTable(
     List<String> warnings,
     List<String> problems)
     implements IExitCodeGenerator {
-  /// One member. A field is null if the member is down, or has nothing to report.
+  /// One member, as its [MemberApi.MemberReport] describes it. A field is null if the member is
+  /// down, or has nothing to report.
+  ///
+  /// @param certificateDays the days until its certificate expires
+  /// @param detail why it is down or not ready
   record Member(
       String name,
       String id,
@@ -156,7 +162,7 @@ record MemberTable(
                 member.kekId()));
   }
 
-  /// Groups the members that are down or not ready by their reason.
+  /// Maps each reason for being down or not ready to the names of its members, joined by commas.
   private Map<String, String> namesByDetail() {
     Map<String, String> namesByDetail = new LinkedHashMap<>();
     for (Member member : members) {
@@ -167,9 +173,9 @@ record MemberTable(
     return namesByDetail;
   }
 
-  /// Picks one report of a condition that concerns the whole cluster.
-  private Optional<String> firstReported(Function<Member, @Nullable String> condition) {
-    return members.stream().map(condition).filter(Objects::nonNull).findFirst();
+  /// Returns the first value that any member reports, for a field that concerns the whole cluster.
+  private Optional<String> firstReported(Function<Member, @Nullable String> field) {
+    return members.stream().map(field).filter(Objects::nonNull).findFirst();
   }
 
   /// Returns the reachable members that have the most recent log, by last term and then index.

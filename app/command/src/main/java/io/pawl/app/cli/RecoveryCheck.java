@@ -26,16 +26,22 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
 
   /// Returns the leader, if the cluster has a quorum.
   Optional<String> leader(OperatorClient operator) {
-    // Members briefly remember a dead leader, so confirm a minority's claim with a read.
+    // A majority that agrees on a leader settles it. If fewer members name one, it may have just
+    // died, so it counts only if a quorum confirms a read.
     Optional<String> claimed =
         cluster.reachable().stream().flatMap(it -> it.leader().stream()).findFirst();
     return cluster.list().leader().or(() -> claimed.filter(_ -> operator.hasQuorum(cluster)));
   }
 
   /// Returns a refusal if enough members are running to elect a leader.
-  Optional<Fault> runningMajority() {
+  Optional<Fault> refusalIfMajorityRuns() {
     return Survey.runningMajority(
-        cluster.list().members().stream().map(it -> it.cluster().map(_ -> it.toStatus())).toList());
+        cluster.list().members().stream().map(RecoveryCheck::statusOf).toList());
+  }
+
+  /// Empty for a member that is down, whose report names no cluster.
+  private static Optional<MemberStatus> statusOf(MemberApi.MemberReport member) {
+    return member.cluster().map(_ -> member.toStatus());
   }
 
   /// Checks that no other cluster has taken the place of this member's.
@@ -51,20 +57,21 @@ record RecoveryCheck(ClusterSurvey survey, SurveyedCluster cluster) {
   }
 
   /// Returns a refusal if another member has a complete log that is newer than this one's.
-  Optional<Fault> newerLogThan(MemberStatus member) {
+  Optional<Fault> refusalIfLogIsBehind(MemberStatus member) {
     return Recovery.predictRiskDespiteForce(seenFrom(member))
         .map(ClusterError.RECOVERY_UNSAFE::fault);
   }
 
   /// The names of the members that no node has reached.
-  List<String> missing() {
+  List<String> missingMembers() {
     return cluster.list().members().stream()
         .filter(it -> it.state().equals("down"))
         .map(MemberApi.MemberReport::name)
         .toList();
   }
 
-  /// The addresses that the other members advertise now, which this one may not know.
+  /// The current addresses of the other members. They may have moved since this member last knew
+  /// them.
   List<String> peersOf(MemberStatus member) {
     return cluster.reachable().stream()
         .map(MemberStatus::member)

@@ -10,9 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/// The result of a dry run: the member to recover from, and whether that could lose a write.
+/// The result of `pawl recover` without `--yes`: the member to recover from, and whether that could
+/// lose a write. The components are the fields that `--json` prints.
 ///
+/// @param address the member's own HTTP address
 /// @param addr the value of `--addr` that recovers on this member, and still asks all others
+/// @param last the end of the member's log
+/// @param missing the members that no node has reached
 /// @param damaged the members that have later entries, which may not be readable
 /// @param risk empty if a recovery without loss is possible
 /// @param problems what is wrong at the addresses that have no member
@@ -25,11 +29,12 @@ record RecoveryPlan(
     List<String> damaged,
     Optional<String> risk,
     List<String> problems) {
-  private static final Comparator<MemberStatus> BY_LOG =
+  private static final Comparator<MemberStatus> BY_END_OF_LOG =
       Comparator.comparing(it -> it.log().last(), LogPosition.BY_RECENCY);
 
-  /// Prefers a member from which a recovery loses nothing. Next, it prefers a complete log, because
-  /// only a replay shows how much a damaged member has.
+  /// Chooses the member to recover from. It prefers one from which a recovery loses nothing, then
+  /// one with an undamaged log, and then the newest log. A damaged log ranks lower because only a
+  /// replay shows how much of it is usable.
   ///
   /// @throws Fault `ALREADY_RECOVERED`
   static RecoveryPlan of(RecoveryCheck check) {
@@ -37,7 +42,7 @@ record RecoveryPlan(
     Comparator<MemberStatus> bySuitability =
         Comparator.comparing((MemberStatus it) -> check.riskOn(it).isEmpty())
             .thenComparing(it -> it.log().role().hasCompleteLog())
-            .thenComparing(BY_LOG);
+            .thenComparing(BY_END_OF_LOG);
     MemberStatus best =
         reachable.stream()
             .max(bySuitability)
@@ -48,9 +53,9 @@ record RecoveryPlan(
         best.member().httpAddress(),
         check.urlsStartingWith(best),
         best.log().last(),
-        check.missing(),
+        check.missingMembers(),
         reachable.stream()
-            .filter(it -> BY_LOG.compare(it, best) > 0)
+            .filter(it -> BY_END_OF_LOG.compare(it, best) > 0)
             .map(it -> it.member().node())
             .toList(),
         check.riskOn(best),
@@ -59,7 +64,7 @@ record RecoveryPlan(
 
   @Override
   public String toString() {
-    String exception =
+    String caveat =
         damaged.isEmpty()
             ? ""
             : ", except for damaged ones (%s), where a recovery may save more"
@@ -68,7 +73,7 @@ record RecoveryPlan(
     lines.add(
         "%s has the newest log of the reachable members%s. It ends at %s. Unreachable members: %s."
             .formatted(
-                member, exception, last, missing.isEmpty() ? "none" : String.join(", ", missing)));
+                member, caveat, last, missing.isEmpty() ? "none" : String.join(", ", missing)));
     problems.forEach(lines::add);
     return lines.add(advice()).toString();
   }

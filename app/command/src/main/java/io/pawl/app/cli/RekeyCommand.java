@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
     },
     footer = "pawl rekey")
 final class RekeyCommand extends ClusterCommand {
+  /// @param revision the revision at which the rekey began
   private record Rekeyed(long revision) {
     @Override
     public String toString() {
@@ -35,24 +36,25 @@ final class RekeyCommand extends ClusterCommand {
 
   @Override
   protected List<Rekeyed> run(OperatorClient operator, Console console) {
-    AtomicLong since = new AtomicLong();
+    AtomicLong startRevision = new AtomicLong();
     try (Progress display = new Progress(console, /* isVisible= */ true)) {
       operator
           .keyChanges()
           .rekey(progress -> {
-            since.set(progress.since());
-            show(progress, display);
+            startRevision.set(progress.since());
+            showProgress(progress, display);
           });
     }
-    return List.of(new Rekeyed(since.get()));
+    return List.of(new Rekeyed(startRevision.get()));
   }
 
-  static void show(KeyApi.RekeyProgress progress, Progress display) {
+  /// Shows the current stage of a rekey. `pawl kek replace` has the same stages.
+  static void showProgress(KeyApi.RekeyProgress progress, Progress display) {
     switch (progress.stage()) {
       case "rotating" -> display.show("Rotating the keys");
       case "retiring" -> display.showRemaining("Retiring the old keys", progress.remaining());
       case "erasing" -> display.show("Rewriting every member's files");
-      default -> display.close();
+      default -> display.endLine();
     }
   }
 }

@@ -36,14 +36,19 @@ final class RotateCommand extends ClusterCommand {
       description = "Rotate both keys whenever they reach this age, such as 30d. At least 1h.")
   private @Nullable String every;
 
-  private record NewKey(long id, Purpose purpose) {}
-
+  /// The result of a rotation. Its components are the fields that `--json` prints, on which scripts
+  /// depend.
+  ///
+  /// @param outcome always `accepted`, because a refusal is reported as an error
+  /// @param keys the one new key
   private record Rotated(String outcome, long revision, List<NewKey> keys) {
     @Override
     public String toString() {
       return "rotated: new key %s, revision %s".formatted(keys.getFirst().id(), revision);
     }
   }
+
+  private record NewKey(long id, Purpose purpose) {}
 
   @Override
   protected void checkUsage() {
@@ -54,18 +59,19 @@ final class RotateCommand extends ClusterCommand {
 
   @Override
   protected List<? extends Record> run(OperatorClient operator, Console console) {
-    if (purpose == null) {
-      return List.of(schedule(operator, requireNonNull(every)));
-    }
-    KeyApi.RotateResponse rotated = operator.rotateKey(purpose);
     return List.of(
-        new Rotated("accepted", rotated.revision(), List.of(new NewKey(rotated.key(), purpose))));
+        purpose != null ? rotate(operator, purpose) : schedule(operator, requireNonNull(every)));
   }
 
-  private KeyCommands.Schedule schedule(OperatorClient operator, String text) {
+  private static Rotated rotate(OperatorClient operator, Purpose purpose) {
+    KeyApi.RotateResponse rotated = operator.rotateKey(purpose);
+    return new Rotated("accepted", rotated.revision(), List.of(new NewKey(rotated.key(), purpose)));
+  }
+
+  private RotationSchedule schedule(OperatorClient operator, String text) {
     Duration period =
         text.equals("off") ? Duration.ZERO : parseArgument(() -> TimeArguments.parseDuration(text));
     operator.scheduleRotation(period);
-    return new KeyCommands.Schedule(period.toSeconds());
+    return new RotationSchedule(period.toSeconds());
   }
 }

@@ -8,6 +8,7 @@ import io.pawl.domain.machine.LogPosition;
 import java.util.List;
 import picocli.CommandLine.Command;
 
+/// `pawl snapshot`, which affects a single member. `pawl compact` affects them all.
 @Command(
     description =
         "Take a snapshot on the first reachable member in --addr, and delete its older log files.",
@@ -22,6 +23,7 @@ final class SnapshotCommand extends ClusterCommand {
 
   @Override
   protected List<SnapshotTaken> run(OperatorClient operator, Console console) {
+    // The first request fails over to a reachable member, and the second stays with that member.
     String member = operator.status().name();
     LogPosition position = operator.takeSnapshot();
     return List.of(new SnapshotTaken(member, position.term(), position.index()));

@@ -8,6 +8,8 @@ import io.pawl.core.internal.protocol.OperatorApi;
 import java.util.List;
 import picocli.CommandLine.Command;
 
+/// `pawl upgrade`, the last step of a rolling upgrade. The cluster version says which features the
+/// members may use.
 @Command(
     description = {
       "Raise the cluster version, once every member runs the new release.",

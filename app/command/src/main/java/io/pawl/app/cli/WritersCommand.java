@@ -37,6 +37,10 @@ final class WritersCommand extends PawlCommand {
             "List only the writers of this key, which may have been retired. Default: the keys in `pawl keys list`.")
     private @Nullable Long dek;
 
+    /// A row of the registry, under the names that `--json` prints.
+    ///
+    /// @param firstSeen the first epoch that the writer registered
+    /// @param lastSeen the last such epoch
     private record Writer(
         long dekId, String slot, String nodeId, int firstSeen, int lastSeen, String incarnation) {
 
@@ -70,13 +74,16 @@ final class WritersCommand extends PawlCommand {
 
     @Override
     protected List<WriterList> run(OperatorClient operator, Console console) {
-      Long keyId = dek;
-      List<DekId> keys =
-          keyId == null
-              ? operator.keys().keys().stream().map(key -> new DekId(key.id())).toList()
-              : List.of(parseArgument(() -> new DekId(keyId)));
-      Stream<KeyApi.Writer> writers = keys.stream().flatMap(key -> operator.writers(key).stream());
+      Stream<KeyApi.Writer> writers =
+          selectKeys(operator).stream().flatMap(key -> operator.writers(key).stream());
       return List.of(new WriterList(writers.map(Writer::of).toList()));
+    }
+
+    private List<DekId> selectKeys(OperatorClient operator) {
+      Long selected = dek;
+      return selected == null
+          ? operator.keys().keys().stream().map(key -> new DekId(key.id())).toList()
+          : List.of(parseArgument(() -> new DekId(selected)));
     }
   }
 }

@@ -8,25 +8,33 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Optional;
 
-/// A request that is not bound to a particular member.
+/// An HTTP request that is not bound to a member yet, so that it can be retried on another.
 ///
 /// @param target the path and the query
 /// @param body is sent as JSON
+/// @param idempotencyKey lets the cluster recognize a retry of a write, and apply the write only
+///   once
 record Call(String method, String target, Optional<Record> body, Optional<String> idempotencyKey) {
   static Call get(String target) {
     return of("GET", target);
   }
 
+  static Call post(String target) {
+    return of("POST", target);
+  }
+
   static Call of(String method, String target) {
-    return new Call(method, target, Optional.empty(), Optional.empty());
+    return new Call(
+        method, target, /* body= */ Optional.empty(), /* idempotencyKey= */ Optional.empty());
   }
 
-  static Call of(String method, String target, Record body) {
-    return new Call(method, target, Optional.of(body), Optional.empty());
-  }
-
-  static String encodeQuery(String value) {
+  /// Escapes the value of a query parameter, for use in a target.
+  static String escape(String value) {
     return UrlEscapers.urlFormParameterEscaper().escape(value);
+  }
+
+  Call withBody(Record json) {
+    return new Call(method, target, Optional.of(json), idempotencyKey);
   }
 
   Call withIdempotencyKey(String key) {

@@ -18,8 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What every known address reports. No single node can describe the cluster, because it may be
-/// partitioned from the others, or belong to a cluster that has been replaced.
+/// What every known address reports, grouped by cluster. No single node can describe the cluster,
+/// because it may be partitioned from the others, or belong to a cluster that has been replaced.
+///
+/// A survey can find several clusters, because a recovery starts a new one. A cluster of which only
+/// suspended members are left does not compete with the one that continues its database. Every
+/// other cluster is a **side**. If there are several sides, an operator must choose between them.
 public final class ClusterSurvey {
   private final List<NodeResponse> responses;
   private final List<SurveyedCluster> clusters;
@@ -55,8 +59,7 @@ public final class ClusterSurvey {
     return clusters.getFirst();
   }
 
-  /// The clusters between which an operator must choose, if there is more than one. The suspended
-  /// members that a recovery without loss has left behind are not a side.
+  /// The clusters that no other cluster continues.
   public List<SurveyedCluster> sides() {
     return clusters.stream().filter(this::isSide).toList();
   }
@@ -72,10 +75,11 @@ public final class ClusterSurvey {
     requireAtMostOne(sides());
   }
 
-  /// Returns the side that these URLs lead to. A former member's address, which another cluster may
-  /// have taken over, therefore does not prevent that member's removal.
+  /// Returns the side that responded at these URLs, and ignores the others. Another cluster may
+  /// have taken over a former member's address, which must not prevent that member's removal. If no
+  /// side responded at the URLs, returns the first cluster.
   ///
-  /// @throws Fault `CLUSTER_SPLIT` if they lead to several
+  /// @throws Fault `CLUSTER_SPLIT` if several sides responded at the URLs
   SurveyedCluster sideAt(List<URI> urls) {
     List<SurveyedCluster> addressed =
         sides().stream().filter(side -> !Collections.disjoint(side.urls(), urls)).toList();
@@ -89,7 +93,8 @@ public final class ClusterSurvey {
     }
   }
 
-  /// Says what is wrong at each address that the sides' lists of members do not account for.
+  /// Says what is wrong at each address that has failed, and with each member of a cluster that is
+  /// no side. It omits unreachable members, which the list of members already shows as down.
   public List<String> problems() {
     Stream<String> failures =
         responses.stream()
@@ -106,7 +111,7 @@ public final class ClusterSurvey {
 
   private static String explain(NodeResponse response, Fault failure) {
     if (failure.sentinel() == ClusterError.NOT_INITIALIZED && !failure.detail().isEmpty()) {
-      // Omits the general remedy, which is for a deployment without a database.
+      // Omit this error's general remedy, which is meant for a deployment without a database.
       return failure.sentinel() + ": " + failure.detail();
     }
     return response.isUnreachable() ? "Unreachable." : String.valueOf(failure.getMessage());
@@ -121,21 +126,23 @@ public final class ClusterSurvey {
 
   /// Whether to ask again, because the nodes may be starting, or are electing a leader.
   boolean isTransient() {
-    if (isInformative()) {
+    if (hasListOfMembers()) {
       return sides().size() == 1 && sides().getFirst().list().isElecting();
     }
-    return failures().stream().noneMatch(ClusterSurvey::isFinal);
+    return failures().stream().noneMatch(ClusterSurvey::isRetryFutile);
   }
 
-  /// Why the survey says nothing about any cluster, if that is so.
+  /// Returns the error to report if no node has listed its members. It has the details of all
+  /// failures, and the type of the most specific one: a permanent error if possible, and
+  /// `NO_LEADER`, which stands for an unreachable node, only if there is no other.
   Optional<Fault> failure() {
-    if (isInformative()) {
+    if (hasListOfMembers()) {
       return Optional.empty();
     }
     Fault mostSpecific =
         failures().stream()
             .max(
-                Comparator.comparing(ClusterSurvey::isFinal)
+                Comparator.comparing(ClusterSurvey::isRetryFutile)
                     .thenComparing(it -> it.sentinel() != LogError.NO_LEADER))
             .orElseGet(() -> LogError.NO_LEADER.fault("No node knows its members yet."));
     String details =
@@ -147,7 +154,7 @@ public final class ClusterSurvey {
     return Optional.of(Faults.withRemedy(combined, mostSpecific.remedy()));
   }
 
-  private boolean isInformative() {
+  private boolean hasListOfMembers() {
     return responses.stream().anyMatch(NodeResponse::listsMembers);
   }
 
@@ -155,7 +162,7 @@ public final class ClusterSurvey {
     return responses.stream().flatMap(it -> it.failure().stream()).toList();
   }
 
-  private static boolean isFinal(Fault failure) {
+  private static boolean isRetryFutile(Fault failure) {
     return failure.sentinel().kind().retry() == Kind.Retry.NEVER;
   }
 }

@@ -75,8 +75,9 @@ public record Connection(
     return new Connection(members, tls, DEFAULT_TIMEOUT, DEFAULT_BULK_TIMEOUT);
   }
 
+  /// Parses a URL, and makes its port explicit.
   private static URI parse(String address) {
-    // Without a scheme, 127.0.0.1:7211 is not even a URI.
+    // URI.create would throw for 127.0.0.1:7211. The slashes let it reach the clearer error below.
     URI member = URI.create(address.contains("://") ? address : "//" + address);
     checkArgument(
         List.of("http", "https").contains(String.valueOf(member.getScheme()))

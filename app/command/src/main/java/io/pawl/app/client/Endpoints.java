@@ -9,8 +9,10 @@ import java.net.http.HttpHeaders;
 import java.util.List;
 import java.util.Optional;
 
-/// The members to which a client can fail over: the addresses that it was given, and the members
-/// that the responses list. One address is therefore enough for a command to outlast that member.
+/// The members to which a client can fail over: the addresses that it was given, and those that it
+/// learns from responses. With one address, a command can therefore outlast the member behind it.
+///
+/// A running member sends the header `Pawl-Cluster: CLUSTER_ID URL,URL,...` with each response.
 final class Endpoints {
   private static final Splitter SEPARATOR = Splitter.onPattern("[ ,]");
 
@@ -35,7 +37,7 @@ final class Endpoints {
     return clusterAndMembers(headers).map(parts -> ClusterId.parse(parts.getFirst()));
   }
 
-  /// Splits the header with the cluster's ID, which is followed by the members' URLs.
+  /// Splits the header into the cluster's ID, followed by the members' URLs.
   private static Optional<List<String>> clusterAndMembers(HttpHeaders headers) {
     return headers.firstValue("Pawl-Cluster").map(SEPARATOR::splitToList);
   }
@@ -57,15 +59,16 @@ final class Endpoints {
   }
 
   /// Learns the members from a response. Returns false if it came from a different cluster.
-  boolean update(HttpHeaders headers) {
+  boolean learnFrom(HttpHeaders headers) {
     List<String> parts = clusterAndMembers(headers).orElse(List.of());
     if (parts.isEmpty()) {
       return true;
     }
-    if (cluster.isPresent() && !cluster.get().equals(parts.getFirst())) {
+    String clusterOfResponse = parts.getFirst();
+    if (cluster.isPresent() && !cluster.get().equals(clusterOfResponse)) {
       return false;
     }
-    cluster = Optional.of(parts.getFirst());
+    cluster = Optional.of(clusterOfResponse);
     ImmutableSet.Builder<URI> known = ImmutableSet.builder();
     known.addAll(connection.members()).add(current);
     parts.stream().skip(1).map(URI::create).filter(connection::allows).forEach(known::add);

@@ -15,15 +15,16 @@ final class FailedAttempts {
   private static final Set<Kind> NO_EFFECT =
       Set.of(Kind.STALE, Kind.NO_QUORUM, Kind.OVERLOADED, Kind.DEPENDENCY_FAILED, Kind.NOT_SERVING);
 
-  /// Status codes that a member can return without checking for an earlier attempt's result.
-  private static final Set<Integer> INCONCLUSIVE = Set.of(403, 500, 507);
+  /// The errors that a member can return without checking for an earlier attempt's result:
+  /// Forbidden, Internal Server Error and Insufficient Storage.
+  private static final Set<Integer> INCONCLUSIVE_STATUS_CODES = Set.of(403, 500, 507);
 
   private final Call call;
   private boolean mayHaveCommitted;
   private int permanentInARow;
 
   /// The last error that a member reported, which says more than a later attempt's timeout.
-  private Optional<Fault> reported = Optional.empty();
+  private Optional<Fault> lastReported = Optional.empty();
 
   FailedAttempts(Call call) {
     this.call = call;
@@ -32,11 +33,12 @@ final class FailedAttempts {
   /// Records an attempt, and whether a member responded to it.
   void add(Fault failure, boolean hasResponse) {
     boolean isPermanent = Failures.isPermanent(failure);
-    mayHaveCommitted |=
-        !call.isRead() && !isPermanent && !NO_EFFECT.contains(failure.sentinel().kind());
+    boolean hadNoEffect =
+        call.isRead() || isPermanent || NO_EFFECT.contains(failure.sentinel().kind());
+    mayHaveCommitted |= !hadNoEffect;
     permanentInARow = isPermanent ? permanentInARow + 1 : 0;
     if (hasResponse) {
-      reported = Optional.of(failure);
+      lastReported = Optional.of(failure);
     }
   }
 
@@ -47,7 +49,7 @@ final class FailedAttempts {
 
   /// Returns a response, unless it refuses a call that an earlier attempt may have committed.
   HttpResponse<byte[]> requireConclusive(HttpResponse<byte[]> response) {
-    if (mayHaveCommitted && INCONCLUSIVE.contains(response.statusCode())) {
+    if (mayHaveCommitted && INCONCLUSIVE_STATUS_CODES.contains(response.statusCode())) {
       throw CoreError.OUTCOME_UNKNOWN.fault(
           Responses.faultOf(response), "The response was lost, and a retry was refused.");
     }
@@ -55,9 +57,9 @@ final class FailedAttempts {
   }
 
   /// Returns the error of the whole call, given that of its last attempt.
-  Fault giveUp(Fault last) {
+  Fault faultOfCall(Fault last) {
     return mayHaveCommitted
-        ? new Fault(CoreError.OUTCOME_UNKNOWN, reported.orElse(last).detail(), last)
+        ? new Fault(CoreError.OUTCOME_UNKNOWN, lastReported.orElse(last).detail(), last)
         : last;
   }
 }

@@ -24,7 +24,11 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/// Translates I/O failures into [Fault]s.
+/// Translates the I/O failures of requests into [Fault]s, whose type tells whether to retry:
+///
+/// - `NO_LEADER`: the request has changed nothing, and a retry may succeed.
+/// - `OUTCOME_UNKNOWN`: a write may have reached the member.
+/// - The [permanent][#isPermanent] errors: the certificates or the address are wrong.
 final class Failures {
   private static final int PROBE_TIMEOUT_MILLIS = 500;
   private static final Set<Sentinel> PERMANENT =
@@ -44,20 +48,9 @@ final class Failures {
           "%s closed the connection during the TLS handshake. The node may still be starting.",
           member);
     }
-    // A connection that drops during the handshake does not mean that a certificate was rejected.
-    boolean isConnectionLost =
-        cause(failure, EOFException.class).isPresent()
-            || cause(failure, SocketException.class).isPresent();
-    Optional<Throwable> tls =
-        isConnectionLost ? Optional.empty() : cause(failure, SSLException.class);
+    Optional<Fault> tls = ofTls(member, failure);
     if (tls.isPresent()) {
-      Throwable reason = cause(failure, CertificateException.class).orElse(tls.get());
-      return new Fault(
-          tls.get() instanceof SSLHandshakeException
-              ? OperatorError.TLS_FAILED
-              : RequestError.TLS_REQUIRED,
-          "%s: %s".formatted(member, reason.getMessage()),
-          failure);
+      return tls.get();
     }
     if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
       return LogError.NO_LEADER.fault(failure, "Cannot connect to %s.", member);
@@ -81,15 +74,36 @@ final class Failures {
     return CoreError.OUTCOME_UNKNOWN.fault(cause, "The request was interrupted.");
   }
 
+  /// Returns a fault if the two sides disagree about a certificate, or about using TLS at all.
+  private static Optional<Fault> ofTls(URI member, IOException failure) {
+    // A connection that drops during the handshake does not mean that a certificate was rejected.
+    boolean isConnectionLost =
+        findCause(failure, EOFException.class).isPresent()
+            || findCause(failure, SocketException.class).isPresent();
+    if (isConnectionLost) {
+      return Optional.empty();
+    }
+    return findCause(failure, SSLException.class)
+        .map(tls -> {
+          Sentinel error =
+              tls instanceof SSLHandshakeException
+                  ? OperatorError.TLS_FAILED
+                  : RequestError.TLS_REQUIRED;
+          Throwable reason = findCause(failure, CertificateException.class).orElse(tls);
+          return new Fault(error, "%s: %s".formatted(member, reason.getMessage()), failure);
+        });
+  }
+
   /// A proxy accepts a connection and then closes it if the node behind it is not listening. The
-  /// JDK reports that like a rejected certificate, except for the message, which depends on timing.
+  /// JDK reports that with the same exception as a rejected certificate, so only the message tells
+  /// them apart. Which of two messages it uses depends on timing.
   private static boolean wasClosedDuringHandshake(IOException failure) {
     return Throwables.getRootCause(failure) instanceof SSLHandshakeException handshake
         && String.valueOf(handshake.getMessage())
             .matches("Remote host (terminated the handshake|closed the channel)");
   }
 
-  private static Optional<Throwable> cause(IOException failure, Class<?> type) {
+  private static Optional<Throwable> findCause(IOException failure, Class<?> type) {
     return Throwables.getCausalChain(failure).stream().filter(type::isInstance).findFirst();
   }
 
@@ -114,7 +128,8 @@ final class Failures {
       socket.startHandshake();
       return true;
     } catch (SSLHandshakeException e) {
-      // An untrusted certificate still proves that the server speaks TLS. Another EOF does not.
+      // An untrusted certificate still proves that the server speaks TLS. A closed connection does
+      // not.
       return !(e.getCause() instanceof EOFException);
     } catch (IOException _) {
       return false;

@@ -17,11 +17,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// Sends requests to the cluster, failing over between members until one responds or the timeout
-/// expires. Writes are safe to retry because all attempts carry the same idempotency key. Not
-/// thread-safe.
+/// Sends requests to the cluster, in one of two ways. Not thread-safe.
+///
+/// - [#send] fails over between members until one responds or the timeout expires. A write is safe
+///   to retry, because all its attempts carry the same idempotency key.
+/// - [#sendWithoutFailover(Call)] stays with one member, and waits much longer. It is for work that
+///   may copy the whole state, and for requests that concern a particular member.
 final class HttpTransport implements AutoCloseable {
-  /// Status codes after which a retry may succeed, later or on another member.
+  /// The status codes after which a retry may succeed, later or on another member: Too Many
+  /// Requests and Service Unavailable.
   static final Set<Integer> RETRYABLE = Set.of(429, 503);
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
@@ -51,20 +55,24 @@ final class HttpTransport implements AutoCloseable {
   ///
   /// @throws Fault the error that a member has reported, or why none has responded. It is
   ///   `OUTCOME_UNKNOWN` if the request may still have taken effect
-  <T extends Record> T send(Class<T> response, Call call) {
-    // The cluster remembers the result of a write for a minute after the revision in its key.
-    Call repeatable =
-        call.isRead() ? call : call.withIdempotencyKey(revision() + "-" + UUID.randomUUID());
-    return Responses.bodyOrThrow(response, sendWithRetries(repeatable));
+  <T extends Record> T send(Class<T> type, Call call) {
+    Call repeatable = call.isRead() ? call : call.withIdempotencyKey(newIdempotencyKey());
+    return Responses.bodyOrThrow(type, sendWithRetries(repeatable));
+  }
+
+  /// A key starts with the current revision, which dates the write. The cluster remembers the
+  /// result of the write for a minute from then.
+  private String newIdempotencyKey() {
+    return readRevision() + "-" + UUID.randomUUID();
   }
 
   /// Fails over until a member has confirmed with a quorum that it is up to date. Call this before
   /// a request that stays with one member.
   void findServingMember() {
-    revision();
+    readRevision();
   }
 
-  private long revision() {
+  private long readRevision() {
     HttpResponse<byte[]> response = sendWithRetries(Call.get("/v1/revision"));
     return response
         .headers()
@@ -78,12 +86,10 @@ final class HttpTransport implements AutoCloseable {
     FailedAttempts failures = new FailedAttempts(call);
     for (int attempt = 0; ; attempt++) {
       URI member = endpoints.current();
-      long timeout = INITIAL_ATTEMPT_TIMEOUT_NANOS << Math.min(attempt, MAX_DOUBLINGS);
       Fault failure;
       try {
-        HttpResponse<byte[]> response =
-            attempt(call, member, Math.clamp(deadline - System.nanoTime(), 1, timeout));
-        if (!endpoints.update(response.headers())) {
+        HttpResponse<byte[]> response = sendOnce(call, member, timeoutNanosOf(attempt, deadline));
+        if (!endpoints.learnFrom(response.headers())) {
           failure = LogError.NO_LEADER.fault("%s now belongs to a different cluster.", member);
         } else if (RETRYABLE.contains(response.statusCode())) {
           failure = Responses.faultOf(response);
@@ -98,22 +104,23 @@ final class HttpTransport implements AutoCloseable {
                 : Failures.ofFirstContact(member, e, call.isRead());
         failures.add(failure, /* hasResponse= */ false);
       }
-      if (failures.permanentInARow() == endpoints.count() || !backOff(attempt, deadline)) {
-        throw failures.giveUp(failure);
+      boolean isFutileOnEveryMember = failures.permanentInARow() == endpoints.count();
+      if (isFutileOnEveryMember || !backOff(attempt, deadline)) {
+        throw failures.faultOfCall(failure);
       }
       endpoints.failOver();
     }
   }
 
   /// Starts work that may take long, on a member that is up to date, and waits for its response.
-  <T extends Record> T postToServingMember(Class<T> response, String target) {
+  <T extends Record> T postToServingMember(Class<T> type, String target) {
     findServingMember();
-    return sendWithoutFailover(response, Call.of("POST", target));
+    return sendWithoutFailover(type, Call.post(target));
   }
 
   /// Like [#sendWithoutFailover(Call)], and parses the response.
-  <T extends Record> T sendWithoutFailover(Class<T> response, Call call) {
-    return Responses.bodyOrThrow(response, sendWithoutFailover(call));
+  <T extends Record> T sendWithoutFailover(Class<T> type, Call call) {
+    return Responses.bodyOrThrow(type, sendWithoutFailover(call));
   }
 
   /// Sends a request to the current member without failing over, and waits up to the bulk timeout
@@ -124,10 +131,11 @@ final class HttpTransport implements AutoCloseable {
     long deadline = deadline();
     for (int attempt = 0; ; attempt++) {
       try {
-        return attempt(call, member, connection.bulkTimeout().toNanos());
+        return sendOnce(call, member, connection.bulkTimeout().toNanos());
       } catch (IOException e) {
         Fault failure = Failures.of(member, e, call.isRead());
-        if (failure.sentinel() != LogError.NO_LEADER || !backOff(attempt, deadline)) {
+        boolean isSafeToRetry = failure.sentinel() == LogError.NO_LEADER;
+        if (!isSafeToRetry || !backOff(attempt, deadline)) {
           throw failure;
         }
       }
@@ -145,7 +153,7 @@ final class HttpTransport implements AutoCloseable {
     }
   }
 
-  private HttpResponse<byte[]> attempt(Call call, URI member, long timeoutNanos)
+  private HttpResponse<byte[]> sendOnce(Call call, URI member, long timeoutNanos)
       throws IOException {
     HttpRequest request = call.toRequest(member).timeout(Duration.ofNanos(timeoutNanos)).build();
     try {
@@ -159,11 +167,19 @@ final class HttpTransport implements AutoCloseable {
     return System.nanoTime() + connection.timeout().toNanos();
   }
 
+  private static long timeoutNanosOf(int attempt, long deadline) {
+    long doubled = INITIAL_ATTEMPT_TIMEOUT_NANOS << Math.min(attempt, MAX_DOUBLINGS);
+    return Math.clamp(deadline - System.nanoTime(), 1, doubled);
+  }
+
   /// Backs off exponentially once every member has been tried. Returns false if the next attempt
   /// would start after the deadline.
   private boolean backOff(int attempt, long deadline) {
-    int backoffs = attempt + 1 - endpoints.count();
-    long millis = backoffs < 0 ? 0 : INITIAL_BACKOFF_MILLIS << Math.min(backoffs, MAX_DOUBLINGS);
+    int earlierBackoffs = attempt + 1 - endpoints.count();
+    long millis =
+        earlierBackoffs < 0
+            ? 0
+            : INITIAL_BACKOFF_MILLIS << Math.min(earlierBackoffs, MAX_DOUBLINGS);
     if (System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis) >= deadline) {
       return false;
     }

@@ -22,23 +22,24 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The changes to the keys for which every member rewrites its files. Their requests can take
-/// minutes. They are idempotent, so they need no idempotency key, and any member can take a retry.
+/// The operations that destroy keys: a retirement, a rekey and the replacement of the KEK. Every
+/// member rewrites its files for them, so a request can take minutes. The requests are idempotent,
+/// so they need no idempotency key, and any member can take a retry.
 public final class KeyChanges {
   /// How long a rekey is retried at least, which allows for a member's restart.
   private static final Duration MIN_REKEY_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
-  /// An error may say that its request had no effect, but that request is only one step.
+  /// Added to the remedy of a failed step, whose error may say that nothing has changed.
   private static final String UNFINISHED_REKEY =
       "Earlier steps of the rekey may have taken effect. Run it again to finish it.";
 
   private static final String UNFINISHED_REPLACEMENT =
       "The replacement has begun. Keep both KEKs, and run it again to finish it.";
 
-  /// The refusals that a restarting member or a full disk causes.
-  private static final Set<Sentinel> REKEY_OBSTACLES =
+  /// The refusals after which a step is retried. A restarting member or a full disk causes them.
+  private static final Set<Sentinel> TEMPORARY_REFUSALS_OF_STEP =
       Set.of(
           CoreError.KEY_RING_FULL,
           StoreError.DISK_SPACE_LOW,
@@ -54,15 +55,15 @@ public final class KeyChanges {
 
   /// Removes keys from the cluster for good, and from every member's files.
   ///
-  /// @throws Fault `KEY_ACTIVE` or `KEY_IN_LOG` if one is still needed. Those before it may then
-  ///   remain in the files
+  /// @throws Fault `KEY_ACTIVE` or `KEY_IN_LOG` if a key is still needed. The keys before it in the
+  ///   list have then been retired, but may remain in the files
   public void retire(List<DekId> keys) {
-    requireRecentCluster();
+    requireSupportedClusterVersion();
     for (int i = 0; i < keys.size(); i++) {
-      // Only the last retirement rewrites the files, which then lack all of the keys.
-      String target =
-          "retire?key=" + keys.get(i) + (i < keys.size() - 1 ? "&defer_erasure=true" : "");
-      // Just after a rotation, a member may not have switched to the new raft key yet.
+      // Only the last retirement rewrites the files, which erases all of the keys at once.
+      boolean isLast = i == keys.size() - 1;
+      String target = "retire?key=" + keys.get(i) + (isLast ? "" : "&defer_erasure=true");
+      // KEY_IN_LOG can be temporary: just after a rotation, a member may still use the old key.
       retry(
           transport.connection().timeout(),
           Set.of(ClusterError.KEY_IN_LOG, StoreError.DISK_SPACE_LOW),
@@ -85,9 +86,11 @@ public final class KeyChanges {
     takeSteps("replace-kek", UNFINISHED_REPLACEMENT, listener);
   }
 
+  /// Starts a procedure, and then requests one step at a time until it is done. Each request passes
+  /// back the revision at which the procedure began.
   private void takeSteps(
-      String procedure, String unfinished, Consumer<KeyApi.RekeyProgress> listener) {
-    requireRecentCluster();
+      String procedure, String adviceIfUnfinished, Consumer<KeyApi.RekeyProgress> listener) {
+    requireSupportedClusterVersion();
     Duration timeout = Comparators.max(transport.connection().timeout(), MIN_REKEY_TIMEOUT);
     KeyApi.RekeyProgress progress =
         retry(
@@ -98,9 +101,11 @@ public final class KeyChanges {
     while (!progress.isDone()) {
       String step = procedure + "?since=" + progress.since();
       try {
-        progress = retry(timeout, REKEY_OBSTACLES, () -> post(KeyApi.RekeyProgress.class, step));
+        progress =
+            retry(
+                timeout, TEMPORARY_REFUSALS_OF_STEP, () -> post(KeyApi.RekeyProgress.class, step));
       } catch (Fault fault) {
-        throw Faults.withRemedy(fault, fault.remedy() + " " + unfinished);
+        throw Faults.withRemedy(fault, fault.remedy() + " " + adviceIfUnfinished);
       }
       listener.accept(progress);
     }
@@ -110,7 +115,7 @@ public final class KeyChanges {
   /// keeping the promises that this client makes for it, such as that of an erasure.
   ///
   /// @throws Fault `CLUSTER_TOO_OLD`
-  private void requireRecentCluster() {
+  private void requireSupportedClusterVersion() {
     // Have the member catch up first, because it may not have applied a recent upgrade.
     transport.findServingMember();
 
@@ -130,14 +135,15 @@ public final class KeyChanges {
     return transport.postToServingMember(type, "/v1/keys/" + target);
   }
 
-  /// The timeout starts with the first failure, because the first attempt may take much longer.
-  private <T> T retry(Duration timeout, Set<Sentinel> obstacles, Supplier<T> request) {
+  /// Retries a request after a transient error, or one of the given refusals. The timeout starts
+  /// with the first failure, because the first attempt alone may take much longer.
+  private <T> T retry(Duration timeout, Set<Sentinel> temporaryRefusals, Supplier<T> request) {
     Stopwatch failing = Stopwatch.createUnstarted();
     while (true) {
       try {
         return request.get();
       } catch (Fault fault) {
-        if (!isTransient(fault.sentinel(), obstacles)
+        if (!isTransient(fault.sentinel(), temporaryRefusals)
             || failing.elapsed().compareTo(timeout) >= 0) {
           throw fault;
         }
@@ -149,8 +155,10 @@ public final class KeyChanges {
     }
   }
 
-  private static boolean isTransient(Sentinel error, Set<Sentinel> obstacles) {
+  private static boolean isTransient(Sentinel error, Set<Sentinel> temporaryRefusals) {
     Kind.Retry retry = error.kind().retry();
-    return retry.isAutomatic() || retry == Kind.Retry.IF_IDEMPOTENT || obstacles.contains(error);
+    return retry.isAutomatic()
+        || retry == Kind.Retry.IF_IDEMPOTENT
+        || temporaryRefusals.contains(error);
   }
 }

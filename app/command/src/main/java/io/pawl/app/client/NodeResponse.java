@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What one address has responded to a survey.
+/// The response of one address to a survey, or the reason why there is none.
 ///
 /// @param cluster empty if the node is unreachable, or does not say which cluster it belongs to
 /// @param list the members as this node sees them; empty after a failure
@@ -22,18 +22,18 @@ record NodeResponse(
   private static final MemberList NO_MEMBERS = new MemberList(List.of());
 
   static NodeResponse of(URI url, HttpResponse<byte[]> response) {
-    // Only a running member sends the header.
-    Optional<ClusterId> announced = Endpoints.clusterOf(response.headers());
+    // Only a running member names its cluster in a header. A suspended one does so in its list.
+    Optional<ClusterId> inHeader = Endpoints.clusterOf(response.headers());
     try {
       MemberList list = Responses.bodyOrThrow(MemberList.class, response);
-      Optional<ClusterId> listed =
+      Optional<ClusterId> inList =
           list.members().stream()
               .flatMap(it -> it.cluster().stream())
               .findFirst()
               .map(ClusterId::parse);
-      return new NodeResponse(url, announced.or(() -> listed), list, Optional.empty());
+      return new NodeResponse(url, inHeader.or(() -> inList), list, Optional.empty());
     } catch (Fault refusal) {
-      return new NodeResponse(url, announced, NO_MEMBERS, Optional.of(refusal));
+      return new NodeResponse(url, inHeader, NO_MEMBERS, Optional.of(refusal));
     }
   }
 
@@ -46,12 +46,13 @@ record NodeResponse(
   }
 
   /// The URLs of the listed members.
-  Stream<URI> discovered() {
+  Stream<URI> memberUrls() {
     return list.members().stream()
         .map(member -> URI.create(url.getScheme() + "://" + member.address()))
         .filter(member -> member.getHost() != null);
   }
 
+  /// [Failures] translates a read that got no response into `NO_LEADER`.
   boolean isUnreachable() {
     return cluster.isEmpty()
         && failure.filter(it -> it.sentinel() == LogError.NO_LEADER).isPresent();

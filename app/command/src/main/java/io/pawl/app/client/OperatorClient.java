@@ -22,7 +22,7 @@ import java.util.Optional;
 ///
 /// Most are a single request, which the [HttpTransport] retries and fails over. Those that take
 /// several have classes of their own: [Surveyor], [KeyChanges], [RecoveryRequests] and
-/// [BackupTransfer].
+/// [BackupDownload].
 @CheckReturnValue
 public final class OperatorClient implements AutoCloseable {
   private static final String KEYS = "/v1/keys";
@@ -42,9 +42,11 @@ public final class OperatorClient implements AutoCloseable {
 
   // Members.
 
-  /// Returns the members that one node knows, each with the status that it reports.
-  public List<MemberApi.MemberReport> members() {
-    return transport.send(MemberApi.MemberList.class, Call.get("/v1/members")).members();
+  /// Returns the names of the members, as one node knows them.
+  public List<String> memberNames() {
+    return transport.send(MemberApi.MemberList.class, Call.get("/v1/members")).members().stream()
+        .map(MemberApi.MemberReport::name)
+        .toList();
   }
 
   /// Asks all of the client's addresses in parallel, and all members that they list. Waits for an
@@ -81,10 +83,10 @@ public final class OperatorClient implements AutoCloseable {
     return transport.send(MemberApi.MemberReport.class, Call.get("/v1/status"));
   }
 
-  /// Takes a snapshot on the member that serves the request, and deletes its older log files. The
-  /// last one remains, so only [#compact] is sure to remove an entry.
+  /// Takes a snapshot on the member that served the previous request, and deletes its older log
+  /// files. The newest log file remains, so only [#compact] is sure to remove an entry.
   public LogPosition takeSnapshot() {
-    return transport.sendWithoutFailover(LogPosition.class, Call.of("POST", "/v1/snapshot"));
+    return transport.sendWithoutFailover(LogPosition.class, Call.post("/v1/snapshot"));
   }
 
   /// Makes every member replace its log entries and snapshots with one new snapshot.
@@ -116,6 +118,7 @@ public final class OperatorClient implements AutoCloseable {
             .findFirst()
             .orElseThrow(() ->
                 OperatorError.MEMBER_UNKNOWN.fault("No member has the name or ID %s.", nameOrId));
+    // Send the request only to the nodes that the survey has found in that cluster.
     try (HttpTransport surveyed =
         new HttpTransport(transport.connection().withMembers(cluster.urls()))) {
       surveyed.send(Api.WriteResponse.class, Call.of("DELETE", "/v1/members/" + removed.id()));
@@ -127,9 +130,9 @@ public final class OperatorClient implements AutoCloseable {
   /// Returns the writers that are registered under a key, even a retired one, sorted by slot.
   public List<KeyApi.Writer> writers(DekId key) {
     List<KeyApi.Writer> writers = new ArrayList<>();
-    Optional<String> after = Optional.of("");
+    Optional<String> after = Optional.of(""); // The first page starts after the empty string.
     while (after.isPresent()) {
-      String target = "/v1/writers?key=%s&after=%s".formatted(key, Call.encodeQuery(after.get()));
+      String target = "/v1/writers?key=%s&after=%s".formatted(key, Call.escape(after.get()));
       KeyApi.WriterList page = transport.send(KeyApi.WriterList.class, Call.get(target));
       writers.addAll(page.writers());
       after = page.next();
@@ -145,14 +148,14 @@ public final class OperatorClient implements AutoCloseable {
   /// Generates a new key and makes it the active one for the given purpose.
   public KeyApi.RotateResponse rotateKey(Purpose purpose) {
     return transport.send(
-        KeyApi.RotateResponse.class, Call.of("POST", KEYS, new KeyApi.RotateRequest(purpose)));
+        KeyApi.RotateResponse.class, Call.post(KEYS).withBody(new KeyApi.RotateRequest(purpose)));
   }
 
   /// Makes the cluster rotate both active keys whenever they reach this age. Zero turns that off.
   public void scheduleRotation(Duration period) {
     transport.send(
         Api.WriteResponse.class,
-        Call.of("PUT", KEYS + "/schedule", new KeyApi.Schedule(period.toSeconds())));
+        Call.of("PUT", KEYS + "/schedule").withBody(new KeyApi.Schedule(period.toSeconds())));
   }
 
   /// Returns the operations that destroy keys: a retirement, a rekey and the replacement of the
@@ -186,9 +189,9 @@ public final class OperatorClient implements AutoCloseable {
   /// Writes a backup of the cluster to a new file with mode 0600. It contains all rows, the writer
   /// registry and the wrapped keys, and includes every write that was acknowledged before this
   /// call.
-  public OperatorApi.Backup backup(Path file, TransferListener listener) throws IOException {
+  public OperatorApi.Backup backup(Path file, DownloadListener listener) throws IOException {
     transport.findServingMember();
-    return new BackupTransfer(transport).download(file, listener);
+    return new BackupDownload(transport).download(file, listener);
   }
 
   @Override

@@ -19,7 +19,8 @@ import java.util.function.Supplier;
 /// The requests of a recovery. They all go to the client's first address, even if the client has
 /// failed over, because that node's data becomes the new cluster's.
 final class RecoveryRequests implements AutoCloseable {
-  /// A recovery's timeout can be hours, which is too long to hide that a peer is down.
+  /// How long to retry while the node's peers are down. The timeout of a recovery can be hours, and
+  /// the operator should learn of a missing peer sooner.
   private static final Duration MAX_WAIT_FOR_PEERS = Duration.ofMinutes(2);
 
   /// How long the recovering node may wait for the others. It is added to the timeout.
@@ -45,8 +46,9 @@ final class RecoveryRequests implements AutoCloseable {
   OperatorApi.Recovered recover(boolean force, List<String> peers) {
     String parameters =
         (force ? "&force=true" : "")
-            + peers.stream().map(peer -> "&peer=" + Call.encodeQuery(peer)).collect(joining());
-    Call call = Call.of("POST", "/v1/cluster?from=data" + parameters);
+            + peers.stream().map(peer -> "&peer=" + Call.escape(peer)).collect(joining());
+    // Creates a cluster from this node's data.
+    Call call = Call.post("/v1/cluster?from=data" + parameters);
     try {
       var recovered =
           Responses.bodyOrThrow(OperatorApi.Recovered.class, sendUntilPeersRespond(call));

@@ -25,8 +25,9 @@ final class Responses {
     }
   }
 
-  /// Returns a response only if it has the header that every node sends. A read precedes each
-  /// change, so a command that is pointed at another server fails before it changes anything there.
+  /// Returns a response only if it has the header that every node sends. The client sends a read
+  /// before each write, so a command that is pointed at another server fails before it changes
+  /// anything there.
   static HttpResponse<byte[]> requireFromNode(HttpResponse<byte[]> response)
       throws UnknownServerException {
     if (response.headers().firstValue(OperatorApi.NODE_HEADER).isEmpty()) {
@@ -43,7 +44,8 @@ final class Responses {
     return Json.readResponse(response.body(), type);
   }
 
-  /// Returns the fault that an error response describes, with the node's own remedy.
+  /// Returns the fault that an error response describes. It has the node's own remedy, unless this
+  /// release does not know the error.
   static Fault faultOf(HttpResponse<byte[]> response) {
     Problem problem = Json.readResponse(response.body(), Problem.class);
     Fault fault = problem.toFault();

@@ -17,7 +17,8 @@ import java.util.Map;
 
 /// One cluster, as all of its nodes that have responded to a survey describe it.
 public final class SurveyedCluster {
-  /// Prefers a node that sees a quorum, and then a newer log, which has a newer configuration.
+  /// Prefers a node that lists its members, then one that sees a quorum, and then the one with the
+  /// newer log, which has the newer membership.
   private static final Comparator<NodeResponse> BEST_INFORMED_FIRST =
       Comparator.comparing(NodeResponse::listsMembers)
           .thenComparing(it -> it.list().leader().isPresent())
@@ -25,6 +26,8 @@ public final class SurveyedCluster {
           .reversed();
 
   private final ClusterId id;
+
+  /// Sorted by [#BEST_INFORMED_FIRST].
   private final List<NodeResponse> responses;
 
   /// The members that any node has reached, by ID.
@@ -62,8 +65,8 @@ public final class SurveyedCluster {
     return reached.values().stream().map(MemberReport::toStatus).toList();
   }
 
-  /// Whether any member takes part in Raft. That includes one that has refused the survey, because
-  /// only a running member names its cluster in a refusal.
+  /// Whether any member takes part in Raft, as opposed to being suspended. A node that has refused
+  /// the survey counts too: its refusal has named this cluster, which only a running member does.
   private boolean isRunning() {
     return responses.stream().anyMatch(it -> it.failure().isPresent())
         || reachable().stream().anyMatch(it -> !it.isSuspended());

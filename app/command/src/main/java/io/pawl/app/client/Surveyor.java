@@ -30,10 +30,11 @@ final class Surveyor implements AutoCloseable {
   private final Connection connection;
   private final Duration gracePeriod;
 
-  /// Has no connect timeout, which would take a node with a slow TLS handshake for dead.
+  /// Has no connect timeout, so that a node with a slow TLS handshake is not mistaken for a dead
+  /// one.
   private final HttpClient http;
 
-  /// The grace period is how long to wait for further nodes after one has listed its members.
+  /// @param gracePeriod how long to wait for further nodes after one has listed its members
   Surveyor(Connection connection, Duration gracePeriod) {
     this.connection = connection;
     this.gracePeriod = gracePeriod;
@@ -43,15 +44,17 @@ final class Surveyor implements AutoCloseable {
   /// Asks the client's addresses, and those of all members that the responses list, once each.
   ClusterSurvey survey() {
     CompletionService<NodeResponse> pending = new ExecutorCompletionService<>(threads);
+    // An address counts as timed out until its response replaces that placeholder.
     Map<URI, NodeResponse> responses = new LinkedHashMap<>();
     Consumer<URI> askOnce =
         url -> {
-          if (responses.putIfAbsent(url, noResponse(url)) == null) {
+          if (responses.putIfAbsent(url, timedOut(url)) == null) {
             pending.submit(() -> askForMembers(url));
           }
         };
     connection.members().forEach(askOnce);
     long deadline = System.nanoTime() + connection.timeout().toNanos();
+    // The map grows in this loop, as the responses reveal further members.
     for (int received = 0; received < responses.size(); received++) {
       Optional<NodeResponse> next = next(pending, deadline);
       if (next.isEmpty()) {
@@ -60,14 +63,14 @@ final class Surveyor implements AutoCloseable {
       NodeResponse response = next.get();
       responses.put(response.url(), response);
       if (response.listsMembers()) {
-        response.discovered().filter(connection::allows).forEach(askOnce);
+        response.memberUrls().filter(connection::allows).forEach(askOnce);
         deadline = System.nanoTime() + gracePeriod.toNanos();
       }
     }
     return new ClusterSurvey(List.copyOf(responses.values()));
   }
 
-  private static NodeResponse noResponse(URI url) {
+  private static NodeResponse timedOut(URI url) {
     return NodeResponse.failed(
         url, Failures.of(url, new HttpTimeoutException("request timed out"), /* isRead= */ true));
   }
@@ -101,7 +104,6 @@ final class Surveyor implements AutoCloseable {
   }
 
   private HttpResponse<byte[]> get(URI url, String target) {
-
     try {
       return Responses.requireFromNode(
           http.send(Call.get(target).toRequest(url).build(), BodyHandlers.ofByteArray()));

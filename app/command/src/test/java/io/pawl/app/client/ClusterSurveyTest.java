@@ -98,7 +98,7 @@ class ClusterSurveyTest {
     ScriptedMember second = listing(up("n2-0", "copied", CLUSTER));
 
     try (OperatorClient operator = connect(first, second)) {
-      assertThat(operator.members()).hasSize(1);
+      assertThat(operator.memberNames()).hasSize(1);
       assertThatThrownBy(() -> operator.recover(/* force= */ false, List.of("a:1", "b:2")))
           .hasMessageContaining("NOT_INITIALIZED");
     }

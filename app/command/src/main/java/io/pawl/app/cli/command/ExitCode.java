@@ -33,7 +33,10 @@ public enum ExitCode {
   /// The default for an error that no other code lists.
   REFUSED(11),
 
+  /// The key encryption key is missing, wrong or unavailable.
   KEK(12, KekError.values()),
+
+  /// A process could not register as a writer, and so cannot encrypt.
   REGISTRATION_REFUSED(
       13,
       CoreError.SLOT_TAKEN,
@@ -51,11 +54,14 @@ public enum ExitCode {
       StoreError.STORE_CORRUPTED,
       CoreError.STORED_VALUE_MALFORMED),
 
+  /// The command may or may not have taken effect.
   UNKNOWN_OUTCOME(
       15, CoreError.OUTCOME_UNKNOWN, CoreError.REQUEST_FORGOTTEN, CliError.OUTPUT_FAILED),
+
+  /// The node has halted, and a restart alone does not help.
   HALTED(16, ClusterError.HISTORY_DIVERGED, LogError.MEMBER_REMOVED, ClusterError.MEMBER_LOST_DATA),
 
-  /// An I/O error, such as a full disk. Unlike after a halt, a later start may succeed.
+  /// An I/O error, such as a full disk. Unlike after [#HALTED], a later start may succeed.
   DISK(17, LogError.LOG_FAILED, StoreError.STORE_UNAVAILABLE),
 
   BUG(70, CoreError.INTERNAL_ERROR, StoreError.STORE_CLOSED),

@@ -7,7 +7,7 @@ import io.pawl.core.internal.kek.KekLocation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// Options that locate the KEK, and the previous KEK during a replacement.
+/// Options that locate the key encryption key (KEK), and the previous KEK during a replacement.
 public final class KekOptions {
   @Option(
       names = "--kek",
@@ -26,10 +26,10 @@ public final class KekOptions {
       description = "Previous KEK, needed until `pawl kek replace` has succeeded.")
   private @Nullable KekLocation old;
 
-  /// Returns the configured KEK source, without opening it.
+  /// Returns where the KEK is, without opening it.
   ///
   /// @throws IllegalArgumentException if the options are incomplete
-  public KekLocation source() {
+  public KekLocation location() {
     if (current == null) {
       checkArgument(old == null, "An old KEK was given without a new one. Add --kek.");
       return new KekLocation.Unconfigured();

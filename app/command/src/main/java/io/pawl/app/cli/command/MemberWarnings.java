@@ -6,7 +6,7 @@ import com.google.common.collect.MultimapBuilder;
 import io.pawl.core.internal.protocol.MemberApi;
 import java.util.List;
 
-/// Presents what the members warn of.
+/// Formats the members' warnings, so that one that several members report appears only once.
 public final class MemberWarnings {
   private MemberWarnings() {}
 

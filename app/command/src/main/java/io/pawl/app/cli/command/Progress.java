@@ -42,7 +42,7 @@ public final class Progress implements AutoCloseable {
 
   private void draw(String step, String line) {
     if (!step.equals(currentStep)) {
-      close();
+      endLine();
     }
     if (!line.equals(currentLine)) {
       // Pad the line, because a falling count may be shorter than the previous one.
@@ -53,11 +53,15 @@ public final class Progress implements AutoCloseable {
   }
 
   /// Ends the current line, if there is one. A later step starts a new line.
-  @Override
-  public void close() {
+  public void endLine() {
     if (!currentLine.isEmpty()) {
       display.print("\n");
       currentLine = "";
     }
+  }
+
+  @Override
+  public void close() {
+    endLine();
   }
 }

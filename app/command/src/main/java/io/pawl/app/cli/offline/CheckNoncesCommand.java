@@ -36,6 +36,6 @@ public final class CheckNoncesCommand extends PawlCommand {
         throw usageError("%s does not exist.".formatted(path));
       }
     }
-    return List.of(NonceReport.of(paths, parseArgument(kek::source)));
+    return List.of(NonceReport.of(paths, parseArgument(kek::location)));
   }
 }

@@ -45,7 +45,7 @@ public final class InspectCommand extends PawlCommand {
     Optional<PageFile> page =
         html.map(file -> parseArgument(() -> PageFile.outside(directory, file)));
     try (Progress progress = new Progress(console)) {
-      DiskReport report = DiskReader.read(directory, parseArgument(kek::source), progress);
+      DiskReport report = DiskReader.read(directory, parseArgument(kek::location), progress);
       page.ifPresent(file -> file.write(report));
       return List.of(report);
     }

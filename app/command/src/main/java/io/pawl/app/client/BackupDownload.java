@@ -13,38 +13,39 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/// Downloads a backup in chunks.
-final class BackupTransfer {
+/// Has a member write a backup, and downloads it in chunks. Only that member has the backup, so no
+/// request fails over.
+final class BackupDownload {
   private final HttpTransport transport;
 
-  BackupTransfer(HttpTransport transport) {
+  BackupDownload(HttpTransport transport) {
     this.transport = transport;
   }
 
   /// Creates a backup and downloads it to a new file, which appears only once it is complete.
-  OperatorApi.Backup download(Path file, TransferListener listener) throws IOException {
+  OperatorApi.Backup download(Path file, DownloadListener listener) throws IOException {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new FileAlreadyExistsException(file.toString());
     }
     Path partial = Path.of("%s.%s.partial".formatted(file, UUID.randomUUID()));
-    partial.toFile().deleteOnExit(); // An interrupted process skips the finally block.
+    partial.toFile().deleteOnExit(); // Ctrl-C skips the finally block.
     OperatorApi.Backup backup;
     try {
       try (OutputStream out = OwnerOnly.newOutputStream(partial)) {
-        backup =
-            transport.sendWithoutFailover(OperatorApi.Backup.class, Call.of("POST", "/v1/backup"));
-        download(backup, out, listener);
+        backup = transport.sendWithoutFailover(OperatorApi.Backup.class, Call.post("/v1/backup"));
+        copyChunks(backup, out, listener);
       }
       DurableFile.sync(partial);
       Files.move(partial, file);
     } finally {
       Files.deleteIfExists(partial);
     }
-    DurableFile.sync(file.resolveSibling("."));
+    Path directory = file.resolveSibling(".");
+    DurableFile.sync(directory);
     return backup;
   }
 
-  private void download(OperatorApi.Backup backup, OutputStream out, TransferListener listener)
+  private void copyChunks(OperatorApi.Backup backup, OutputStream out, DownloadListener listener)
       throws IOException {
     for (long offset = 0; offset < backup.length(); ) {
       HttpResponse<byte[]> chunk =
@@ -55,7 +56,7 @@ final class BackupTransfer {
       }
       out.write(chunk.body());
       offset += chunk.body().length;
-      listener.transferred(offset, backup.length());
+      listener.downloaded(offset, backup.length());
     }
   }
 }
