@@ -24,15 +24,14 @@ final class Attack {
   static final NodeName WRITER = new NodeName("alpha");
 
   private static final String PASSWORD = "tr0ub4dor&3";
-  private static final String KNOWN = "hello world";
+  private static final String KNOWN_TEXT = "hello world";
 
   private final Path epochFile;
   private final SecretKey key;
   private final Startup startup;
   private final Transcript transcript;
 
-  /// @param epochFile is all that the writer has on its disk
-  /// @param startup what the writer asks for an epoch, which is all that a defense may change
+  /// @param epochFile the only file on the writer's disk, with its last epoch
   Attack(Path epochFile, SecretKey key, Startup startup, Transcript transcript) {
     this.epochFile = epochFile;
     this.key = key;
@@ -40,9 +39,11 @@ final class Attack {
     this.transcript = transcript;
   }
 
-  /// Supplies the registry for one start of the writer, and shows that event.
+  /// Supplies the registry from which the writer requests an epoch when it starts. This is the only
+  /// difference between the unprotected writer and the protected one.
   @FunctionalInterface
   interface Startup {
+    /// @param event the transcript's label for this start
     Writer.Registry registryFor(String event);
   }
 
@@ -53,7 +54,7 @@ final class Attack {
     Message password = encrypt("A = encrypt(password)", start("Restart", epochFile), PASSWORD);
     start("Restart", epochFile);
     Files.copy(backup, epochFile, StandardCopyOption.REPLACE_EXISTING);
-    return recovers(password, start("Restore the backup, and start", epochFile));
+    return leaks(password, start("Restore the backup, and start", epochFile));
   }
 
   /// Runs the writer beside a clone of its disk, and returns whether the password leaked.
@@ -62,7 +63,7 @@ final class Attack {
     transcript.say("Clone the writer's disk");
     Message password =
         encrypt("A = encrypt(password)", start("Start the original", epochFile), PASSWORD);
-    return recovers(password, start("Start the clone", clone));
+    return leaks(password, start("Start the clone", clone));
   }
 
   private Path copyDisk(String purpose) throws IOException {
@@ -74,13 +75,14 @@ final class Attack {
     return Writer.start(WRITER, disk, key, startup.registryFor(event));
   }
 
-  private boolean recovers(Message password, Writer writer) {
-    Message known = encrypt("B = encrypt(\"%s\")".formatted(KNOWN), writer, KNOWN);
-    Bytes keystream = xor(known.ciphertext(), Bytes.utf8(KNOWN));
+  /// Has the writer encrypt a known text, and returns whether that reveals the password.
+  private boolean leaks(Message password, Writer writer) {
+    Message known = encrypt("B = encrypt(\"%s\")".formatted(KNOWN_TEXT), writer, KNOWN_TEXT);
+    Bytes keystream = xor(known.ciphertext(), Bytes.utf8(KNOWN_TEXT));
     Bytes guess = xor(password.ciphertext(), keystream);
 
     boolean leaked = guess.equals(Bytes.utf8(PASSWORD));
-    String action = "A xor B xor \"%s\"".formatted(KNOWN);
+    String action = "A xor B xor \"%s\"".formatted(KNOWN_TEXT);
     if (leaked) {
       String text = guess.decodeUtf8().orElseThrow();
       transcript.show(Tone.UNSAFE, action, "\"%s\": the password, without the key".formatted(text));
@@ -90,7 +92,8 @@ final class Attack {
     return leaked;
   }
 
-  /// Returns the message without its tag, which the attack does not need.
+  /// Encrypts a text and shows the result. Returns it without its tag, which the attack does not
+  /// need.
   private Message encrypt(String action, Writer writer, String text) {
     Bytes plaintext = Bytes.utf8(text);
     Message message = writer.encrypt(plaintext);

@@ -2,14 +2,11 @@
 package io.pawl.app.demo;
 
 import static com.google.common.base.Preconditions.checkState;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.collect.MoreCollectors;
 import com.google.common.hash.HashCode;
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.app.demo.Line.Tone;
 import io.pawl.core.Codec;
@@ -19,34 +16,28 @@ import io.pawl.core.KeyRange;
 import io.pawl.core.Keys;
 import io.pawl.core.Member;
 import io.pawl.core.Table;
-import io.pawl.core.internal.kek.KekLocation;
-import io.pawl.core.internal.replica.snapshot.SnapshotFile;
 import io.pawl.domain.registry.NodeName;
 import io.pawl.ports.kek.Kek;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/// The demo's last part: a stopped leader, a key rotation, an engine swap and a tampered store. It
+/// The demo's third part: a stopped leader, a key rotation, an engine swap and a tampered store. It
 /// makes the calls that an application would, and shows a result only after verifying it.
 final class ClusterTour {
   private static final Table<String, String> NOTES = Table.of("note", Codec.UTF_8, Codec.UTF_8);
 
-  /// The prefix of every value, which must never appear on disk.
-  private static final String SECRET = "open sesame";
+  /// Every value starts with this, which must never appear on disk.
+  private static final String PASSWORD = "open sesame";
 
-  private static final String NEW_SECRET = SECRET + ", again";
+  private static final String NEW_PASSWORD = PASSWORD + ", again";
 
-  /// A row's key, which must not appear on disk either.
-  private static final String PASSWORD = "the cave's password";
+  /// The key of the password's row, which must not appear on disk either.
+  private static final String PASSWORD_KEY = "the cave's password";
 
   private static final int ROWS = 100;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
@@ -71,9 +62,9 @@ final class ClusterTour {
   }
 
   private void storeRows() {
-    on("n1").run(tx -> tx.put(NOTES, PASSWORD, SECRET));
-    verify("n2", PASSWORD, SECRET);
-    transcript.show("Put a password through n1", "n2 reads \"%s\"".formatted(SECRET));
+    on("n1").run(tx -> tx.put(NOTES, PASSWORD_KEY, PASSWORD));
+    verify("n2", PASSWORD_KEY, PASSWORD);
+    transcript.show("Put a password through n1", "n2 reads \"%s\"".formatted(PASSWORD));
 
     on("n2").run(tx -> IntStream.range(0, ROWS).forEach(n -> tx.put(NOTES, key(n), value(n))));
     long rows = on("n3").read(view -> view.count(NOTES, KeyRange.all()));
@@ -86,37 +77,38 @@ final class ClusterTour {
     transcript.skipLine();
     String leader = awaitLeaderSeenBy("n1");
     String follower = leader.equals("n1") ? "n2" : "n1";
-    // A member must encrypt before and after its restart, or it could not repeat a nonce at all.
-    on(leader).run(tx -> tx.put(NOTES, leader, SECRET + " before the restart"));
+    // The leader commits before and after its restart, so that the final check of the nonces would
+    // notice if a restart repeated one.
+    on(leader).run(tx -> tx.put(NOTES, leader, PASSWORD + " before the restart"));
     cluster.stop(leader);
     String successor = awaitLeaderSeenBy(follower);
     transcript.show("Stop the leader, " + leader, "it hands over to " + successor);
 
-    on(follower).run(tx -> tx.put(NOTES, PASSWORD, NEW_SECRET));
+    on(follower).run(tx -> tx.put(NOTES, PASSWORD_KEY, NEW_PASSWORD));
     transcript.show("Change the password through " + follower, "committed without " + leader);
 
     cluster.start(leader);
-    on(leader).run(tx -> tx.put(NOTES, leader, SECRET + " after the restart"));
-    verify(leader, PASSWORD, NEW_SECRET);
+    on(leader).run(tx -> tx.put(NOTES, leader, PASSWORD + " after the restart"));
+    verify(leader, PASSWORD_KEY, NEW_PASSWORD);
     transcript.show(
         Tone.SAFE,
         "Start %s again".formatted(leader),
-        "it catches up, and reads \"%s\"".formatted(NEW_SECRET));
+        "it catches up, and reads \"%s\"".formatted(NEW_PASSWORD));
 
-    long key = cluster.node(leader).database().keys().active(Purpose.RAFT);
+    long raftKey = on(leader).keys().active(Purpose.RAFT);
     transcript.show(
         "$ pawl writers list",
-        "%s has %s".formatted(leader, operator.findWriter(new NodeName(leader), key)));
+        "%s has %s".formatted(leader, operator.findWriter(new NodeName(leader), raftKey)));
   }
 
   private void rotateKey() {
     transcript.skipLine();
-    Keys keys = cluster.node("n1").database().keys();
+    Keys keys = on("n1").keys();
     long old = keys.active(Purpose.RAFT);
     long active = keys.rotate(Purpose.RAFT);
     transcript.show("Rotate the raft key", "key %s replaces key %s".formatted(active, old));
 
-    on("n1").run(tx -> tx.put(NOTES, "n1", SECRET + " under the new key"));
+    on("n1").run(tx -> tx.put(NOTES, "n1", PASSWORD + " under the new key"));
     IntStream.range(0, ROWS).forEach(n -> verify("n1", key(n), value(n)));
     transcript.show(
         Tone.SAFE,
@@ -127,7 +119,7 @@ final class ClusterTour {
   private void swapEngine() throws IOException {
     transcript.skipLine();
     cluster.stop("n3");
-    cluster.start("n3", "mvstore");
+    cluster.startOnEngine("n3", "mvstore");
     transcript.say("Move n3 from RocksDB to MVStore");
     String engines =
         operator.listMembers().stream()
@@ -137,13 +129,7 @@ final class ClusterTour {
     checkState(engines.contains("n3 on mvstore"), "n3 did not switch its engine: %s.", engines);
     transcript.show("$ pawl members list", engines);
 
-    Map<String, HashCode> hashes;
-    long revision;
-    do {
-      // The leader's background jobs may change the state between two backups.
-      revision = latestRevision();
-      hashes = hashStates();
-    } while (revision != latestRevision());
+    Map<String, HashCode> hashes = new StateHashes(cluster).atSameRevision();
     checkState(
         Set.copyOf(hashes.values()).size() == 1, "The members have different states: %s.", hashes);
     hashes.forEach((name, hash) ->
@@ -159,26 +145,29 @@ final class ClusterTour {
     cluster.stop("n1");
     StoreTampering store = new StoreTampering(cluster.home().data("n1"), victim);
     store.deletePage();
-    try (Kek kek = openKek()) {
+    try (Kek kek = cluster.home().openKek()) {
       transcript.show(
-          "Stop n1, and delete a page on disk", "detected: " + store.verify(kek).sentinel());
+          "Stop n1, and delete a page on disk", "detected: " + store.detect(kek).sentinel());
     }
 
     cluster.start("n1");
-    verify("n1", PASSWORD, NEW_SECRET);
+    verify("n1", PASSWORD_KEY, NEW_PASSWORD);
     transcript.show(
         Tone.SAFE,
         "Start n1 again",
-        "it rebuilds its store, and reads \"%s\"".formatted(NEW_SECRET));
+        "it rebuilds its store, and reads \"%s\"".formatted(NEW_PASSWORD));
   }
 
   private void inspectDisks() throws IOException {
     transcript.skipLine();
-    String memberId = members("n1").getFirst().id();
-    cluster.stop();
+    String memberId = on("n1").members().getFirst().id();
+    cluster.stopAll();
+    TemporaryHome home = cluster.home();
     // Raft stores the members' IDs unencrypted, so finding one shows that the search works.
-    checkState(isOnDisk(memberId), "The search did not find the ID of a member.");
-    checkState(!isOnDisk(SECRET) && !isOnDisk(PASSWORD), "A plaintext was written to disk.");
+    checkState(home.anyFileContains(memberId), "The search did not find the ID of a member.");
+    checkState(
+        !home.anyFileContains(PASSWORD) && !home.anyFileContains(PASSWORD_KEY),
+        "A plaintext was written to disk.");
     transcript.show(Tone.SAFE, "Search every member's files", "no plaintext");
 
     Operator.NonceCheck check = operator.checkNonces();
@@ -203,11 +192,7 @@ final class ClusterTour {
   }
 
   private static String value(int number) {
-    return SECRET + " " + number;
-  }
-
-  private List<Member> members(String node) {
-    return cluster.node(node).database().members();
+    return PASSWORD + " " + number;
   }
 
   private String awaitLeaderSeenBy(String node) {
@@ -222,59 +207,9 @@ final class ClusterTour {
   }
 
   private List<String> leadersSeenBy(String node) {
-    return members(node).stream()
+    return on(node).members().stream()
         .filter(member -> member.status().filter(Member.Status::isLeader).isPresent())
         .map(Member::name)
         .toList();
-  }
-
-  private long latestRevision() {
-    return members("n1").stream()
-        .flatMap(member -> member.status().stream())
-        .mapToLong(Member.Status::revision)
-        .max()
-        .orElseThrow();
-  }
-
-  private Map<String, HashCode> hashStates() throws IOException {
-    Map<String, HashCode> hashes = new TreeMap<>();
-    for (String node : cluster.names()) {
-      Path backup = cluster.home().path().resolve(node + ".backup");
-      Files.deleteIfExists(backup);
-      cluster.node(node).backUp(backup);
-      hashes.put(node, hashRows(backup));
-    }
-    return hashes;
-  }
-
-  /// Decrypts the backup and hashes its rows. They include the registry and the key ring, which an
-  /// application cannot read.
-  private HashCode hashRows(Path backup) {
-    Hasher hasher = Hashing.sha256().newHasher();
-    try (Kek kek = openKek()) {
-      SnapshotFile.verify(backup, kek::unwrap)
-          .forEachRow((key, row) ->
-              hasher
-                  .putInt(key.length())
-                  .putBytes(key.toArray())
-                  .putInt(row.length())
-                  .putBytes(row.toArray()));
-    }
-    return hasher.hash();
-  }
-
-  private Kek openKek() {
-    return new KekLocation.InFile(cluster.home().kek()).open();
-  }
-
-  private boolean isOnDisk(String ascii) throws IOException {
-    try (Stream<Path> files = Files.walk(cluster.home().path())) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (Files.readString(file, ISO_8859_1).contains(ascii)) {
-          return true;
-        }
-      }
-      return false;
-    }
   }
 }

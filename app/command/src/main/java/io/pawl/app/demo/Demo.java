@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /// Shows an attack on a repeated nonce, how the writer registry prevents it, and what the library
 /// around the registry survives. Every result comes from the run, which fails if a defense does.
 public final class Demo {
-  private final AtomicBoolean isInterrupted = new AtomicBoolean();
+  private final AtomicBoolean isExiting = new AtomicBoolean();
   private final Transcript transcript;
 
   private Demo(Transcript transcript) {
@@ -37,7 +37,7 @@ public final class Demo {
       }
       try (DemoCluster cluster = closeAtExit(new DemoCluster())) {
         transcript.heading("3. The library: encrypted tables around the same registry");
-        cluster.start();
+        cluster.createAndStart();
         new ClusterTour(cluster, new Operator(shell, cluster), transcript).play();
         if (keepIn.isPresent()) {
           transcript.heading("4. The disks: what a thief sees, and what a rekey changes");
@@ -45,8 +45,8 @@ public final class Demo {
         }
       }
     } catch (IOException | RuntimeException e) {
-      if (isInterrupted.get()) {
-        return; // A shutdown hook has closed the cluster, which is no failure of a defense.
+      if (isExiting.get()) {
+        return; // After Ctrl-C, a shutdown hook has closed the cluster. No defense has failed.
       }
       throw e;
     }
@@ -72,7 +72,7 @@ public final class Demo {
   }
 
   private void cleanUp(Closeable cluster) {
-    isInterrupted.set(true);
+    isExiting.set(true);
     try {
       cluster.close();
     } catch (IOException e) {

@@ -16,10 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The certificates of the demo's members and of its operator, whom a node serves only over TLS.
+/// The certificates of the demo's members and of its operator. A node serves an operator only over
+/// TLS.
 ///
 /// A real cluster gets its certificates from `pawl certs generate`. That command needs Bouncy
-/// Castle, which no process with a node has on its class path, so the demo uses the JDK's
+/// Castle, which is not on the class path of a process that runs a node, so the demo uses the JDK's
 /// `keytool`. Each certificate is self-signed, and the CA file lists them all.
 record DemoCertificates(Path directory) {
   static final String OPERATOR = "operator";
@@ -42,6 +43,7 @@ record DemoCertificates(Path directory) {
   /// Writes the files of these members and of the operator.
   void generate(List<String> members) throws IOException {
     Files.createDirectory(directory);
+    // Each keytool starts a JVM, so run them in parallel.
     Map<String, Process> keytools = new LinkedHashMap<>();
     for (String member : members) {
       keytools.put(member, startKeytool(member, "serverAuth,clientAuth"));

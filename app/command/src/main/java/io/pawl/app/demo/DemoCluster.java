@@ -20,10 +20,13 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Three nodes of an application, in this process and on loopback. They keep their data in a
 /// temporary directory, which closing the cluster deletes.
+///
+/// A shutdown hook may close the cluster at any time. The methods that create files, or start or
+/// stop nodes, are therefore synchronized.
 final class DemoCluster implements Closeable {
   static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  private static final ImmutableMap<String, String> FIRST_ENGINES =
+  private static final ImmutableMap<String, String> INITIAL_ENGINES =
       ImmutableMap.of("n1", "rocksdb", "n2", "mvstore", "n3", "rocksdb");
 
   private static final long CACHE_BYTES = 16 << 20;
@@ -47,7 +50,7 @@ final class DemoCluster implements Closeable {
                 .name(name)
                 .data(home.data(name))
                 .kek(KekSource.file(home.kek()))
-                .store(requireNonNull(FIRST_ENGINES.get(name)))
+                .store(requireNonNull(INITIAL_ENGINES.get(name)))
                 .maxCacheSize(CACHE_BYTES) // The nodes share one heap.
                 .listen(own.raft(), own.http())
                 .peers(peers)
@@ -55,7 +58,7 @@ final class DemoCluster implements Closeable {
   }
 
   /// Creates a database on n1, and waits until the other nodes have joined it.
-  void start() throws IOException {
+  void createAndStart() throws IOException {
     createDatabase();
     startAll();
   }
@@ -80,7 +83,7 @@ final class DemoCluster implements Closeable {
   }
 
   /// Starts a node on another storage engine, which rebuilds its store from the log.
-  void start(String name, String engine) {
+  void startOnEngine(String name, String engine) {
     builder(name).store(engine);
     start(name);
   }
@@ -95,13 +98,13 @@ final class DemoCluster implements Closeable {
   }
 
   /// Stops all nodes in parallel, because each waits for its open connections.
-  synchronized void stop() {
+  synchronized void stopAll() {
     running.values().parallelStream().forEach(Node::close);
     running.clear();
   }
 
   List<String> names() {
-    return FIRST_ENGINES.keySet().asList();
+    return INITIAL_ENGINES.keySet().asList();
   }
 
   /// Returns a running node.
@@ -122,10 +125,10 @@ final class DemoCluster implements Closeable {
     return home;
   }
 
-  /// Stops all nodes and deletes their data. A shutdown hook may call this too.
+  /// Stops all nodes and deletes their data.
   @Override
   public synchronized void close() throws IOException {
-    stop();
+    stopAll();
     home.close();
   }
 
@@ -138,9 +141,9 @@ final class DemoCluster implements Closeable {
   }
 
   private static Map<String, Addresses> freeAddresses() throws IOException {
-    Iterator<Integer> ports = FreePorts.find(2 * FIRST_ENGINES.size()).iterator();
+    Iterator<Integer> ports = FreePorts.find(2 * INITIAL_ENGINES.size()).iterator();
     Map<String, Addresses> addresses = new LinkedHashMap<>();
-    for (String name : FIRST_ENGINES.keySet()) {
+    for (String name : INITIAL_ENGINES.keySet()) {
       addresses.put(name, new Addresses("127.0.0.1:" + ports.next(), "127.0.0.1:" + ports.next()));
     }
     return addresses;

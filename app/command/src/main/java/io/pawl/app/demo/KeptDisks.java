@@ -63,7 +63,7 @@ final class KeptDisks {
       Optional<Long> count = cluster.node(node).database().read(view -> view.get(VISITS, "count"));
       checkState(count.isPresent(), "%s lacks the commit that followed the rekey.", node);
     }
-    cluster.stop();
+    cluster.stopAll();
   }
 
   private Path copyNodesTo(Path directory) throws IOException {

@@ -46,19 +46,22 @@ final class RegistryTour implements Closeable {
   /// Without a registry, the writer gets whichever epoch its file suggests.
   void attack() throws IOException {
     transcript.say("A nonce is slot | epoch | counter, and must never repeat under one key.");
-    Attack.Startup trustTheFile =
-        event ->
-            request -> {
-              transcript.show(event, "the file says: use epoch " + request.epoch());
-              return new RegistrationOutcome.Advanced(WriterRow.first(request));
-            };
     Path epochFile = home.path().resolve("unprotected.epoch");
     SecretKey key = new SecretKeySpec(new SystemEntropy().nextBytes(32).array(), "AES");
-    Writer.start(WRITER, epochFile, key, trustTheFile.registryFor("Start"));
-    checkState(
-        new Attack(epochFile, key, trustTheFile, transcript).afterRestore(), "The attack failed.");
+    Writer.start(WRITER, epochFile, key, trustTheFile("Start"));
+    boolean leaked = new Attack(epochFile, key, this::trustTheFile, transcript).afterRestore();
+    checkState(leaked, "The attack failed.");
   }
 
+  /// Stands in for the registry, and grants every request.
+  private Writer.Registry trustTheFile(String event) {
+    return request -> {
+      transcript.show(event, "the file says: use epoch " + request.epoch());
+      return new RegistrationOutcome.Advanced(WriterRow.first(request));
+    };
+  }
+
+  /// With the registry, a restore, a clone and a slot collision all fail to repeat a nonce.
   void defend() throws IOException {
     Cluster cluster = startCluster();
     transcript.say(
@@ -67,7 +70,7 @@ final class RegistryTour implements Closeable {
     Path epochFile = home.path().resolve("protected.epoch");
     Writer.start(WRITER, epochFile, cluster.key().aes(), this::registerAndRetry);
 
-    Attack attack = new Attack(epochFile, cluster.key().aes(), this::registryFor, transcript);
+    Attack attack = new Attack(epochFile, cluster.key().aes(), this::askTheRegistry, transcript);
     checkState(!attack.afterRestore(), "A restore leaked the password.");
     transcript.skipLine();
     checkState(!attack.afterClone(), "A clone leaked the password.");
@@ -81,11 +84,11 @@ final class RegistryTour implements Closeable {
     Cluster cluster =
         Cluster.create(home.path().resolve("registry"), FreePorts.find(ENGINES.size()));
     for (RaftMember member : cluster.members()) {
-      members.add(
-          RegistryMember.start(cluster, member, Engines.named(ENGINES.get(members.size()))));
+      String engine = ENGINES.get(members.size());
+      members.add(RegistryMember.start(cluster, member, Engines.named(engine)));
     }
-    // Wait for the first election, so that no registration needs a retry that is not shown.
-    members.getFirst().find(rowOfWriter());
+    // A read waits for the first election, so that no registration needs a retry that is not shown.
+    members.getFirst().find(writerKey());
     return cluster;
   }
 
@@ -95,8 +98,9 @@ final class RegistryTour implements Closeable {
     return register("  Retry, as after a lost response", request);
   }
 
-  /// Shows a writer's first registration beside the event, and any others as its recovery.
-  private Writer.Registry registryFor(String event) {
+  /// Forwards a starting writer's requests to the registry. The first is labeled with the event.
+  /// Any further request means that the first was refused, and is labeled as a recovery.
+  private Writer.Registry askTheRegistry(String event) {
     AtomicReference<String> label = new AtomicReference<>(event);
     return request -> register(label.getAndSet("  Recover: skip the used epochs"), request);
   }
@@ -115,7 +119,7 @@ final class RegistryTour implements Closeable {
 
   /// Registers another name with the same 16-bit slot. Finding one takes about 65,536 tries.
   private void collide() {
-    NodeSlot slot = rowOfWriter().slot();
+    NodeSlot slot = writerKey().slot();
     NodeName other =
         IntStream.iterate(0, n -> n + 1)
             .mapToObj(n -> new NodeName("beta-" + n))
@@ -131,7 +135,7 @@ final class RegistryTour implements Closeable {
   }
 
   private void showRows(Cluster cluster) {
-    WriterKey key = rowOfWriter();
+    WriterKey key = writerKey();
     for (int i = 0; i < members.size(); i++) {
       WriterRow row = members.get(i).find(key).orElseThrow();
       transcript.show(
@@ -141,7 +145,7 @@ final class RegistryTour implements Closeable {
     }
   }
 
-  private static WriterKey rowOfWriter() {
+  private static WriterKey writerKey() {
     return new WriterKey(ClusterKey.ID, NodeId.of(WRITER).slot());
   }
 

@@ -25,7 +25,7 @@ final class Transcript {
     say(Tone.PLAIN, text);
   }
 
-  void say(Tone tone, String text) {
+  private void say(Tone tone, String text) {
     listener.accept(new Line(tone, "   " + text));
   }
 
