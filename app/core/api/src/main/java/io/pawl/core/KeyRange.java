@@ -4,7 +4,6 @@ package io.pawl.core;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.stream.Collectors.joining;
 
-import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import io.pawl.core.internal.replica.store.Direction;
 import io.pawl.domain.machine.Rows;
@@ -35,31 +34,9 @@ public final class KeyRange<K> {
   /// How this range was made, apart from its direction.
   private final Supplier<String> description;
 
-  /// A range of stored keys. It is empty unless `from` precedes `to`, which is exclusive.
-  record Bounds(Bytes from, Bytes to) {
-    /// Returns the range of keys with a prefix. The upper bound always exists: the prefix starts
-    /// with a table's name, so it has a byte below 0xff that can be incremented.
-    static Bounds startingWith(Bytes prefix) {
-      byte[] end = prefix.toArray();
-      int last = end.length - 1;
-      while (end[last] == (byte) 0xff) {
-        last--;
-      }
-      end[last]++;
-      return new Bounds(prefix, Bytes.wrap(end).prefix(last + 1));
-    }
-
-    Bounds notBefore(Bytes key) {
-      return new Bounds(Comparators.max(from, key), to);
-    }
-
-    Bounds before(Bytes key) {
-      return new Bounds(from, Comparators.min(to, key));
-    }
-  }
-
+  /// Encodes a range. That has to wait for a scan, because only the table knows the codec.
   private interface Resolver<K> {
-    Bounds resolve(Bytes base, Codec<K> keys) throws Exception;
+    KeyBounds resolve(Bytes base, Codec<K> keys) throws Exception;
   }
 
   private KeyRange(Direction direction, Supplier<String> description, Resolver<K> resolver) {
@@ -71,7 +48,7 @@ public final class KeyRange<K> {
   /// Every key of the table.
   public static <K> KeyRange<K> all() {
     return new KeyRange<>(
-        Direction.ASCENDING, () -> "all()", (base, keys) -> Bounds.startingWith(base));
+        Direction.ASCENDING, () -> "all()", (base, keys) -> KeyBounds.startingWith(base));
   }
 
   /// The keys whose bytes start with those of this one, which suits strings and arrays. For the
@@ -81,7 +58,7 @@ public final class KeyRange<K> {
     return new KeyRange<>(
         Direction.ASCENDING,
         () -> "prefix(%s)".formatted(describe(copy)),
-        (base, keys) -> Bounds.startingWith(stored(base, keys, copy)));
+        (base, keys) -> KeyBounds.startingWith(storedKey(base, keys, copy)));
   }
 
   /// The keys from the first up to, but excluding, the second.
@@ -113,19 +90,7 @@ public final class KeyRange<K> {
     return new KeyRange<>(
         first.direction,
         () -> "withFirstIn(%s)".formatted(first.description.get()),
-        (base, keys) -> {
-          Bounds parts = first.resolve(base, requirePairs(keys).first);
-          return new Bounds(boundOfPairs(base, parts.from()), boundOfPairs(base, parts.to()));
-        });
-  }
-
-  private static <A, B> PairCodec<A, B> requirePairs(Codec<Pair<A, B>> keys) {
-    if (keys instanceof PairCodec<A, B> pairs) {
-      return pairs;
-    }
-    throw new InvalidRangeException(
-        "KeyRange.withFirst and withFirstIn need a codec that comes directly from Codec.pair, not from Codec.of"
-            + " or map. Scan this table with KeyRange.between or KeyRange.prefix instead.");
+        (base, keys) -> first.resolve(base, requirePairs(keys).first).asFirstPartsOfPairs(base));
   }
 
   /// The [record keys][Codec#recordKey] that start with these components. The last argument may be
@@ -161,9 +126,10 @@ public final class KeyRange<K> {
         last.direction,
         () ->
             arguments.stream().map(KeyRange::describe).collect(joining(", ", "withLeading(", ")")),
-        (base, keys) -> boundsOfRecords(base, requireRecords(keys), values, last));
+        (base, keys) -> KeyBounds.ofRecords(base, requireRecords(keys), values, last));
   }
 
+  /// Turns a value into the range that contains only that value.
   @SuppressWarnings("unchecked") // The component's codec checks the type of each bound.
   private static KeyRange<Object> asRange(Object argument) {
     return argument instanceof KeyRange<?> range
@@ -171,44 +137,9 @@ public final class KeyRange<K> {
         : all().from(argument).through(argument);
   }
 
-  private static RecordKeyCodec<?> requireRecords(Codec<?> keys) {
-    if (keys instanceof RecordKeyCodec<?> records) {
-      return records;
-    }
-    throw new InvalidRangeException(
-        "KeyRange.withLeading needs a codec that comes directly from Codec.recordKey, and cannot be its own argument. Use KeyRange.withFirst for pairs, and otherwise KeyRange.between.");
-  }
-
-  /// Bounds the keys that start with the values, and whose next component is in a range.
-  private static Bounds boundsOfRecords(
-      Bytes base, RecordKeyCodec<?> keys, List<Object> values, KeyRange<Object> next)
-      throws Exception {
-    int given = values.size() + 1;
-    if (given > keys.components.size()) {
-      throw new InvalidRangeException(
-          "KeyRange.withLeading has %s arguments, but the key has only the components %s. Pass at most one for each.",
-          given, keys.components);
-    }
-    Bytes prefix = base.concat(Bytes.wrap(keys.prefixOf(values)));
-    Bounds parts = next.resolve(prefix, keys.components.get(values.size()));
-    // The last component is not escaped. Any other is stored like the first part of a pair.
-    return given == keys.components.size()
-        ? parts
-        : new Bounds(boundOfPairs(prefix, parts.from()), boundOfPairs(prefix, parts.to()));
-  }
-
-  /// A bound that does not start with the base lies beyond all keys, whatever their codec.
-  private static Bytes boundOfPairs(Bytes base, Bytes boundOfFirstParts) {
-    if (!boundOfFirstParts.startsWith(base)) {
-      return boundOfFirstParts;
-    }
-    byte[] part = boundOfFirstParts.suffix(base.length()).toArray();
-    return base.concat(Bytes.wrap(PairCodec.escape(part)));
-  }
-
   /// Returns the part of this range from this key onward, including the key.
   public KeyRange<K> from(K key) {
-    return narrow("from", key, Bounds::notBefore);
+    return narrow("from", key, KeyBounds::notBefore);
   }
 
   /// Returns the part of this range that follows this key.
@@ -218,7 +149,7 @@ public final class KeyRange<K> {
 
   /// Returns the part of this range that precedes this key.
   public KeyRange<K> before(K key) {
-    return narrow("before", key, Bounds::before);
+    return narrow("before", key, KeyBounds::before);
   }
 
   /// Returns the part of this range up to this key, including the key.
@@ -232,15 +163,16 @@ public final class KeyRange<K> {
     return new KeyRange<>(Direction.DESCENDING, description, resolver);
   }
 
-  private KeyRange<K> narrow(String method, K key, BiFunction<Bounds, Bytes, Bounds> narrowing) {
+  private KeyRange<K> narrow(
+      String method, K key, BiFunction<KeyBounds, Bytes, KeyBounds> narrowing) {
     K copy = copyOf(key);
     return new KeyRange<>(
         direction,
         () -> "%s.%s(%s)".formatted(description.get(), method, describe(copy)),
-        (base, keys) -> narrowing.apply(resolve(base, keys), stored(base, keys, copy)));
+        (base, keys) -> narrowing.apply(resolve(base, keys), storedKey(base, keys, copy)));
   }
 
-  /// Copies the arrays in a key, which is encoded only once a scan supplies the codec.
+  /// Copies the arrays in a key, because the caller could change them before a scan encodes it.
   @SuppressWarnings("unchecked") // Each copy has the class of its original.
   private static <K> K copyOf(K key) {
     if (key instanceof Pair<?, ?> pair) {
@@ -253,8 +185,8 @@ public final class KeyRange<K> {
     return direction;
   }
 
-  /// Returns the rest of a scan, whose keys are already encoded and start with `table`.
-  static <K> KeyRange<K> rest(Bytes table, Bounds rest, Direction direction) {
+  /// Returns the range for [Page#next], from the stored keys that a scan has not reached.
+  static <K> KeyRange<K> restOfScan(Bytes tablePrefix, KeyBounds rest, Direction direction) {
     return new KeyRange<>(
         direction,
         () -> "restOfScan()",
@@ -264,21 +196,34 @@ public final class KeyRange<K> {
                 "The next range of a page cannot bound %s. Scan that range itself, without KeyRange.withLeading.",
                 keys);
           }
-          Bytes from = base.concat(rest.from().suffix(table.length()));
-          Bounds open = Bounds.startingWith(base).notBefore(from);
-          return rest.to().startsWith(table)
-              ? open.before(base.concat(rest.to().suffix(table.length())))
-              : open;
+          return rest.rebased(tablePrefix, base);
         });
   }
 
-  /// Encodes the bounds, for stored keys that consist of a base and an encoded key.
-  Bounds resolve(Bytes base, Codec<K> keys) throws Exception {
+  /// Returns the stored keys in this range, each of which is the base followed by an encoded key.
+  KeyBounds resolve(Bytes base, Codec<K> keys) throws Exception {
     return resolver.resolve(base, keys);
   }
 
-  private static <K> Bytes stored(Bytes base, Codec<K> keys, K key) throws Exception {
+  private static <K> Bytes storedKey(Bytes base, Codec<K> keys, K key) throws Exception {
     return base.concat(Bytes.wrap(keys.toBytes(key)));
+  }
+
+  private static <A, B> PairCodec<A, B> requirePairs(Codec<Pair<A, B>> keys) {
+    if (keys instanceof PairCodec<A, B> pairs) {
+      return pairs;
+    }
+    throw new InvalidRangeException(
+        "KeyRange.withFirst and withFirstIn need a codec that comes directly from Codec.pair, not from Codec.of"
+            + " or map. Scan this table with KeyRange.between or KeyRange.prefix instead.");
+  }
+
+  private static RecordKeyCodec<?> requireRecords(Codec<?> keys) {
+    if (keys instanceof RecordKeyCodec<?> records) {
+      return records;
+    }
+    throw new InvalidRangeException(
+        "KeyRange.withLeading needs a codec that comes directly from Codec.recordKey, and cannot be its own argument. Use KeyRange.withFirst for pairs, and otherwise KeyRange.between.");
   }
 
   /// Describes this range as the calls that would make it, including their keys.

@@ -120,7 +120,7 @@ public final class Table<K, V> {
 
   /// Returns the stored keys in a range.
   Range<Bytes> keysOf(KeyRange<K> range) {
-    KeyRange.Bounds bounds = convert("encode a range", () -> range.resolve(prefix, keys));
+    KeyBounds bounds = convert("encode a range", () -> range.resolve(prefix, keys));
     // No key is this long, so the rest of a bound makes no difference.
     int length = prefix.length() + MAX_KEY_BYTES + 1;
     Bytes from = bounds.from().prefix(length);
@@ -129,8 +129,8 @@ public final class Table<K, V> {
   }
 
   KeyRange<K> rangeOf(Range<Bytes> rest, Direction direction) {
-    return KeyRange.rest(
-        prefix, new KeyRange.Bounds(rest.lowerEndpoint(), rest.upperEndpoint()), direction);
+    return KeyRange.restOfScan(
+        prefix, new KeyBounds(rest.lowerEndpoint(), rest.upperEndpoint()), direction);
   }
 
   private <T> T convert(String action, Callable<T> conversion) {
