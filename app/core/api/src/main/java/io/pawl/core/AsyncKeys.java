@@ -34,17 +34,17 @@ public final class AsyncKeys {
   /// See [Keys#list].
   public CompletableFuture<List<DataKey>> list() {
     return Conversions.map(
-        calls.list(), ring -> ring.keys().stream().map(AsyncKeys::describe).toList());
+        calls.list(), ring -> ring.keys().stream().map(AsyncKeys::toApi).toList());
   }
 
   /// See [Keys#active].
   public CompletableFuture<Long> active(DataKey.Purpose purpose) {
-    return Conversions.map(calls.active(Purpose.valueOf(purpose.name())), DekId::value);
+    return Conversions.map(calls.active(toInternal(purpose)), DekId::value);
   }
 
   /// See [Keys#rotate].
   public CompletableFuture<Long> rotate(DataKey.Purpose purpose) {
-    return Conversions.map(calls.rotate(Purpose.valueOf(purpose.name())), key -> key.id().value());
+    return Conversions.map(calls.rotate(toInternal(purpose)), key -> key.id().value());
   }
 
   /// See [Keys#scheduleRotation].
@@ -74,12 +74,12 @@ public final class AsyncKeys {
   /// See [Keys#rekey(Consumer)].
   public CompletableFuture<Void> rekey(Consumer<RekeyProgress> listener) {
     requireNonNull(listener);
-    return calls.rekey(progress -> listener.accept(describe(progress)));
+    return calls.rekey(progress -> listener.accept(toApi(progress)));
   }
 
   /// See [Keys#kekStatus].
   public CompletableFuture<Optional<KekStatus>> kekStatus() {
-    return Conversions.map(calls.list(), ring -> ring.kek().map(AsyncKeys::describe));
+    return Conversions.map(calls.list(), ring -> ring.kek().map(AsyncKeys::toApi));
   }
 
   /// See [Keys#replaceKek()].
@@ -90,22 +90,28 @@ public final class AsyncKeys {
   /// See [Keys#replaceKek(Consumer)].
   public CompletableFuture<Void> replaceKek(Consumer<RekeyProgress> listener) {
     requireNonNull(listener);
-    return calls.replaceKek(progress -> listener.accept(describe(progress)));
+    return calls.replaceKek(progress -> listener.accept(toApi(progress)));
   }
 
-  private static RekeyProgress describe(Rekey.Progress progress) {
+  // The API has its own types, so that it exposes no internal ones. Their enums match by name.
+
+  private static Purpose toInternal(DataKey.Purpose purpose) {
+    return Purpose.valueOf(purpose.name());
+  }
+
+  private static RekeyProgress toApi(Rekey.Progress progress) {
     var stage = RekeyProgress.Stage.valueOf(progress.stage().name());
     return new RekeyProgress(stage, progress.remaining());
   }
 
-  private static KekStatus describe(KekHistory history) {
+  private static KekStatus toApi(KekHistory history) {
     return new KekStatus(
         history.current().toString(),
         Lists.transform(history.stillNeeded(), KekId::toString),
         Lists.transform(history.released(), KekId::toString));
   }
 
-  private static DataKey describe(KeyUsage usage) {
+  private static DataKey toApi(KeyUsage usage) {
     RingKey key = usage.key();
     return new DataKey(
         key.id().value(),

@@ -56,6 +56,8 @@ public sealed class Codec<T> permits PairCodec, RecordKeyCodec, ComponentCodec {
 
   private final CheckedFunction<T, byte[], ?> encoder;
   private final CheckedFunction<byte[], T, ?> decoder;
+
+  /// False if this codec is built on [#record], whose bytes neither sort nor stay the same.
   private final boolean suitsKeys;
 
   Codec(
@@ -165,6 +167,8 @@ public sealed class Codec<T> permits PairCodec, RecordKeyCodec, ComponentCodec {
     return convert(() -> fromBytes(bytes), "Cannot decode a value");
   }
 
+  /// Lets the JVM's own errors pass. A caller may react to `CODEC_FAILED` by trying an older codec,
+  /// and a lack of memory or of a class is no reason for that.
   private static <R> R convert(Callable<R> conversion, String problem) {
     try {
       return conversion.call();
@@ -175,9 +179,9 @@ public sealed class Codec<T> permits PairCodec, RecordKeyCodec, ComponentCodec {
     }
   }
 
-  /// Reports where a codec has failed, but only Pawl's own messages, because parsers and assertions
-  /// quote their input. The JVM's errors are not reported this way, because a lack of memory or of
-  /// a class is no reason to pass a row to an older codec.
+  /// Returns the `CODEC_FAILED` fault for what a codec threw, with the same stack trace. It repeats
+  /// the message only if Pawl wrote it, because parsers and assertions quote their input, which is
+  /// secret.
   static Fault failure(String problem, Throwable thrown) {
     String reason;
     if (thrown instanceof MismatchException) {
@@ -196,10 +200,12 @@ public sealed class Codec<T> permits PairCodec, RecordKeyCodec, ComponentCodec {
     return suitsKeys;
   }
 
+  /// Like [#encode], but throws whatever the encoder throws, for the caller to report.
   byte[] toBytes(T value) throws Exception {
     return requireNonNull(encoder.apply(value));
   }
 
+  /// Like [#decode], but throws whatever the decoder throws.
   T fromBytes(byte[] bytes) throws Exception {
     return requireNonNull(decoder.apply(bytes));
   }

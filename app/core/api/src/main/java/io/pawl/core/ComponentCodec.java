@@ -14,7 +14,8 @@ import java.util.UUID;
 /// checks the type of each value, because the compiler cannot check the arguments of
 /// [KeyRange#withLeading].
 final class ComponentCodec extends Codec<Object> {
-  /// Has no enums, which would sort by name, or else change their keys when they are reordered.
+  /// Enums are left out. Stored by name, they would not sort in the order of their declaration.
+  /// Stored by ordinal, their keys would change if the constants were reordered.
   private static final Map<Class<?>, Codec<?>> BUILT_IN =
       Map.of(
           String.class, Codec.UTF_8,
@@ -51,8 +52,8 @@ final class ComponentCodec extends Codec<Object> {
     return new ComponentCodec(component, type, (Codec<Object>) codec);
   }
 
-  /// Encodes this component of a key.
-  byte[] toBytesIn(Object key) throws Exception {
+  /// Takes this component from a whole key, and encodes it.
+  byte[] toBytesFromKey(Object key) throws Exception {
     Object value = component.heldBy(key);
     if (value == null) {
       throw new MismatchException("%s is null. Give every component of a key a value.", component);
@@ -75,12 +76,12 @@ final class ComponentCodec extends Codec<Object> {
     } catch (MismatchException ofNestedRecord) {
       throw ofNestedRecord;
     } catch (Exception _) {
-      throw misfit(component);
+      throw invalidInStoredKey(component);
     }
   }
 
   /// Returns the error for stored bytes that are not a value of the component.
-  static MismatchException misfit(Component component) {
+  static MismatchException invalidInStoredKey(Component component) {
     return new MismatchException(
         "a stored key has no valid %s. Declare the components with which the table was written, in the same order. To change them, move the rows to a new table.",
         component);

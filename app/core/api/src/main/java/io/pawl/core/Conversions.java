@@ -13,7 +13,7 @@ final class Conversions {
   /// Like `thenApply`, but canceling the returned future also stops the call's retries.
   static <T, R> CompletableFuture<R> map(CompletableFuture<T> call, Function<T, R> conversion) {
     CompletableFuture<R> converted = call.thenApply(conversion);
-    converted.whenComplete((_, _) -> call.cancel(false));
+    converted.whenComplete((_, _) -> call.cancel(false)); // No effect if the call has ended.
     return converted;
   }
 

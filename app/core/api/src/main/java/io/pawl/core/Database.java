@@ -63,8 +63,9 @@ import org.jspecify.annotations.Nullable;
 /// Call from as many threads as you like, virtual or not. A node has at most 10,000 calls in
 /// progress, and further callers wait for their turn until their timeout.
 ///
-/// Pawl starts no virtual thread. But yours take some of its locks, and one that then gets no
-/// carrier can hold up the node. Keep long computations off virtual threads, or use [#async()].
+/// Pawl starts no virtual thread. But your virtual threads take some of Pawl's locks, and can hold
+/// up the node if they then find no free carrier thread. Keep long computations off virtual
+/// threads, or use [#async()].
 ///
 /// ## Kotlin
 ///
@@ -74,6 +75,7 @@ public final class Database {
   private final ClusterCalls cluster;
   private final Calls calls;
 
+  /// The simulation calls this constructor by reflection.
   Database(Calls calls) {
     this(new ClusterCalls(calls));
   }
@@ -223,6 +225,7 @@ public final class Database {
     }
   }
 
+  /// Performs the asynchronous form of an operation on behalf of this thread, and waits for it.
   private <T> T await(Function<AsyncDatabase, CompletableFuture<T>> operation) {
     return calls.await(blocking -> operation.apply(new AsyncDatabase(cluster.using(blocking))));
   }

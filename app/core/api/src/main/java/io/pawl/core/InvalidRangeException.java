@@ -3,8 +3,10 @@ package io.pawl.core;
 
 import com.google.errorprone.annotations.FormatMethod;
 
-/// Says that a range does not fit the keys of its table. That is a mistake in the choice of the
-/// range, which must not be reported as a failure of the codec. It never quotes a key.
+/// Says that a range does not fit the keys of its table. It never quotes a key.
+///
+/// [Table] reports any other exception from encoding a range as `CODEC_FAILED`. It lets this one
+/// pass, because the mistake is in the choice of the range, and not in the codec.
 final class InvalidRangeException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

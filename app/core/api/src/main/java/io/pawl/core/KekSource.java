@@ -19,8 +19,9 @@ import java.util.regex.Pattern;
 /// Every node needs the same one, and **the data is lost without it.** Nothing is read until the
 /// KEK is used. Immutable.
 public final class KekSource {
-  /// Lenient, so that a mistyped URI is not taken for a path, which errors quote. A single letter
-  /// is a drive on Windows.
+  /// Matches the scheme of a URI. It also matches invalid schemes, because a mistyped URI would
+  /// otherwise be taken for a path. Errors quote paths, and a URI may contain a secret. A single
+  /// letter does not match, because that is a drive on Windows.
   private static final Pattern SCHEME = Pattern.compile("([^/\\\\:]{2,}):");
 
   private final Supplier<? extends Kek> opener;

@@ -132,6 +132,7 @@ public final class Keys {
     await(keys -> keys.replaceKek(listener));
   }
 
+  /// Performs the asynchronous form of an operation on behalf of this thread, and waits for it.
   private <T> T await(Function<AsyncKeys, CompletableFuture<T>> operation) {
     return calls.await(blocking -> operation.apply(new AsyncKeys(blocking)));
   }

@@ -27,9 +27,9 @@ public final class Metrics {
   private final long conflicts;
   private final long refusedRegistrations;
   private final long failedAuthentications;
-  private final KekMeter.Usage kek;
+  private final KekMeter.Usage kekUsage;
   private final Vitals vitals;
-  private final WarningReport report;
+  private final WarningReport warningReport;
   private final Instant now;
 
   Metrics(RunningNode node) {
@@ -38,9 +38,9 @@ public final class Metrics {
     this.conflicts = node.calls().counts().conflicts();
     this.refusedRegistrations = status.keyCounts().refusedRegistrations();
     this.failedAuthentications = status.keyCounts().failedAuthentications();
-    this.kek = status.kekUsage();
+    this.kekUsage = status.kekUsage();
     this.vitals = node.vitals();
-    this.report = status.warnings();
+    this.warningReport = status.warnings();
     this.now = status.now();
   }
 
@@ -70,12 +70,12 @@ public final class Metrics {
   /// When this node's latest scheduled backup began. Empty if there is none, and after a start,
   /// until the node has reached a quorum and has verified that backup.
   public Optional<Instant> lastBackup() {
-    return report.lastBackup();
+    return warningReport.lastBackup();
   }
 
   /// When this node's certificate or that of its CA expires, whichever is first. Empty without TLS.
   public Optional<Instant> certificateExpiry() {
-    return report.certificateExpiry();
+    return warningReport.certificateExpiry();
   }
 
   /// How long ago the active key for a purpose was generated. It is negative if the member that
@@ -118,19 +118,19 @@ public final class Metrics {
 
   /// Counts the calls that this node has begun in order to wrap or unwrap a key with its KEK.
   public long kekCalls() {
-    return kek.calls();
+    return kekUsage.calls();
   }
 
   /// Counts the [#kekCalls] that have failed, for example because a key service was down or denied
   /// access. Finding that a key was wrapped with another KEK is no failure.
   public long kekFailures() {
-    return kek.failures();
+    return kekUsage.failures();
   }
 
   /// The total duration of the [#kekCalls]. It includes the calls in progress, so it keeps growing
   /// while the KEK hangs. Divide its increase by that of the calls for the KEK's mean latency.
   public Duration kekTime() {
-    return kek.time();
+    return kekUsage.time();
   }
 
   @Override

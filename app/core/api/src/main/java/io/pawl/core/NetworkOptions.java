@@ -56,8 +56,8 @@ final class NetworkOptions {
     this.trustsLocalUsers = true;
   }
 
-  /// Whether no option has been given. An incomplete cluster configuration is therefore an error,
-  /// instead of silently starting a standalone node.
+  /// Whether no option has been given. Any one option makes the node part of a cluster, so that an
+  /// incomplete configuration is an error, instead of silently starting a standalone node.
   boolean isStandalone() {
     return bound == null && advertised == null && peers == null && tls == null && !trustsLocalUsers;
   }
@@ -75,14 +75,15 @@ final class NetworkOptions {
         bound != null,
         "Call listen(...) on the builder first, or leave out every network option for a standalone node.");
     checkState(peers != null, "Call peers(...) on the builder first.");
-    Addresses remote = requireNonNullElse(advertised, bound);
-    Address raft = new Address(bound.raft(), remote.raft()).requireReachable();
-    Address http = new Address(bound.http(), remote.http()).requireReachable();
+    Addresses advertisedOrBound = requireNonNullElse(advertised, bound);
+    Address raft = new Address(bound.raft(), advertisedOrBound.raft()).requireReachable();
+    Address http = new Address(bound.http(), advertisedOrBound.http()).requireReachable();
     requireProtected(raft);
     requireProtected(http);
     return new Network(raft, http, peers, tls);
   }
 
+  /// Requires either TLS, or a loopback address whose local users are trusted, but not both.
   private void requireProtected(Address address) {
     if (tls != null) {
       checkState(

@@ -108,10 +108,7 @@ public final class Node implements AutoCloseable {
   ///
   /// @throws IllegalArgumentException if the file exists, or its directory does not
   public void backUp(Path file) {
-    OwnThread.call(() -> {
-      node.backUp(file);
-      return file;
-    });
+    Uninterruptibly.run(() -> node.backUp(file));
   }
 
   /// Like [#close], but first keeps serving while unready, so that load balancers notice.

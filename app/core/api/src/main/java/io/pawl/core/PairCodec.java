@@ -31,18 +31,19 @@ final class PairCodec<A, B> extends Codec<Pair<A, B>> {
     this.second = requireNonNull(second);
   }
 
-  /// Returns the bytes with which exactly the pairs with this first part start.
+  /// Returns the prefix that identifies the pairs with this first part.
   byte[] prefixOf(A part) throws Exception {
     return terminate(first.toBytes(part));
   }
 
-  /// Encodes a part that another one follows.
+  /// Escapes a part and appends the terminator, so that another part can follow it.
   static byte[] terminate(byte[] first) {
     return Bytes.concat(escape(first), TERMINATOR);
   }
 
-  /// Keeps the order: a pair sorts at or after the result exactly if its first part sorts at or
-  /// after the argument.
+  /// Replaces each `00` with `00 ff`. This keeps the order, so it also converts the bound of a
+  /// range: a pair sorts at or after the result exactly if its first part sorts at or after the
+  /// argument.
   static byte[] escape(byte[] first) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (byte next : first) {
@@ -57,13 +58,13 @@ final class PairCodec<A, B> extends Codec<Pair<A, B>> {
   private static <A, B> Pair<A, B> split(byte[] bytes, Codec<A> first, Codec<B> second)
       throws Exception {
     ByteBuffer in = ByteBuffer.wrap(bytes);
-    A firstPart = first.fromBytes(readFirst(in));
+    A firstPart = first.fromBytes(readTerminated(in));
     return Pair.of(
         firstPart, second.fromBytes(Arrays.copyOfRange(bytes, in.position(), bytes.length)));
   }
 
   /// Reverses [#terminate], and leaves the buffer at the next part.
-  static byte[] readFirst(ByteBuffer in) {
+  static byte[] readTerminated(ByteBuffer in) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     while (true) {
       byte next = in.get();

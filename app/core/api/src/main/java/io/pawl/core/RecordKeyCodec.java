@@ -23,14 +23,15 @@ import java.util.List;
 /// ```
 ///
 /// The codec reads a record's fields, and not its accessors. An accessor that masks a card number
-/// would give different cards the same row.
+/// would give different cards the same row. [JsonRecord] supplies only the reflection, and no JSON
+/// is involved.
 final class RecordKeyCodec<K> extends Codec<K> {
   final List<ComponentCodec> components;
 
   private RecordKeyCodec(Class<K> type, List<ComponentCodec> components) {
     super(
-        key -> join(key, components),
-        bytes -> type.cast(assemble(bytes, JsonRecord.of(type), components)),
+        key -> encodeKey(key, components),
+        bytes -> type.cast(decodeKey(bytes, JsonRecord.of(type), components)),
         /* suitsKeys= */ true);
     this.components = components;
   }
@@ -51,7 +52,8 @@ final class RecordKeyCodec<K> extends Codec<K> {
     return new RecordKeyCodec<>(type, components);
   }
 
-  /// Returns the bytes with which exactly the keys with these values start, if more follow them.
+  /// Returns the prefix that identifies the keys with these leading components. At least one more
+  /// component must follow them.
   byte[] prefixOf(List<?> leading) throws Exception {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (int i = 0; i < leading.size(); i++) {
@@ -60,25 +62,26 @@ final class RecordKeyCodec<K> extends Codec<K> {
     return out.toByteArray();
   }
 
-  private static byte[] join(Object key, List<ComponentCodec> components) throws Exception {
+  private static byte[] encodeKey(Object key, List<ComponentCodec> components) throws Exception {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (ComponentCodec leading : components.subList(0, components.size() - 1)) {
-      out.writeBytes(PairCodec.terminate(leading.toBytesIn(key)));
+      out.writeBytes(PairCodec.terminate(leading.toBytesFromKey(key)));
     }
-    out.writeBytes(components.getLast().toBytesIn(key));
+    out.writeBytes(components.getLast().toBytesFromKey(key));
     return out.toByteArray();
   }
 
-  private static Object assemble(byte[] bytes, JsonRecord type, List<ComponentCodec> components)
+  private static Object decodeKey(byte[] bytes, JsonRecord type, List<ComponentCodec> components)
       throws Exception {
     Object key;
     try {
-      key = type.create(split(bytes, components));
+      key = type.create(decodeComponents(bytes, components));
     } catch (InvocationTargetException e) {
       throw MismatchException.rejectedByConstructor(type, e.getTargetException());
     }
-    // Otherwise, a scan would return a key that a lookup or a removal misses.
-    if (!Arrays.equals(join(key, components), bytes)) {
+    // The record's constructor may have changed a component. A scan would then return a key with
+    // which a lookup or a removal misses the row.
+    if (!Arrays.equals(encodeKey(key, components), bytes)) {
       throw new MismatchException(
           "%s would be read back as another key, because its constructor changes a component. Hash or normalize the value before you create the key.",
           type);
@@ -86,7 +89,8 @@ final class RecordKeyCodec<K> extends Codec<K> {
     return key;
   }
 
-  private static Object[] split(byte[] bytes, List<ComponentCodec> components) throws Exception {
+  private static Object[] decodeComponents(byte[] bytes, List<ComponentCodec> components)
+      throws Exception {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     Object[] values = new Object[components.size()];
     int last = values.length - 1;
@@ -100,9 +104,9 @@ final class RecordKeyCodec<K> extends Codec<K> {
 
   private static byte[] readLeading(ByteBuffer in, ComponentCodec codec) {
     try {
-      return PairCodec.readFirst(in);
+      return PairCodec.readTerminated(in);
     } catch (BufferUnderflowException | IllegalArgumentException _) {
-      throw ComponentCodec.misfit(codec.component);
+      throw ComponentCodec.invalidInStoredKey(codec.component);
     }
   }
 }

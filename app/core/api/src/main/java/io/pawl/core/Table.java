@@ -59,7 +59,7 @@ public final class Table<K, V> {
 
   /// Returns the key under which a row is stored.
   Bytes encodeKey(K key) {
-    return prefix.concat(limited("key", keyBytes(key), MAX_KEY_BYTES));
+    return prefix.concat(copyWithinLimit("key", keyBytes(key), MAX_KEY_BYTES));
   }
 
   /// Like [#encodeKey], but returns empty if the key is too long for any row to have it.
@@ -77,11 +77,11 @@ public final class Table<K, V> {
 
   Bytes encodeValue(V value) {
     requireNonNull(value, "A value must not be null. Remove the row instead.");
-    return limited(
+    return copyWithinLimit(
         "value", convert("encode a value", () -> values.toBytes(value)), MAX_VALUE_BYTES);
   }
 
-  private Bytes limited(String part, byte[] bytes, int limit) {
+  private Bytes copyWithinLimit(String part, byte[] bytes, int limit) {
     if (bytes.length > limit) {
       throw CoreError.TRANSACTION_TOO_LARGE.fault(
           "A %s for table %s is %s bytes long. The limit is %s.", part, name, bytes.length, limit);
@@ -102,6 +102,7 @@ public final class Table<K, V> {
     return new Row<>(decodeKey(storedKey), decodeValue(plaintext));
   }
 
+  /// Lets a simulation show the rows that a transaction wrote.
   RowDecoder decoder() {
     return decoder;
   }
@@ -121,18 +122,20 @@ public final class Table<K, V> {
   /// Returns the stored keys in a range.
   Range<Bytes> keysOf(KeyRange<K> range) {
     KeyBounds bounds = convert("encode a range", () -> range.resolve(prefix, keys));
-    // No key is this long, so the rest of a bound makes no difference.
-    int length = prefix.length() + MAX_KEY_BYTES + 1;
-    Bytes from = bounds.from().prefix(length);
-    Bytes to = bounds.to().prefix(length);
-    return Range.closedOpen(Comparators.min(from, to), to);
+    // Cut overlong bounds. One byte more than the longest key still compares the same with any key.
+    int maxLength = prefix.length() + MAX_KEY_BYTES + 1;
+    Bytes from = bounds.from().prefix(maxLength);
+    Bytes to = bounds.to().prefix(maxLength);
+    return Range.closedOpen(Comparators.min(from, to), to); // Empty if the bounds are reversed.
   }
 
+  /// The reverse of [#keysOf], for the stored keys that a scan has not reached.
   KeyRange<K> rangeOf(Range<Bytes> rest, Direction direction) {
     return KeyRange.restOfScan(
         prefix, new KeyBounds(rest.lowerEndpoint(), rest.upperEndpoint()), direction);
   }
 
+  /// Runs a codec, and reports its failure as a `CODEC_FAILED` that names this table.
   private <T> T convert(String action, Callable<T> conversion) {
     try {
       return conversion.call();

@@ -11,9 +11,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// Adds the writes to a [TypedView]. Thread-safe.
+///
+/// A stream sees the transaction's own writes. If the function moved a row ahead of the stream, it
+/// would process that row twice. This class therefore numbers the streams, and fails one that
+/// reaches a row that was put after the stream was created.
 final class TypedTransaction extends TypedView implements Transaction {
-  /// How many streams the function has created. They are numbered from 1.
-  private int streams;
+  /// Also the number of the latest stream, because they are numbered from 1.
+  private int streamsCreated;
 
   /// For each key that was put after a stream had been created, the number of the latest stream at
   /// that time. That stream and all earlier ones are older than the row.
@@ -40,21 +44,21 @@ final class TypedTransaction extends TypedView implements Transaction {
     run.observer().onWrite(storedKey, table.decoder());
     // Check that the new row decodes, so that an unreadable row never replaces a readable one.
     run.put(storedKey, plaintext, () -> table.decode(storedKey, plaintext));
-    if (streams > 0) {
-      latestStreamAtPut.put(storedKey, streams);
+    if (streamsCreated > 0) {
+      latestStreamAtPut.put(storedKey, streamsCreated);
     }
   }
 
   @Override
   public synchronized <K, V> Stream<Row<K, V>> stream(Table<K, V> table, KeyRange<K> range) {
-    int stream = ++streams;
+    int streamNumber = ++streamsCreated;
     return super.stream(table, range)
-        .peek(row -> perform(() -> requireRowPredates(stream, table, row.key())));
+        .peek(row -> perform(() -> requireRowPredates(streamNumber, table, row.key())));
   }
 
-  private <K> void requireRowPredates(int stream, Table<K, ?> table, K key) {
+  private <K> void requireRowPredates(int streamNumber, Table<K, ?> table, K key) {
     checkState(
-        latestStreamAtPut.getOrDefault(table.encodeKey(key), 0) < stream,
+        latestStreamAtPut.getOrDefault(table.encodeKey(key), 0) < streamNumber,
         "A stream of table %s has reached a row that was put while it was open. Collect the rows with toList() before you put any, or end the KeyRange before the rows that you put.",
         table);
   }

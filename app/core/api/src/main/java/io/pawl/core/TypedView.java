@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 /// Implements a view by applying the tables' codecs to a `Run`, which works only with bytes.
 /// Thread-safe.
 ///
-/// Only one codec runs at a time. Otherwise, a parallel stream could hold many encoded values that
-/// have not yet been counted toward the memory limit.
+/// Every operation holds this object's lock, so only one codec runs at a time. Without the lock, a
+/// parallel stream could hold many encoded values that have not yet been counted toward the memory
+/// limit.
 sealed class TypedView implements View permits TypedTransaction {
   final Run run;
 
@@ -33,12 +34,12 @@ sealed class TypedView implements View permits TypedTransaction {
     return run -> function.apply(new TypedView(run));
   }
 
-  /// Runs one of the methods that the function calls. Any exception other than a fault is a mistake
-  /// of the function, which fails the run even if it is caught. The run itself knows which faults a
-  /// function can recover from.
-  final synchronized <T> T perform(Supplier<T> method) {
+  /// Performs one operation of the application's function, such as a lookup. An exception that is
+  /// not a [Fault] means that the function has misused the API, which fails the run even if the
+  /// function catches it. Faults just pass, because the run knows which of them are recoverable.
+  final synchronized <T> T perform(Supplier<T> operation) {
     try {
-      return method.get();
+      return operation.get();
     } catch (Fault fault) {
       throw fault;
     } catch (RuntimeException mistake) {
@@ -47,10 +48,10 @@ sealed class TypedView implements View permits TypedTransaction {
     }
   }
 
-  final void perform(Runnable method) {
+  final void perform(Runnable operation) {
     perform(() -> {
-      method.run();
-      return method;
+      operation.run();
+      return true; // Any result will do.
     });
   }
 

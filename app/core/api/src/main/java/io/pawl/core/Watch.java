@@ -37,6 +37,7 @@ public final class Watch implements AutoCloseable {
 
   <T> Watch(Calls calls, CheckedFunction<View, T, ?> function, Listener<? super T> listener) {
     requireNonNull(listener);
+    // `WatchListener` has the same methods, but is internal, so the API cannot expose it.
     this.watch =
         calls.watch(
             TypedView.adaptQuery(function),

@@ -12,10 +12,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
-/// Runs a task out of reach of the caller's interrupts. An interrupt closes any file channel that
-/// its thread is using, which would look like a failure of the disk or of the KEK.
-final class OwnThread {
-  private OwnThread() {}
+/// Runs a task on a thread of its own, out of reach of the caller's interrupts. An interrupt closes
+/// any file channel that its thread is using, which would look like a failure of the disk or of the
+/// KEK.
+final class Uninterruptibly {
+  private Uninterruptibly() {}
 
   /// Waits for the task, and throws what it throws. The caller's interrupt flag is preserved.
   static <T> T call(Supplier<T> task) {
@@ -29,5 +30,13 @@ final class OwnThread {
       Throwables.throwIfUnchecked(requireNonNull(e.getCause()));
       throw new AssertionError(e);
     }
+  }
+
+  /// Like [#call], for a task without a result.
+  static void run(Runnable task) {
+    call(() -> {
+      task.run();
+      return true; // Any result but null will do.
+    });
   }
 }
