@@ -9,6 +9,7 @@ import io.pawl.core.internal.replica.call.CallMode;
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.fault.Fault;
+import io.pawl.domain.machine.Proposal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -219,6 +220,11 @@ final class Timeline {
 
   static String describe(@Nullable Object value) {
     return Excerpt.of(value, MAX_VALUE_LENGTH);
+  }
+
+  /// The type of a proposal's command, such as `Register`.
+  static String commandOf(Proposal proposal) {
+    return proposal.command().getClass().getSimpleName();
   }
 
   /// Formats a time as in `0.270 s` or `30 d 1 h 12.000 s`.
