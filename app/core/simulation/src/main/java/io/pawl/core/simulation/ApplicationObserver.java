@@ -35,7 +35,7 @@ final class ApplicationObserver implements CallObserver {
   @Override
   public Executor onStart(Executor callbacks) {
     node.checkCaller();
-    return world.continuingOn(callbacks);
+    return world.callers().continuingOn(callbacks);
   }
 
   @Override
@@ -43,7 +43,7 @@ final class ApplicationObserver implements CallObserver {
     if (!node.isRunning()) {
       return Runs.UNOBSERVED;
     }
-    world.track(outcome);
+    world.callers().onCallStarted(outcome);
     ObservedCall call = new ObservedCall(world, node, pauses, mode);
     outcome.whenComplete((value, thrown) -> onEnd(call, value, thrown));
     return call;
@@ -66,7 +66,7 @@ final class ApplicationObserver implements CallObserver {
       public void onResult(T result) throws Exception {
         watch.record(Mark.MOMENT, "delivers " + Timeline.describe(result));
         try {
-          world.runAs(Optional.of(watch), () -> listener.onResult(result));
+          world.callers().runAs(Optional.of(watch), () -> listener.onResult(result));
         } catch (AssertionError e) {
           // The watch would not report this if its node has crashed meanwhile.
           onWatchFailure(e);

@@ -22,7 +22,7 @@ final class BlockingCode {
     } catch (Exception e) {
       return CompletableFuture.failedFuture(e);
     }
-    if (world.callerHasCallInProgress()) {
+    if (world.callers().currentHasCallInProgress()) {
       throw new AssertionError(
           "The code has returned while one of its calls was in progress. Use %s for code that returns a future."
               .formatted(alternative));

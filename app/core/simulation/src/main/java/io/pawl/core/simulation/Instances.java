@@ -104,6 +104,7 @@ public final class Instances<S> {
     private void start() {
       try {
         node.world()
+            .callers()
             .runAs(
                 "the application", () -> application = Optional.of(factory.apply(node.database())));
       } catch (Exception e) {

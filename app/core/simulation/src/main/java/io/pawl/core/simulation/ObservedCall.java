@@ -57,7 +57,7 @@ final class ObservedCall implements CallObserver.Runs {
     this.node = node;
     this.pauses = pauses;
     this.mode = mode;
-    this.call = world.timeline().startCall(node, mode, world.caller());
+    this.call = world.timeline().startCall(node, mode, world.callers().current());
     this.isForcedToRerun = world.nextCallReruns();
   }
 

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.simulation;
 
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
-import io.pawl.core.simulation.Timeline.Activity;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.testkit.VirtualTime;
 import java.time.Clock;
@@ -13,7 +10,6 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 /// The threads, the clock, the randomness and the timeline that all parts of one run share.
@@ -34,15 +30,8 @@ final class World {
   private final RandomGenerator randomForIdling;
   private final Seed seed;
   private final Timeline timeline;
+  private final Callers callers;
   private final Commits commits = new Commits();
-
-  /// The activity whose code a thread is running, which the timeline shows as the caller of its
-  /// calls.
-  @SuppressWarnings("ThreadLocalUsage") // It ends with the run's threads.
-  private final ThreadLocal<Optional<Activity>> caller = ThreadLocal.withInitial(Optional::empty);
-
-  /// The caller of each transaction or read that is in progress.
-  private final Multiset<Optional<Activity>> callersOfOpenCalls = HashMultiset.create();
 
   /// The time that has passed without any task being run.
   private Duration skipped = Duration.ZERO;
@@ -55,6 +44,7 @@ final class World {
     randomForReruns = seed.newRandomForReruns();
     randomForIdling = seed.newRandomForIdling();
     timeline = new Timeline(this::now, threads::hasEnded, showsInternals);
+    callers = new Callers(timeline);
   }
 
   static Optional<World> ofThisThread() {
@@ -125,48 +115,6 @@ final class World {
     return seed.forcesReruns() && randomForReruns.nextBoolean();
   }
 
-  Optional<Activity> caller() {
-    return caller.get();
-  }
-
-  /// Counts a call of the current [#caller] as in progress, until it has an outcome.
-  void track(CompletableFuture<?> outcome) {
-    Optional<Activity> activity = caller();
-    callersOfOpenCalls.add(activity);
-    outcome.whenComplete((_, _) -> callersOfOpenCalls.remove(activity));
-  }
-
-  boolean callerHasCallInProgress() {
-    return callersOfOpenCalls.contains(caller());
-  }
-
-  /// Code of an application, which may throw one type of checked exception.
-  interface Code<X extends Exception> {
-    void run() throws X;
-  }
-
-  /// Runs an application's code as part of an activity.
-  <X extends Exception> void runAs(Optional<Activity> activity, Code<X> code) throws X {
-    Optional<Activity> outer = caller.get();
-    caller.set(activity);
-    try {
-      code.run();
-    } finally {
-      caller.set(outer);
-    }
-  }
-
-  /// Like [#runAs(Optional, Code)], for an activity that has only a name.
-  <X extends Exception> void runAs(String name, Code<X> code) throws X {
-    runAs(Optional.of(timeline.newActivity("test", Timeline.Kind.NOTE, name)), code);
-  }
-
-  /// Returns an executor whose tasks continue the activity that this thread is running now.
-  Executor continuingOn(Executor executor) {
-    Optional<Activity> activity = caller();
-    return task -> executor.execute(() -> runAs(activity, task::run));
-  }
-
   RandomGenerator random() {
     return random;
   }
@@ -192,6 +140,10 @@ final class World {
 
   Timeline timeline() {
     return timeline;
+  }
+
+  Callers callers() {
+    return callers;
   }
 
   Commits commits() {
