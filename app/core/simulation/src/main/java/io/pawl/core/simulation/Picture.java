@@ -223,7 +223,7 @@ final class Picture {
     int free = 0;
     for (int column = 0; column < columns.size(); column++) {
       if (x(column) >= free) {
-        String label = Timeline.format(columns.get(column));
+        String label = TimelineText.formatTime(columns.get(column));
         canvas.verticalLine("grid", x(column), top - LINE / 4, bottom);
         canvas.text("faint", x(column), top - 2 * LINE / 3, label, MAX_CAPTION_LENGTH);
         free = x(column) + widthOf(label) + 2 * MARGIN;

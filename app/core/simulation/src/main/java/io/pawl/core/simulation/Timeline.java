@@ -2,7 +2,6 @@
 package io.pawl.core.simulation;
 
 import com.google.common.base.Ascii;
-import com.google.common.base.Strings;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.pawl.core.internal.replica.call.ApplicationException;
 import io.pawl.core.internal.replica.call.CallMode;
@@ -13,24 +12,18 @@ import io.pawl.domain.machine.Proposal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The story of one run, which a failure tells as text and draws as a [Picture].
+/// The story of one run, which a failure tells as [text][TimelineText] and draws as a [Picture].
 ///
 /// It consists of events, each of which belongs to an *activity*, such as an action, a call or an
 /// incident. The text has a line for each event, and the picture has a row for each activity.
 final class Timeline {
-  private static final int REPORTED_EVENTS = 300;
   private static final int MAX_VALUE_LENGTH = 200;
   private static final int MAX_CALLER_LENGTH = 40;
-
-  /// The text folds longer sequences of calls that no action caused.
-  private static final int MAX_UNFOLDED_CALLS = 2;
 
   private final Supplier<Duration> now;
   private final BooleanSupplier hasRunEnded;
@@ -134,6 +127,11 @@ final class Timeline {
           .orElse("a callback");
     }
 
+    /// Returns an activity that stands for this many other calls of the same caller.
+    Activity standInForCalls(long count) {
+      return new Activity("", Kind.CALL, count + " calls", caller);
+    }
+
     /// Whether this is a call that no action caused, such as one of the setup or of a check.
     boolean isBackgroundCall() {
       return kind == Kind.CALL
@@ -169,7 +167,7 @@ final class Timeline {
   }
 
   void recordAdvanceOfClock(Duration duration) {
-    String amount = format(duration).replace(" 0.000 s", "").replace(".000", "");
+    String amount = TimelineText.formatTime(duration).replace(" 0.000 s", "").replace(".000", "");
     record("clock", Kind.MILESTONE, "advances by " + amount);
   }
 
@@ -227,83 +225,16 @@ final class Timeline {
     return proposal.command().getClass().getSimpleName();
   }
 
-  /// Formats a time as in `0.270 s` or `30 d 1 h 12.000 s`.
-  static String format(Duration time) {
-    String days = time.toDays() == 0 ? "" : time.toDays() + " d ";
-    String hours = time.toHoursPart() == 0 ? "" : time.toHoursPart() + " h ";
-    String minutes = time.toMinutesPart() == 0 ? "" : time.toMinutesPart() + " min ";
-    double seconds = time.minusMinutes(time.toMinutes()).toMillis() / 1e3;
-    return days + hours + minutes + String.format(Locale.ROOT, "%.3f s", seconds);
-  }
-
   List<Event> events() {
     return List.copyOf(events);
   }
 
   List<String> lines() {
-    return linesOf(eventsInText());
+    return TimelineText.allLines(events);
   }
 
   /// The text of a failure, which folds calls unless the test has asked for internals.
   String latestLines() {
-    List<Event> all = showsInternals ? eventsInText() : folded(eventsInText());
-    int omitted = Math.max(0, all.size() - REPORTED_EVENTS);
-    String latest = String.join("\n", linesOf(all.subList(omitted, all.size())));
-    return omitted == 0 ? latest : "(%s earlier events)%n%s".formatted(omitted, latest);
-  }
-
-  /// Leaves out the start of a call, which follows from the line before.
-  private List<Event> eventsInText() {
-    return events.stream()
-        .filter(it -> it.activity().kind != Kind.CALL || it.mark() != Mark.START)
-        .toList();
-  }
-
-  /// Shortens each sequence of events that come from the background calls of one caller.
-  private List<Event> folded(List<Event> all) {
-    List<Event> result = new ArrayList<>();
-    int start = 0;
-    for (int end = 1; end <= all.size(); end++) {
-      if (end == all.size() || !foldTogether(all.get(start).activity(), all.get(end).activity())) {
-        result.addAll(withOnlyLastCall(all.subList(start, end)));
-        start = end;
-      }
-    }
-    return result;
-  }
-
-  private static boolean foldTogether(Activity one, Activity other) {
-    return one.isBackgroundCall()
-        && other.isBackgroundCall()
-        && one.callerName().equals(other.callerName());
-  }
-
-  private List<Event> withOnlyLastCall(List<Event> sequence) {
-    long calls = sequence.stream().map(Event::activity).distinct().count();
-    if (calls <= MAX_UNFOLDED_CALLS) {
-      return sequence;
-    }
-    Activity last = sequence.getLast().activity();
-    Activity others = new Activity("", Kind.CALL, (calls - 1) + " calls", last.caller);
-    Event summary =
-        new Event(sequence.getFirst().time(), others, Mark.MOMENT, "are folded", () -> "");
-    return Stream.concat(
-            Stream.of(summary), sequence.stream().filter(it -> it.activity().equals(last)))
-        .toList();
-  }
-
-  private static List<String> linesOf(List<Event> shown) {
-    int width = shown.stream().mapToInt(it -> format(it.time()).length()).reduce(10, Math::max);
-    return shown.stream()
-        .map(it -> Strings.padStart(format(it.time()), width, ' ') + "  " + sentenceOf(it))
-        .toList();
-  }
-
-  private static String sentenceOf(Event event) {
-    Activity activity = event.activity();
-    String indent = activity.kind == Kind.CALL ? "   " : "";
-    return "%-5s %s%s %s"
-        .formatted(activity.actor, indent, activity.title(), event.text())
-        .stripTrailing();
+    return TimelineText.latestLines(events, /* foldsCalls= */ !showsInternals);
   }
 }
