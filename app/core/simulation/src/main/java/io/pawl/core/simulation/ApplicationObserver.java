@@ -15,15 +15,17 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Adds the calls and the watches of one process to the timeline, and checks how they end.
+/// Follows the application's calls and watches in one process. It adds them to the timeline, and
+/// fails the run if a watch ends unexpectedly. Each transaction or read gets an [ObservedCall].
 final class ApplicationObserver implements CallObserver {
 
   private final World world;
   private final SimulatedNode node;
   private final Pauses pauses;
   private final Predicate<Throwable> isExpected;
-  private int watches;
+  private int watchesOpened;
 
+  /// @param isExpected whether the test is [expecting][Simulation#expecting] an exception
   ApplicationObserver(
       World world, SimulatedNode node, Pauses pauses, Predicate<Throwable> isExpected) {
     this.world = world;
@@ -52,15 +54,15 @@ final class ApplicationObserver implements CallObserver {
   private void onEnd(ObservedCall call, @Nullable Object value, @Nullable Throwable thrown) {
     call.onOutcome(value, thrown);
     if (thrown instanceof Fault fault && fault.sentinel() == CoreError.OUTCOME_UNKNOWN) {
-      node.unknownOutcomes().fire(node);
+      node.outcomeUnknown().fire(node);
     }
   }
 
   @Override
   public <T> WatchListener<T> onWatch(WatchListener<T> listener) {
     node.checkCaller();
-    watches++;
-    Activity watch = world.timeline().newActivity(node, Kind.WATCH, "watch " + watches);
+    watchesOpened++;
+    Activity watch = world.timeline().newActivity(node, Kind.WATCH, "watch " + watchesOpened);
     return new WatchListener<>() {
       @Override
       public void onResult(T result) throws Exception {
@@ -68,7 +70,8 @@ final class ApplicationObserver implements CallObserver {
         try {
           world.callers().runAs(Optional.of(watch), () -> listener.onResult(result));
         } catch (AssertionError e) {
-          // The watch would not report this if its node has crashed meanwhile.
+          // If the node crashed while the listener ran, the watch has already ended, and would not
+          // report the listener's failed assertion.
           onWatchFailure(e);
           throw e;
         }
@@ -90,10 +93,12 @@ final class ApplicationObserver implements CallObserver {
     };
   }
 
-  /// A listener's calls must fail once its process has exited, so that is no sign of a bug.
+  /// Fails the run, unless the failure is harmless. A [Fault] is harmless after the process has
+  /// exited, because a listener's calls must fail then. Any other exception must be expected.
   @Override
   public void onWatchFailure(Throwable failure) {
-    if (failure instanceof Fault ? node.isRunning() : !isExpected.test(failure)) {
+    boolean isHarmless = failure instanceof Fault ? !node.isRunning() : isExpected.test(failure);
+    if (!isHarmless) {
       world.fail(new AssertionError("A watch has ended with " + failure, failure));
     }
   }

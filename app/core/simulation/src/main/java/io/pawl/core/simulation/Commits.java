@@ -24,13 +24,17 @@ import java.util.stream.Stream;
 /// but the simulation sees every member apply the log. It can therefore say whether a commit in
 /// doubt took effect, and whose commit caused a conflict.
 final class Commits {
-  /// Those that may still take effect, in the order of their start.
+  /// The commits that may still take effect, in the order of their start.
   private final Map<RequestId, Commit> pending = new LinkedHashMap<>();
 
+  /// The commits that have taken effect.
   private final NavigableMap<Long, Commit> byRevision = new TreeMap<>();
+
   private final List<Waiter> waiters = new ArrayList<>();
 
-  /// @param revision completes once it has taken effect
+  /// The writes that one run of a transaction has proposed.
+  ///
+  /// @param revision completes once the commit has taken effect
   record Commit(RequestId id, Activity call, WrittenRows rows, CompletableFuture<Long> revision) {
 
     boolean hasTakenEffect() {
@@ -67,22 +71,28 @@ final class Commits {
     pending.remove(commit.id());
   }
 
-  /// Reports a proposal of an entry, when the first member has applied that entry.
+  /// Learns whether a proposal has taken effect, when the first member has applied its entry.
+  /// Proposals other than the application's pending commits are ignored.
   ///
-  /// @param state that member's
+  /// @param state the state of that member, which stores the proposal's result
   void onApplied(Proposal proposal, State state) {
     Commit commit = pending.get(proposal.id());
-    if (commit != null
-        && StateMachine.earlierResult(state, commit.id()).orElse(null)
-            instanceof Result.Done done) {
-      pending.remove(commit.id());
-      byRevision.put(done.revision(), commit);
-      commit.call().record(Mark.COMMIT, "commits", () -> " " + commit.rows().describe());
-      commit.revision().complete(done.revision());
-      waiters.removeIf(waiter -> waiter.change().isDone());
-      waiters.forEach(
-          waiter -> commit.changeIn(waiter.keys()).ifPresent(waiter.change()::complete));
+    if (commit == null) {
+      return;
     }
+    Optional<Result> result = StateMachine.earlierResult(state, commit.id());
+    if (result.isPresent() && result.get() instanceof Result.Done done) {
+      onEffect(commit, done.revision());
+    }
+  }
+
+  private void onEffect(Commit commit, long revision) {
+    pending.remove(commit.id());
+    byRevision.put(revision, commit);
+    commit.call().record(Mark.COMMIT, "commits", () -> " " + commit.rows().describe());
+    commit.revision().complete(revision);
+    waiters.removeIf(waiter -> waiter.change().isDone());
+    waiters.forEach(waiter -> commit.changeIn(waiter.keys()).ifPresent(waiter.change()::complete));
   }
 
   /// Returns the first change to any of these keys after a revision.

@@ -32,11 +32,11 @@ final class Disks {
     return new SimulatedDisk(engine.name(), new DiskLocation(engine, () -> directory));
   }
 
-  SimulatedDisk withSameEngine(SimulatedDisk disk) {
+  SimulatedDisk createWithSameEngine(SimulatedDisk disk) {
     return create(indexOf(disk));
   }
 
-  SimulatedDisk withNextEngine(SimulatedDisk disk) {
+  SimulatedDisk createWithNextEngine(SimulatedDisk disk) {
     return create(indexOf(disk) + 1);
   }
 

@@ -12,15 +12,16 @@ import io.pawl.domain.fault.Kind;
 import io.pawl.domain.fault.Sentinel;
 import java.util.Set;
 
-/// Tells the failures that a simulated incident can cause from bugs.
+/// Distinguishes the failures that a simulated incident can cause from those that reveal a bug.
 final class ExpectedFailures {
   private ExpectedFailures() {}
 
   /// Whether an exception, or one that it wraps, says that a node or the cluster was unavailable.
+  /// If it finds a fault that reveals a bug first, it throws that fault.
   static boolean isOutage(Throwable thrown) {
     return Throwables.getCausalChain(thrown).stream()
         .filter(Fault.class::isInstance)
-        .anyMatch(fault -> expected(fault).kind().retry() != Kind.Retry.NEVER);
+        .anyMatch(fault -> requireExpected(fault).kind().retry() != Kind.Retry.NEVER);
   }
 
   static boolean isBug(Fault fault) {
@@ -28,11 +29,12 @@ final class ExpectedFailures {
   }
 
   /// Returns the sentinel of a failure that an incident can cause, and rethrows any other.
-  static Sentinel expected(Throwable thrown) {
+  static Sentinel requireExpected(Throwable thrown) {
     Throwable cause = Failures.causeOf(thrown);
     if (cause instanceof Fault fault && !isBug(fault)) {
       if (fault.sentinel() == CoreError.OUTCOME_UNKNOWN && fault.getCause() != null) {
-        expected(fault.getCause()); // A retry may have run into a bug.
+        // The outcome may be unknown because a retry ran into a bug.
+        requireExpected(fault.getCause());
       }
       return fault.sentinel();
     }

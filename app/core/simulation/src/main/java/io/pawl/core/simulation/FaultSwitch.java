@@ -5,22 +5,24 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// A fault that can have overlapping causes, and lasts until the last of them has ended.
+/// Turns a simulated fault on and off, such as the lag of a member. Several causes may overlap, and
+/// the fault stays on until the last of them has ended.
 final class FaultSwitch {
-  private final Consumer<Boolean> setter;
+  private final Consumer<Boolean> setOn;
   private int causes;
 
-  FaultSwitch(Consumer<Boolean> setter) {
-    this.setter = setter;
+  FaultSwitch(Consumer<Boolean> setOn) {
+    this.setOn = setOn;
   }
 
+  /// Adds a cause that lasts until `end`. The result completes once that cause has been removed.
   @CanIgnoreReturnValue
-  CompletableFuture<Void> onUntil(CompletableFuture<?> end) {
+  CompletableFuture<Void> turnOnUntil(CompletableFuture<?> end) {
     causes++;
-    setter.accept(true);
+    setOn.accept(true);
     return end.thenRun(() -> {
       causes--;
-      setter.accept(causes > 0);
+      setOn.accept(causes > 0);
     });
   }
 }

@@ -18,7 +18,7 @@ import net.jqwik.api.Combinators;
 /// @param duration until the fault ends, or from a rotation to the retirement. A snapshot, a leader
 ///   change, a rekey and a lost acknowledgment ignore it
 public record Incident(Kind kind, int member, Duration duration) {
-  /// What happens to the member. Shrinking prefers the earlier kinds.
+  /// What happens to the member, which is "it" below. Shrinking prefers the earlier kinds.
   public enum Kind {
     /// The cluster elects a leader, which may be the same one. The member plays no part.
     LEADER_CHANGE,
@@ -61,6 +61,7 @@ public record Incident(Kind kind, int member, Duration duration) {
     LOST_ACKNOWLEDGMENT
   }
 
+  /// The most by which a [Kind#CLOCK_SKEW] shifts a clock, in either direction.
   public static final Duration MAX_CLOCK_SKEW = Duration.ofMillis(100);
 
   /// The durations to generate. There are few, so that shrinking is quick. The last one exceeds the

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Brings about [Incident]s. Each method's future completes once its incident has ended.
 final class Incidents {
-  /// About as long as a write takes.
+  /// The longest delay before an incident begins, which is about as long as a write takes.
   private static final Duration MAX_ONSET = Duration.ofMillis(30);
 
   private static final Duration MAX_WAIT_FOR_COMMIT = Duration.ofSeconds(2);
@@ -48,32 +48,55 @@ final class Incidents {
   private boolean isReplacing;
 
   Incidents(World world, Nodes nodes, Nonces nonces) {
-    this.nonces = nonces;
     this.world = world;
     this.nodes = nodes;
+    this.nonces = nonces;
   }
 
+  /// The second processes of the members that have been cloned.
+  List<SimulatedNode> clones() {
+    return List.copyOf(clones);
+  }
+
+  /// Chooses the moment and the process for an incident.
   CompletableFuture<?> inject(Incident incident) {
     if (incident.kind() == Kind.LOST_ACKNOWLEDGMENT) {
       return nextWriter()
-          .thenCompose(
-              writer -> writer.map(it -> strike(it, incident)).orElse(completedFuture(null)));
+          .thenCompose(writer ->
+              writer.map(it -> runUnlessSkipped(it, incident)).orElse(completedFuture(null)));
     }
     int index = (incident.member() - 1) % nodes.all().size();
     return world
         .time()
-        .after(world.upTo(MAX_ONSET))
-        .thenCompose(_ -> strike(nodes.all().get(index), incident));
+        .after(world.randomUpTo(MAX_ONSET))
+        .thenCompose(_ -> runUnlessSkipped(nodes.all().get(index), incident));
   }
 
-  /// Completes as soon as a process has sent a commit, before the response can arrive.
+  /// Completes as soon as a process has sent a commit, before the response can arrive. The result
+  /// is empty if no process sends one in time.
   private CompletableFuture<Optional<SimulatedNode>> nextWriter() {
     CompletableFuture<Optional<SimulatedNode>> writer =
         world.time().after(MAX_WAIT_FOR_COMMIT).thenApply(_ -> Optional.empty());
     for (SimulatedNode node : nodes.all()) {
-      node.commits().next().thenRun(() -> writer.complete(Optional.of(node)));
+      node.commitSent().next().thenRun(() -> writer.complete(Optional.of(node)));
     }
     return writer;
+  }
+
+  private CompletableFuture<Void> runUnlessSkipped(SimulatedNode node, Incident incident) {
+    Kind kind = incident.kind();
+    if (!node.isRunning() || !isPossible(kind) || underWay.containsEntry(node, kind)) {
+      return completedFuture(null);
+    }
+    underWay.put(node, kind);
+    Timeline.Kind shownAs = OUTAGES.contains(kind) ? Timeline.Kind.OUTAGE : Timeline.Kind.INCIDENT;
+    Activity activity = world.timeline().newActivity(node, shownAs, kind.name());
+    activity.record(Mark.START, "begins");
+    return begin(kind, node, incident.duration())
+        .thenRun(() -> {
+          underWay.remove(node, kind);
+          activity.record(Mark.SUCCESS, "ends");
+        });
   }
 
   private boolean isPossible(Kind kind) {
@@ -84,49 +107,25 @@ final class Incidents {
     };
   }
 
-  private CompletableFuture<Void> strike(SimulatedNode node, Incident incident) {
-    Kind kind = incident.kind();
-    if (!node.isRunning() || !isPossible(kind) || !underWay.put(node, kind)) {
-      return completedFuture(null);
-    }
-    Activity activity =
-        world
-            .timeline()
-            .newActivity(
-                node,
-                OUTAGES.contains(kind) ? Timeline.Kind.OUTAGE : Timeline.Kind.INCIDENT,
-                kind.name());
-    activity.record(Mark.START, "begins");
-    return begin(kind, node, incident.duration())
-        .thenRun(() -> {
-          underWay.remove(node, kind);
-          activity.record(Mark.SUCCESS, "ends");
-        });
-  }
-
-  /// The second processes of the members that have been cloned.
-  List<SimulatedNode> clones() {
-    return List.copyOf(clones);
-  }
-
   private CompletableFuture<?> begin(Kind kind, SimulatedNode node, Duration duration) {
     CompletableFuture<Void> end = world.time().after(duration);
     return switch (kind) {
       case LEADER_CHANGE -> CompletableFuture.runAsync(nodes::deposeLeader, Runnable::run);
-      case SNAPSHOT -> report(node, "snapshot", node.log().takeSnapshot());
-      case STORAGE_KEY_ROTATION -> rotate(node, Purpose.STORAGE, duration);
-      case RAFT_KEY_ROTATION -> rotate(node, Purpose.RAFT, duration);
-      case LAG -> node.lag().onUntil(end);
-      case CONGESTION -> new FaultSwitch(node.log()::setCongested).onUntil(end);
-      case RESPONSE_LOSS -> node.responseLoss().onUntil(end);
-      case PARTITION -> new FaultSwitch(node.log()::setPartitioned).onUntil(end);
-      case CLOCK_SKEW -> shiftClock(node, world.upTo(Incident.MAX_CLOCK_SKEW), end);
+      case SNAPSHOT -> recordOutcome(node, "snapshot", node.log().takeSnapshot());
+      case STORAGE_KEY_ROTATION -> rotateAndRetire(node, Purpose.STORAGE, duration);
+      case RAFT_KEY_ROTATION -> rotateAndRetire(node, Purpose.RAFT, duration);
+      case LAG -> node.lag().turnOnUntil(end);
+      case CONGESTION -> new FaultSwitch(node.log()::setCongested).turnOnUntil(end);
+      case RESPONSE_LOSS -> node.responseLoss().turnOnUntil(end);
+      case PARTITION -> new FaultSwitch(node.log()::setPartitioned).turnOnUntil(end);
+      case CLOCK_SKEW -> shiftClock(node, world.randomUpTo(Incident.MAX_CLOCK_SKEW), end);
       case CLOCK_JUMP -> shiftClock(node, CLOCK_JUMP, end);
-      case CRASH -> crash(node, node.disk(), end);
-      case STORE_LOSS -> crash(node, nodes.disks().withSameEngine(node.disk()), end);
+      case CRASH -> crashAndRestart(node, node.disk(), end);
+      case STORE_LOSS ->
+          crashAndRestart(node, nodes.disks().createWithSameEngine(node.disk()), end);
       case CLONE -> runClone(node, end);
       case REPLACEMENT -> replace(node, end);
-      case REKEY -> report(node, "rekey", node.database().async().keys().rekey());
+      case REKEY -> recordOutcome(node, "rekey", node.database().async().keys().rekey());
       case ENGINE_SWITCH -> switchEngine(node, end);
       case LOST_ACKNOWLEDGMENT -> loseAcknowledgment(node);
     };
@@ -134,15 +133,15 @@ final class Incidents {
 
   private CompletableFuture<?> loseAcknowledgment(SimulatedNode node) {
     return node.responseLoss()
-        .onUntil(
+        .turnOnUntil(
             CompletableFuture.anyOf(
-                node.unknownOutcomes().next(), world.time().after(MAX_ACKNOWLEDGMENT_LOSS)));
+                node.outcomeUnknown().next(), world.time().after(MAX_ACKNOWLEDGMENT_LOSS)));
   }
 
   private CompletableFuture<?> switchEngine(SimulatedNode node, CompletableFuture<?> end) {
-    SimulatedDisk next = nodes.disks().withNextEngine(node.disk());
+    SimulatedDisk next = nodes.disks().createWithNextEngine(node.disk());
     world.record(node, "switches from %s to %s".formatted(node.disk().engine(), next.engine()));
-    return crash(node, next, end);
+    return crashAndRestart(node, next, end);
   }
 
   private CompletableFuture<?> shiftClock(
@@ -152,9 +151,10 @@ final class Incidents {
     return end.thenRun(() -> node.system().shiftClock(offset.negated()));
   }
 
-  private CompletableFuture<?> rotate(SimulatedNode node, Purpose purpose, Duration pause) {
+  private CompletableFuture<?> rotateAndRetire(
+      SimulatedNode node, Purpose purpose, Duration pause) {
     AsyncKeys keys = node.database().async().keys();
-    return report(
+    return recordOutcome(
         node,
         "retirement",
         keys.active(purpose)
@@ -164,41 +164,40 @@ final class Incidents {
                     .thenCompose(_ -> keys.retire(old))));
   }
 
-  /// An operation may fail during other incidents, but it must not do harm.
-  private CompletableFuture<?> report(SimulatedNode node, String name, CompletableFuture<?> call) {
-    return call.handle((_, thrown) -> {
-      world.record(
-          node,
-          name
-              + (thrown == null
-                  ? " succeeds"
-                  : " fails with " + ExpectedFailures.expected(thrown)));
-      return name;
-    });
+  /// Adds the end of an operation to the timeline. The operation may fail because of other
+  /// incidents, so the result fails only if the failure reveals a bug.
+  private CompletableFuture<?> recordOutcome(
+      SimulatedNode node, String name, CompletableFuture<?> call) {
+    return call.handle((_, thrown) ->
+            thrown == null
+                ? " succeeds"
+                : " fails with " + ExpectedFailures.requireExpected(thrown))
+        .thenAccept(outcome -> world.record(node, name + outcome));
   }
 
-  private CompletableFuture<?> crash(
-      SimulatedNode node, SimulatedDisk next, CompletableFuture<?> end) {
+  private CompletableFuture<?> crashAndRestart(
+      SimulatedNode node, SimulatedDisk nextDisk, CompletableFuture<?> end) {
     node.crash();
-    return end.thenRun(() -> nodes.start(node.self(), next));
+    return end.thenRun(() -> nodes.start(node.self(), nextDisk));
   }
 
   private CompletableFuture<?> runClone(SimulatedNode node, CompletableFuture<?> end) {
-    node.kill();
-    SimulatedDisk copy = nodes.disks().withSameEngine(node.disk());
+    node.stop();
+    SimulatedDisk copy = nodes.disks().createWithSameEngine(node.disk());
     node.disk().copyTo(copy);
     nodes.start(node.self(), node.disk());
-    SimulatedNode clone = nodes.launch(node.self(), copy);
+    SimulatedNode clone = nodes.startUnlisted(node.self(), copy);
     clones.add(clone);
     // Make both processes encrypt now, so that they race for an epoch under the raft key. That
     // would rarely happen by chance.
     List.of(nodes.named(node.self().node()), clone).forEach(this::encryptOnce);
     return end.thenRun(() -> {
       clones.remove(clone);
-      clone.kill();
+      clone.stop();
     });
   }
 
+  /// Encrypts an empty message once the process has caught up, for which it must register an epoch.
   private void encryptOnce(SimulatedNode node) {
     node.database()
         .async()
@@ -206,17 +205,18 @@ final class Incidents {
         .active(Purpose.RAFT)
         .thenCompose(_ -> node.replica().keys().sealers().active(Runnable::run))
         .thenApply(sealer -> Bytes.wrap(sealer.seal(new byte[0], new byte[0])))
-        .thenAccept(envelope -> nonces.used(node, envelope));
+        .thenAccept(envelope -> nonces.onEncrypted(node, envelope));
   }
 
   private CompletableFuture<?> replace(SimulatedNode node, CompletableFuture<?> end) {
     isReplacing = true;
-    node.kill();
+    node.stop();
     RaftMember successor = nodes.newMember(node.self().node());
     Applicant applicant =
         new Applicant(
             successor, ClusterVersion.SUPPORTED, /* wasMember= */ false, List.of(node.self().id()));
-    return end.thenRun(() -> nodes.start(successor, nodes.disks().withSameEngine(node.disk())))
+    return end.thenRun(
+            () -> nodes.start(successor, nodes.disks().createWithSameEngine(node.disk())))
         .thenCompose(_ -> join(applicant))
         .thenRun(() -> isReplacing = false);
   }

@@ -69,39 +69,43 @@ public final class Instances<S> {
     return List.copyOf(instances.values()).stream().flatMap(it -> it.await().stream()).toList();
   }
 
+  /// Attaches an instance to a new process. It starts after the setup, and stops with its process.
   void startOn(SimulatedNode node) {
     Instance instance = new Instance(node);
     checkState(
         instances.putIfAbsent(node.database(), instance) == null,
         "The simulation already hosts these instances. Call hosting only once for them.");
-    node.world().endOfSetUp().thenRun(instance::launch);
+    node.world().endOfSetUp().thenRun(instance::requestStart);
     node.exit().thenRun(() -> node.world().threads().fork(instance::stop));
     node.world().closeAtEnd(() -> instances.remove(node.database()));
     node.world().stopAtEnd(instance::stop);
   }
 
+  /// The application in one process.
   private final class Instance {
     private final SimulatedNode node;
 
     /// The timeline leaves out the start of the first instances, which every run has.
     private final boolean isRestart;
 
+    /// Empty until the factory has returned, and again once the instance has stopped.
     private Optional<S> application = Optional.empty();
-    private boolean isLaunched;
+
+    private boolean isStartRequested;
 
     Instance(SimulatedNode node) {
       this.node = node;
       this.isRestart = node.world().endOfSetUp().isDone();
     }
 
-    void launch() {
-      if (!isLaunched) {
-        isLaunched = true;
-        node.execute(this::start);
+    void requestStart() {
+      if (!isStartRequested) {
+        isStartRequested = true;
+        node.execute(this::tryToStart);
       }
     }
 
-    private void start() {
+    private void tryToStart() {
       try {
         node.world()
             .callers()
@@ -110,19 +114,20 @@ public final class Instances<S> {
       } catch (Exception e) {
         node.world().record(node, "the application's start " + Timeline.describeEnd(null, e));
         requireCausedByIncident(e);
-        node.system().schedule(RESTART_DELAY, this::start);
+        node.system().schedule(RESTART_DELAY, this::tryToStart);
         return;
       }
       if (!node.isRunning()) {
-        stop();
+        stop(); // The node stopped while the factory ran.
       } else if (isRestart) {
         node.world().record(node, "the application restarts");
       }
     }
 
-    /// Returns empty if the node has stopped.
+    /// Waits for the application, or returns empty if the node has stopped. If the setup asks for
+    /// the application, this starts it early.
     Optional<S> await() {
-      launch();
+      requestStart();
       node.world().time().runUntil(() -> application.isPresent() || !node.isRunning());
       return application;
     }

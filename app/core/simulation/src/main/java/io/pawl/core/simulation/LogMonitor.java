@@ -40,11 +40,11 @@ final class LogMonitor {
       public void proposed(Proposal proposal, CompletableFuture<Result> result) {
         // The nonce has been used, even if the command is never appended.
         if (proposal.command() instanceof SealedCommand sealed) {
-          nonces.used(node, sealed.envelope());
+          nonces.onEncrypted(node, sealed.envelope());
         }
         Proposal opened = node.replica().keys().raftCipher().open(proposal);
         result.thenAccept(it -> onResult(node, opened, it));
-        node.report(opened);
+        node.reportProposed(opened);
       }
 
       @Override
@@ -83,7 +83,7 @@ final class LogMonitor {
       case Result.Unknown _ -> recordInternal(node, () -> command + " gets no response");
       case Result.Done _ -> {
         if (proposal.command() instanceof Register register) {
-          nonces.registered(node, register.registration());
+          nonces.onGranted(node, register.registration());
         }
       }
     }

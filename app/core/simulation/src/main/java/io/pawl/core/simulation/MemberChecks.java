@@ -35,7 +35,7 @@ final class MemberChecks {
     checkStores();
     restartAll(
         "restarts every member without its store",
-        node -> nodes.disks().withSameEngine(node.disk()));
+        node -> nodes.disks().createWithSameEngine(node.disk()));
     checkStores();
     for (Purpose purpose : Purpose.values()) {
       retireOldestKey(cluster, purpose);
@@ -54,7 +54,7 @@ final class MemberChecks {
 
   private void restartAll(String description, Function<SimulatedNode, SimulatedDisk> nextDisk) {
     world.record("check", description);
-    nodes.all().forEach(SimulatedNode::kill);
+    nodes.all().forEach(SimulatedNode::stop);
     nodes.all().forEach(node -> nodes.start(node.self(), nextDisk.apply(node)));
   }
 

@@ -7,7 +7,8 @@ import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.testkit.InMemoryStore;
 import java.util.Optional;
 
-/// Keeps the generations of a store in memory.
+/// A [StoreLocation] that keeps the generations of a store in memory. Each opening gets a new
+/// [GuardedStore], so a generation can be closed and opened again with its rows.
 final class MemoryLocation implements StoreLocation {
   private Optional<InMemoryStore> current = Optional.empty();
   private Optional<InMemoryStore> next = Optional.empty();

@@ -19,10 +19,11 @@ import java.util.Map;
 /// process encrypts with it.
 final class Nonces {
   private final World world;
-  private final Map<Use, Envelope> envelopes = new HashMap<>();
+  private final Map<Use, Envelope> firstEnvelopes = new HashMap<>();
   private final SetMultimap<Epoch, SimulatedNode> grants = HashMultimap.create();
 
-  /// Leaves out the salt, which would hide a failure of the writer registry.
+  /// What two different envelopes must never share. It leaves out their salts, which would usually
+  /// differ, and would thus hide a failure of the writer registry.
   private record Use(DekId key, Nonce nonce) {}
 
   private record Epoch(DekId key, NodeSlot slot, LocalEpoch epoch) {}
@@ -31,7 +32,7 @@ final class Nonces {
     this.world = world;
   }
 
-  void registered(SimulatedNode node, Registration registration) {
+  void onGranted(SimulatedNode node, Registration registration) {
     Epoch epoch = new Epoch(registration.dek(), registration.node().slot(), registration.epoch());
     grants.put(epoch, node);
     if (grants.get(epoch).size() > 1) {
@@ -39,11 +40,12 @@ final class Nonces {
     }
   }
 
-  /// Takes note of an envelope, which may have been seen before.
-  void used(SimulatedNode node, Bytes encoded) {
+  /// Checks an envelope that a process has encrypted. Reporting the same envelope again is
+  /// harmless.
+  void onEncrypted(SimulatedNode node, Bytes encoded) {
     Envelope envelope = Envelope.decode(encoded).orElseThrow();
     Nonce nonce = envelope.nonce();
-    Envelope first = envelopes.putIfAbsent(new Use(envelope.dek(), nonce), envelope);
+    Envelope first = firstEnvelopes.putIfAbsent(new Use(envelope.dek(), nonce), envelope);
     if (first == null) {
       // Defer the check, because the process may learn of its grant just before this class does.
       Epoch epoch = new Epoch(envelope.dek(), nonce.slot(), nonce.epoch());

@@ -58,7 +58,7 @@ final class ObservedCall implements CallObserver.Runs {
     this.pauses = pauses;
     this.mode = mode;
     this.call = world.timeline().startCall(node, mode, world.callers().current());
-    this.isForcedToRerun = world.nextCallReruns();
+    this.isForcedToRerun = world.decideToRerun();
   }
 
   // The runs.
@@ -108,7 +108,8 @@ final class ObservedCall implements CallObserver.Runs {
         };
   }
 
-  /// A node also gives up a run in advance, if several others are committing a row that it read.
+  /// Names the commit that changed a row that the run read. That commit may still be pending,
+  /// because a node also gives up a run in advance if several others are committing such a row.
   private Supplier<String> explainConflict() {
     Footprint keys = changes.orElseThrow().keysRead();
     Optional<Change> cause =
@@ -128,14 +129,15 @@ final class ObservedCall implements CallObserver.Runs {
       call.recordEnd(null, thrown, commit.map(ObservedCall::explainDoubt).orElse(() -> ""));
     } else if (commit.isEmpty()) {
       call.recordEnd(value, null, () -> mode == CallMode.TRANSACT ? ", and writes nothing" : "");
-    } else if (commit.get().hasTakenEffect() && pauses.strikesNext()) {
+    } else if (commit.get().hasTakenEffect() && pauses.decideToPause()) {
       resumption = pause(commit.get()).thenRun(() -> call.recordEnd(value, null));
     } else {
       call.recordEnd(value, null);
     }
   }
 
-  /// A commit can take effect long after its call has failed, so the verdict waits for the reader.
+  /// Says what became of the commit of a failed call. It can take effect long after the failure, so
+  /// the supplier looks again when the timeline is read.
   private static Supplier<String> explainDoubt(Commit commit) {
     if (commit.hasTakenEffect()) {
       return () -> ", although it took effect";
@@ -146,11 +148,12 @@ final class ObservedCall implements CallObserver.Runs {
             : ", and has not committed " + commit.rows().describe();
   }
 
+  /// Pauses the caller until shortly after a later commit has changed a row that it read or wrote.
   private CompletableFuture<?> pause(Commit own) {
-    Changes done = changes.orElseThrow();
+    Changes committed = changes.orElseThrow();
     Footprint keys =
         Footprint.of(
-            Stream.of(done.keysRead(), done.keysWritten())
+            Stream.of(committed.keysRead(), committed.keysWritten())
                 .map(Footprint::ranges)
                 .flatMap(List::stream));
     CompletableFuture<Change> change =
@@ -159,7 +162,7 @@ final class ObservedCall implements CallObserver.Runs {
     return pauses
         .start(node, change)
         .thenRun(() -> {
-          change.cancel(false);
+          change.cancel(false); // Takes effect only if no such commit came in time.
           call.record(Mark.RESUMPTION, "resumes", () -> explainResumption(change));
         });
   }
@@ -170,6 +173,7 @@ final class ObservedCall implements CallObserver.Runs {
         : " after %s changed %s".formatted(change.join().writer(), change.join().row());
   }
 
+  /// Holds back the result while the caller is paused.
   @Override
   public Executor returningOn(Executor callbacks) {
     return task ->

@@ -48,7 +48,7 @@ final class Outcomes {
           fault,
           "No incident causes this Fault, so .expecting cannot accept it. Look for the bug in its stack trace.");
     }
-    Sentinel error = ExpectedFailures.expected(fault);
+    Sentinel error = ExpectedFailures.requireExpected(fault);
     if (error.isAnyOf(CoreError.OUTCOME_UNKNOWN, ClusterError.COMPACTION_INCOMPLETE)) {
       return Outcome.IN_DOUBT;
     }

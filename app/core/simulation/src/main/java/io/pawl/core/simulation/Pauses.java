@@ -22,18 +22,18 @@ final class Pauses {
 
   private final VirtualTime time;
   private final RandomGenerator random;
-  private final boolean isWanted;
+  private final boolean isEnabledBySeed;
   private boolean isAllowed;
 
-  /// The paused callers whose results are outdated.
-  private int overtaken;
+  /// How many callers are still paused although another commit has outdated their results.
+  private int outdatedCallers;
 
-  private Optional<SimulatedNode> latestNode = Optional.empty();
+  private Optional<SimulatedNode> nodeOfLatestPause = Optional.empty();
 
   Pauses(VirtualTime time, Seed seed) {
     this.time = time;
     this.random = seed.newRandomForPauses();
-    this.isWanted = seed.pausesCallers();
+    this.isEnabledBySeed = seed.pausesCallers();
   }
 
   /// Determines whether pauses may start. None may outside the actions, so that the checks find the
@@ -42,10 +42,12 @@ final class Pauses {
     this.isAllowed = isAllowed;
   }
 
-  /// Decides whether to pause the caller of a transaction that has just committed. It spares one
-  /// that is overtaking a paused caller, because the two would otherwise return in order again.
-  boolean strikesNext() {
-    return isWanted && isAllowed && overtaken == 0 && random.nextInt(4) > 0;
+  /// Decides whether to pause the caller of a transaction that has just committed, with a chance of
+  /// three in four. It pauses nobody while a paused caller is outdated. The transaction that
+  /// outdated that caller must return first, or the two would return in the order of their commits
+  /// after all.
+  boolean decideToPause() {
+    return isEnabledBySeed && isAllowed && outdatedCallers == 0 && random.nextInt(4) > 0;
   }
 
   /// Pauses a caller. The future completes once it may resume, or its process has exited.
@@ -55,19 +57,19 @@ final class Pauses {
     Duration afterChange = Duration.ofNanos(1 + random.nextLong(MAX_TIME_AFTER_CHANGE.toNanos()));
     CompletableFuture<Void> end = new CompletableFuture<>();
     change.thenRun(() -> {
-      overtaken++;
-      end.thenRun(() -> overtaken--);
+      outdatedCallers++;
+      end.thenRun(() -> outdatedCallers--);
       time.after(afterChange).thenRun(() -> end.complete(null));
     });
     time.after(MAX_WAIT_FOR_CHANGE).thenRun(() -> end.complete(null));
     node.exit().thenRun(() -> end.complete(null));
-    latestNode = Optional.of(node);
+    nodeOfLatestPause = Optional.of(node);
     return end;
   }
 
   /// Decides whether the next action runs on the node of the latest pause. Only an action there can
   /// race with the paused caller for that process's memory, or see what the caller left in it.
-  Optional<SimulatedNode> nextTarget() {
-    return latestNode.filter(_ -> random.nextBoolean());
+  Optional<SimulatedNode> chooseTarget() {
+    return nodeOfLatestPause.filter(_ -> random.nextBoolean());
   }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 
 /// One row of a [Picture]: a name, a bar or some dots, a caption after them, and notes below them.
 ///
+/// @param lane the name of the node, or of another actor such as the test
 /// @param events in the order of their time
 record PictureRow(
     String lane, Kind kind, String name, List<Event> events, String caption, List<Note> notes) {
@@ -34,13 +35,14 @@ record PictureRow(
     return endOf(events);
   }
 
-  /// If an action shares a row with its call, this returns the action's end, which is the later
-  /// one.
+  /// Returns the last event that ends an activity. If an action shares a row with its call, that is
+  /// the end of the action.
   static Optional<Event> endOf(List<Event> events) {
     return events.reversed().stream().filter(it -> it.mark().isEnd()).findFirst();
   }
 
-  /// The CSS class of its bar and its caption.
+  /// The class of its bar and its caption in the style sheet of [SvgCanvas], which names its
+  /// classes after the marks and the kinds.
   String style() {
     return switch (kind) {
       case ACTION, CALL ->

@@ -35,17 +35,18 @@ final class PictureRows {
   /// An activity, with its calls if it is an action.
   private record Family(Activity head) implements Group {}
 
+  /// The calls of one caller that no action caused.
   private record Fold(String lane, String caller) implements Group {}
 
   /// Returns the rows in the order of their start, except that an action's calls follow it.
   static List<PictureRow> of(List<Event> events) {
     List<PictureRow> rows = new ArrayList<>();
     groupInOrder(events, it -> groupOf(it.activity()))
-        .forEach((group, own) ->
+        .forEach((group, itsEvents) ->
             rows.addAll(
                 switch (group) {
-                  case Family _ -> rowsOfFamily(own);
-                  case Fold fold -> List.of(foldedRow(fold, own));
+                  case Family _ -> rowsOfFamily(itsEvents);
+                  case Fold fold -> List.of(foldedRow(fold, itsEvents));
                 }));
     return rows;
   }
@@ -65,6 +66,7 @@ final class PictureRows {
     return call.caller.filter(it -> it.kind == Kind.ACTION && it.actor.equals(call.actor));
   }
 
+  /// Returns a row for each activity, but merges an action with its only call if both end alike.
   private static List<PictureRow> rowsOfFamily(List<Event> events) {
     List<PictureRow> rows =
         groupInOrder(events, Event::activity).values().stream().map(PictureRows::rowOf).toList();
@@ -73,7 +75,8 @@ final class PictureRows {
     }
     PictureRow action = rows.getFirst();
     PictureRow call = rows.getLast();
-    if (!action.end().map(Event::predicate).equals(call.end().map(Event::predicate))) {
+    boolean endAlike = action.end().map(Event::predicate).equals(call.end().map(Event::predicate));
+    if (!endAlike) {
       return rows;
     }
     String caption = call.name().strip() + " " + call.caption();
@@ -104,6 +107,7 @@ final class PictureRows {
     return PictureRow.endOf(events).map(Event::text).orElse("has not ended");
   }
 
+  /// Joins as many of the latest texts as fit into a caption, but at least one.
   private static String latestThatFit(List<String> texts) {
     for (int count = Math.min(QUOTED_EVENTS, texts.size()); ; count--) {
       String quote = (count < texts.size() ? "..., " : "") + String.join(", ", last(count, texts));

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /// Each run favors one [Pace], because many bugs need it several times in a row. That pace depends
 /// only on the seed, so it stays the same while a scenario shrinks.
 final class Schedule {
-  /// Consecutive seeds favor each of these in turn. A stale read is the hardest to provoke, because
-  /// it needs particular actions in a particular order.
+  /// Consecutive seeds favor each of these in turn. `ON_ACKNOWLEDGMENT` occurs twice, because the
+  /// stale reads that it provokes need particular actions in a particular order.
   private static final List<Pace> FAVORITES =
       List.of(Pace.AT_ONCE, Pace.ON_ACKNOWLEDGMENT, Pace.LATER, Pace.ON_ACKNOWLEDGMENT);
 
@@ -37,7 +37,7 @@ final class Schedule {
   private final Pace favorite;
 
   /// The calls that have started since the schedule last slept.
-  private final List<Started> latest = new ArrayList<>();
+  private final List<Started> recentCalls = new ArrayList<>();
 
   /// Completes once every call and incident that has started so far has ended.
   private CompletableFuture<?> allEnded = CompletableFuture.completedFuture(null);
@@ -45,6 +45,7 @@ final class Schedule {
   /// The member that lacks the latest acknowledged writes, until the schedule next sleeps.
   private Optional<SimulatedNode> laggard = Optional.empty();
 
+  /// The node that has been chosen for the next action.
   private Optional<SimulatedNode> target = Optional.empty();
 
   /// When an action starts, relative to the previous one.
@@ -76,13 +77,14 @@ final class Schedule {
 
   /// Returns the node for the next call, if the schedule has chosen one.
   Optional<SimulatedNode> takeTarget() {
-    Optional<SimulatedNode> taken = target.or(pauses::nextTarget).filter(SimulatedNode::isRunning);
+    Optional<SimulatedNode> taken =
+        target.or(pauses::chooseTarget).filter(SimulatedNode::isRunning);
     target = Optional.empty();
     return taken;
   }
 
   void onStarted(SimulatedNode node, CompletableFuture<?> outcome) {
-    latest.add(new Started(node, outcome));
+    recentCalls.add(new Started(node, outcome));
     allEnded = CompletableFuture.allOf(allEnded, outcome);
   }
 
@@ -90,25 +92,26 @@ final class Schedule {
     allEnded = CompletableFuture.allOf(allEnded, end);
   }
 
-  /// Lets time pass until the next action is due.
+  /// Lets time pass until the next action is due. Three times in four, it takes the favorite pace.
   void awaitNextAction() {
     Pace[] all = Pace.values();
     boolean isTypical = world.random().nextInt(4) > 0;
     switch (isTypical ? favorite : all[world.random().nextInt(all.length)]) {
       case AT_ONCE -> {}
-      case MIDWAY -> sleep(world.upTo(WRITE_TIME));
+      case MIDWAY -> sleep(world.randomUpTo(WRITE_TIME));
       case ON_ACKNOWLEDGMENT -> targetALaggard();
       case LATER -> sleepUnlessANodeStarts();
     }
-    world.nextIdleTime().ifPresent(this::idle);
+    world.chooseIdleTime().ifPresent(this::idle);
   }
 
-  /// Skips time only while the cluster is at rest, because no real call or lag would last for days.
-  /// The first seconds really pass, so that watches and late commits arrive.
+  /// Lets a long time pass, but only if all calls and incidents end soon, because no real call or
+  /// lag would last for days. Most of the time is skipped. The first seconds are simulated, so that
+  /// watches and late commits arrive.
   private void idle(Duration duration) {
     sleepUntil(CompletableFuture.anyOf(allEnded, world.time().after(SETTLING_TIME)));
     if (allEnded.isDone()) {
-      sleep(Duration.ofNanos(1)); // So that those calls strictly precede the idle time.
+      sleep(Duration.ofNanos(1)); // So that the ended calls strictly precede the idle time.
       world.timeline().recordAdvanceOfClock(duration);
       Duration simulated = Comparators.min(duration, SETTLING_TIME);
       sleep(simulated);
@@ -118,40 +121,43 @@ final class Schedule {
 
   private void sleepUnlessANodeStarts() {
     CompletableFuture<SimulatedNode> started = nodes.nextStart();
-    sleepUntil(CompletableFuture.anyOf(started, world.time().after(world.upTo(MAX_GAP))));
+    sleepUntil(CompletableFuture.anyOf(started, world.time().after(world.randomUpTo(MAX_GAP))));
     if (started.isDone()) {
-      sleep(world.upTo(READ_TIME));
+      sleep(world.randomUpTo(READ_TIME));
       target = Optional.of(started.join());
     }
   }
 
-  /// Several actions may share a laggard, because any of them could be the one that reads.
+  /// Sends the next action to a member that lacks acknowledged writes. Several actions in a row may
+  /// go to the same one, because any of them could be the action that reads.
   private void targetALaggard() {
     if (laggard.isEmpty() || world.random().nextBoolean()) {
-      awaitAcknowledgments();
+      createLaggard();
     }
     target = laggard;
   }
 
-  private void awaitAcknowledgments() {
+  /// Waits for the recent calls, while the followers that made none of them apply nothing. If the
+  /// calls end in time, the follower that is furthest behind becomes the laggard.
+  private void createLaggard() {
     CompletableFuture<?> outcomes =
         CompletableFuture.allOf(
-            latest.stream().map(Started::outcome).toArray(CompletableFuture<?>[]::new));
+            recentCalls.stream().map(Started::outcome).toArray(CompletableFuture<?>[]::new));
     CompletableFuture<?> end = CompletableFuture.anyOf(outcomes, world.time().after(MAX_GAP));
     List<SimulatedNode> bystanders =
         nodes.all().stream()
             .filter(node ->
-                node.isRunning() && latest.stream().map(Started::node).noneMatch(node::equals))
+                node.isRunning() && recentCalls.stream().map(Started::node).noneMatch(node::equals))
             .filter(node -> !node.replica().consensus().isLeader())
             .toList();
     CompletableFuture<?> endOfLag = end.thenCompose(_ -> world.time().after(READ_TIME));
-    bystanders.forEach(node -> node.lag().onUntil(endOfLag));
+    bystanders.forEach(node -> node.lag().turnOnUntil(endOfLag));
 
     // A paused caller would withhold the acknowledgment that the next action must follow.
     pauses.setAllowed(false);
     sleepUntil(end);
     pauses.setAllowed(true);
-    sleep(Duration.ofNanos(1)); // So that those calls strictly precede the next one.
+    sleep(Duration.ofNanos(1)); // So that the recent calls strictly precede the next one.
     if (outcomes.isDone()) {
       laggard =
           bystanders.stream().min(Comparator.comparingLong(it -> it.log().status().applied()));
@@ -164,7 +170,7 @@ final class Schedule {
 
   private void sleepUntil(CompletableFuture<?> end) {
     world.time().runUntil(end::isDone);
-    latest.clear();
+    recentCalls.clear();
     laggard = Optional.empty();
   }
 }

@@ -16,9 +16,14 @@ import java.util.stream.Stream;
 /// cluster idles between actions. Among the seeds with the same lower bits, each combination of
 /// traits occurs exactly once. Shrinking can therefore take a trait away, and keep the same random
 /// choices.
+///
+/// The traits are the top seven bits of `value * MULTIPLIER`. The multiplier is odd, so varying the
+/// top seven bits of the value produces every combination.
 record Seed(long value) {
   private static final int TRAIT_BITS = 7;
-  private static final int OTHER_BITS = Long.SIZE - TRAIT_BITS;
+  private static final int LOWER_BITS = Long.SIZE - TRAIT_BITS;
+
+  // The masks of the three traits, within those bits.
   private static final int PAUSE_BITS = 0b11;
   private static final int RERUN_BIT = 0b100;
   private static final int IDLE_BITS = 0b1111000;
@@ -40,7 +45,9 @@ record Seed(long value) {
     return new SplittableRandom(lowerBits());
   }
 
-  /// Decides which calls are forced to run again, without disturbing any other choice.
+  // Each trait has a generator of its own, so that taking it away disturbs no other choice. The
+  // number of splits is what makes them differ.
+
   RandomGenerator newRandomForReruns() {
     return new SplittableRandom(lowerBits()).split();
   }
@@ -69,7 +76,7 @@ record Seed(long value) {
 
   /// Zero for a seed without traits.
   int traits() {
-    return (int) ((value * MULTIPLIER) >>> OTHER_BITS);
+    return (int) ((value * MULTIPLIER) >>> LOWER_BITS);
   }
 
   /// Returns the seeds that differ from this one only by lacking one of its traits.
@@ -87,7 +94,7 @@ record Seed(long value) {
 
   private Seed withTraits(int traits) {
     return LongStream.range(0, 1 << TRAIT_BITS)
-        .mapToObj(upperBits -> new Seed(value ^ (upperBits << OTHER_BITS)))
+        .mapToObj(upperBits -> new Seed(value ^ (upperBits << LOWER_BITS)))
         .filter(seed -> seed.traits() == traits)
         .findFirst()
         .orElseThrow();

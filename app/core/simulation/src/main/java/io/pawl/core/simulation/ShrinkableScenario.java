@@ -23,22 +23,23 @@ record ShrinkableScenario<A>(Seed seed, List<Step<A>> steps) implements Shrinkab
   /// In a calm scenario, only one step in this many may have incidents.
   private static final int CALM_INTERVAL = 8;
 
+  /// A [Scenario.Step] whose parts can shrink.
   record Step<A>(List<Shrinkable<Incident>> incidents, Shrinkable<A> action) {
     Scenario.Step<A> value() {
       return new Scenario.Step<>(Lists.transform(incidents, Shrinkable::value), action.value());
     }
 
-    Step<A> with(List<Shrinkable<Incident>> others) {
+    Step<A> withIncidents(List<Shrinkable<Incident>> others) {
       return new Step<>(others, action);
     }
 
     Stream<Step<A>> withFewerIncidents() {
-      return removals(incidents).map(this::with);
+      return removals(incidents).map(this::withIncidents);
     }
 
     Stream<Step<A>> withSimplerValues() {
       return Stream.concat(
-          replacements(incidents, Shrinkable::shrink).map(this::with),
+          replacements(incidents, Shrinkable::shrink).map(this::withIncidents),
           action.shrink().map(simpler -> new Step<>(incidents, simpler)));
     }
   }
@@ -51,7 +52,8 @@ record ShrinkableScenario<A>(Seed seed, List<Step<A>> steps) implements Shrinkab
       List<Step<A>> steps = new ArrayList<>();
       // Prefer long scenarios, because starting and checking a cluster costs as much as many steps.
       int firstDraw = random.nextInt(MAX_STEPS);
-      int length = 1 + Math.max(firstDraw, random.nextInt(MAX_STEPS));
+      int secondDraw = random.nextInt(MAX_STEPS);
+      int length = 1 + Math.max(firstDraw, secondDraw);
       while (steps.size() < length) {
         boolean isSpared = isCalm && random.nextInt(CALM_INTERVAL) > 0;
         int count = isSpared ? 0 : random.nextInt(MAX_INCIDENTS_PER_STEP + 1);
@@ -77,8 +79,10 @@ record ShrinkableScenario<A>(Seed seed, List<Step<A>> steps) implements Shrinkab
             .map(simpler -> new ShrinkableScenario<>(seed, simpler)));
   }
 
+  /// Returns scenarios with this seed that lack all incidents, some steps, or some incidents.
   private Stream<Shrinkable<Scenario<A>>> shorterWith(Seed otherSeed) {
-    List<Step<A>> withoutIncidents = steps.stream().map(step -> step.with(List.of())).toList();
+    List<Step<A>> withoutIncidents =
+        steps.stream().map(step -> step.withIncidents(List.of())).toList();
     return Streams.concat(
             Stream.of(withoutIncidents).filter(_ -> !incidents().isEmpty()),
             removals(steps).filter(rest -> !rest.isEmpty()),

@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// Holds a member's store, which outlives its processes. A crash undoes commits through the storage
-/// port, so it loses exactly the same ones on every engine.
+/// Holds a member's store, which outlives its processes. It wraps each generation in a
+/// [LossyStore], which can undo the commits that were not synced. A simulated crash therefore loses
+/// exactly the same commits on every engine.
 final class SimulatedDisk implements StoreLocation {
-  /// The prefix of the rows that list a store's replaced pages.
+  /// The prefix of the rows that list the pages that are yet to be deleted. It must equal
+  /// `Garbage.LISTS`, which is not visible here.
   private static final Bytes GARBAGE_LISTS = Bytes.utf8("replaced:");
 
   private final String engine;
@@ -34,8 +36,9 @@ final class SimulatedDisk implements StoreLocation {
     current.ifPresent(store -> store.lose(random.nextInt(store.unsyncedCommits() + 1)));
   }
 
-  /// Checks a store that has just been opened, and so has deleted all of its garbage. An engine
-  /// that drops deletions would not affect any read, but would fill the disk.
+  /// Checks that the engine really deletes rows. One that drops deletions would not affect any
+  /// read, but would fill the disk. Call this just after opening the store, which deletes all
+  /// garbage.
   void checkNoGarbage() {
     current.ifPresent(store ->
         store.scan(
@@ -69,7 +72,7 @@ final class SimulatedDisk implements StoreLocation {
   @Override
   public Optional<WriterRegistryStore> openCurrent() {
     current = files.openCurrent().map(LossyStore::new);
-    return current.map(store -> store);
+    return current.map(WriterRegistryStore.class::cast);
   }
 
   @Override

@@ -9,23 +9,26 @@ import io.pawl.ports.log.LogMaintenance;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/// Rewrites a process's store, and lets the cluster commit or crash between the batches of rows.
+/// Erases old keys from a process's store by rewriting it. As the [RewritePacer] of that rewrite,
+/// it pauses in virtual time between the batches of rows, so that the cluster can commit or crash
+/// there.
 final class SimulatedEraser implements StoreEraser, RewritePacer {
   /// Long enough for a few writes.
   private static final Duration MAX_PAUSE = Duration.ofMillis(50);
 
   private final World world;
   private final LocalStore store;
-  private final Runnable proposeAnything;
+  private final Runnable proposeNoop;
   private boolean isRewriting;
   private boolean isStopped;
 
-  SimulatedEraser(World world, LocalStore store, Runnable proposeAnything) {
+  SimulatedEraser(World world, LocalStore store, Runnable proposeNoop) {
     this.world = world;
     this.store = store;
-    this.proposeAnything = proposeAnything;
+    this.proposeNoop = proposeNoop;
   }
 
+  /// Nothing prevents a simulated member from erasing its store.
   @Override
   public void check() {}
 
@@ -49,7 +52,7 @@ final class SimulatedEraser implements StoreEraser, RewritePacer {
   @Override
   public void beforeBatch() {
     if (world.random().nextBoolean()) {
-      proposeAnything.run();
+      proposeNoop.run();
     }
     pause();
   }
@@ -60,7 +63,7 @@ final class SimulatedEraser implements StoreEraser, RewritePacer {
   }
 
   private void pause() {
-    CompletableFuture<Void> elapsed = world.time().after(world.upTo(MAX_PAUSE));
+    CompletableFuture<Void> elapsed = world.time().after(world.randomUpTo(MAX_PAUSE));
     world.time().runUntil(() -> isStopped || elapsed.isDone());
     if (isStopped) {
       throw StoreError.STORE_CLOSED.fault("The node has crashed.");
@@ -73,7 +76,8 @@ final class SimulatedEraser implements StoreEraser, RewritePacer {
     awaitNoRewrite();
   }
 
-  /// A paused rewrite holds the store's locks, and waiting for those would stop the simulation.
+  /// Waits in virtual time. A paused rewrite holds the store's locks, and a thread that blocked on
+  /// one of them would stop the whole simulation.
   private void awaitNoRewrite() {
     world.time().runUntil(() -> !isRewriting);
   }

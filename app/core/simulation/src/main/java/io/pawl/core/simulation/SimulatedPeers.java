@@ -16,21 +16,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/// One process's requests to the members, which respond as a `Node` does.
+/// Carries one process's requests to the members, with a delay in each direction. It calls a
+/// member's replica directly, as the HTTP routes of a `Node` would.
 final class SimulatedPeers implements Peers {
   private static final Duration MAX_LATENCY = Duration.ofMillis(5);
 
   private final World world;
   private final BooleanSupplier isConnected;
-  private final Function<RaftMember, Optional<Replica>> reachable;
+  private final Function<RaftMember, Optional<Replica>> replicaIfReachable;
 
   /// @param isConnected whether the sender is running, and not partitioned
-  /// @param reachable the replica of a member, if that is connected too
+  /// @param replicaIfReachable the replica of a member, if that member is connected too
   SimulatedPeers(
-      World world, BooleanSupplier isConnected, Function<RaftMember, Optional<Replica>> reachable) {
+      World world,
+      BooleanSupplier isConnected,
+      Function<RaftMember, Optional<Replica>> replicaIfReachable) {
     this.world = world;
     this.isConnected = isConnected;
-    this.reachable = reachable;
+    this.replicaIfReachable = replicaIfReachable;
   }
 
   @Override
@@ -46,24 +49,24 @@ final class SimulatedPeers implements Peers {
 
   @Override
   public CompletableFuture<?> compact(RaftMember member) {
-    return callOnceCurrent(member, replica -> replica.compact(member.id()));
+    return callAfterCatchUp(member, replica -> replica.compact(member.id()));
   }
 
   @Override
   public CompletableFuture<?> erase(RaftMember member) {
-    return callOnceCurrent(
+    return callAfterCatchUp(
         member, replica -> replica.keys().destruction().eraseLocally(member.id()));
   }
 
   @Override
   public CompletableFuture<?> checkErasure(RaftMember member) {
-    return callOnceCurrent(
+    return callAfterCatchUp(
         member, replica -> replica.keys().destruction().checkLocally(member.id()));
   }
 
   @Override
   public CompletableFuture<Boolean> needsKey(RaftMember member, DekId key) {
-    return callOnceCurrent(
+    return callAfterCatchUp(
         member,
         replica -> replica.keys().destruction().isNeededBy(member.id(), key, replica.state()));
   }
@@ -73,7 +76,7 @@ final class SimulatedPeers implements Peers {
     return member.httpAddress();
   }
 
-  private <T> CompletableFuture<T> callOnceCurrent(
+  private <T> CompletableFuture<T> callAfterCatchUp(
       RaftMember member, Function<Replica, T> handler) {
     return call(
         member,
@@ -87,18 +90,19 @@ final class SimulatedPeers implements Peers {
 
   private <T> CompletableFuture<T> call(
       RaftMember member, Function<Replica, CompletableFuture<T>> handler) {
-    return send(member)
+    return deliver(member)
         .thenCompose(handler)
-        .thenCompose(value -> send(member).thenApply(_ -> value));
+        .thenCompose(value -> deliver(member).thenApply(_ -> value));
   }
 
-  /// Delivers one message in either direction, or fails if one of the two is not connected.
-  private CompletableFuture<Replica> send(RaftMember member) {
+  /// Delays a request or a response, and returns the member's replica. It fails if this process or
+  /// the member is not connected by then.
+  private CompletableFuture<Replica> deliver(RaftMember member) {
     return world
         .time()
-        .after(world.upTo(MAX_LATENCY))
+        .after(world.randomUpTo(MAX_LATENCY))
         .thenApply(_ ->
-            reachable
+            replicaIfReachable
                 .apply(member)
                 .filter(_ -> isConnected.getAsBoolean())
                 .orElseThrow(() -> new UncheckedIOException(new ConnectException())));

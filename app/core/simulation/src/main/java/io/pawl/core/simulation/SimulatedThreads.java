@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// task. It gets the turn back as soon as its condition holds. Any number of blocking calls can
 /// therefore overlap, and can end in any order.
 ///
+/// The test's own thread takes no turn. It acts as a watchdog, and fails the run if the thread with
+/// the turn blocks in real time, because no other thread could then continue.
+///
 /// Runs share no threads. A run would otherwise inherit a thread-local cipher, which refuses to
 /// encrypt twice in a row with the same key and nonce.
 final class SimulatedThreads {
@@ -45,7 +48,10 @@ final class SimulatedThreads {
   /// Completes once the run has ended, with its failure if it has one.
   private final CompletableFuture<Optional<Throwable>> end = new CompletableFuture<>();
 
+  /// Shows the watchdog that the run is making progress.
   private final AtomicLong tasksStarted = new AtomicLong();
+
+  /// The worker that has the turn.
   private volatile @Nullable Worker current;
 
   // Only the thread that has the turn uses these.
@@ -73,7 +79,7 @@ final class SimulatedThreads {
   }
 
   /// Performs a run, ends its threads, and returns what it has thrown. Call this only once.
-  Optional<Throwable> failureOf(Runnable run) {
+  Optional<Throwable> performRun(Runnable run) {
     try (owner) {
       idleWorker()
           .begin(() -> {
@@ -120,6 +126,7 @@ final class SimulatedThreads {
     return requireNonNull(current);
   }
 
+  /// Passes the turn to another worker, and gets it back once the condition holds.
   private void suspendUntil(BooleanSupplier condition) {
     Worker self = requireTurn();
     if (!condition.getAsBoolean()) {
@@ -150,6 +157,8 @@ final class SimulatedThreads {
     return worker;
   }
 
+  /// One thread. While it has the turn, it runs the task that was forked onto it, or else hands the
+  /// turn to a suspended worker that may resume, or else runs the next task in virtual time.
   private final class Worker {
     private final Semaphore turn = new Semaphore(0);
     private @Nullable Runnable forked;
@@ -207,17 +216,18 @@ final class SimulatedThreads {
     end.complete(Optional.of(Failures.causeOf(thrown)));
   }
 
-  /// Adds up polls instead of reading a clock, so that a pause of the whole JVM does not count.
+  /// Waits for the end of the run, and abandons a worker that is blocked in one task for too long.
+  /// It adds up polls instead of reading a clock, so that a pause of the whole JVM does not count.
   private Optional<Throwable> awaitEnd() {
     CountDownLatch ended = new CountDownLatch(1);
     end.thenRun(ended::countDown);
-    long task = 0;
+    long tasksSeen = 0;
     Duration waited = Duration.ZERO;
     while (!Uninterruptibles.awaitUninterruptibly(ended, POLL_INTERVAL)) {
       Worker worker = requireNonNull(current);
       Thread thread = requireNonNull(threads.get(worker));
-      if (task != tasksStarted.get()) {
-        task = tasksStarted.get();
+      if (tasksSeen != tasksStarted.get()) {
+        tasksSeen = tasksStarted.get();
         waited = Duration.ZERO;
       } else if (thread.getState() != Thread.State.RUNNABLE) {
         waited = waited.plus(POLL_INTERVAL);
@@ -239,7 +249,8 @@ final class SimulatedThreads {
     stuck.interrupt();
   }
 
-  /// Waits for each thread in turn, because it may run the application's `finally` blocks.
+  /// Wakes a worker after the end of the run, so that it throws [RunEnded]. Only one unwinds at a
+  /// time, because it may run the application's `finally` blocks.
   private void unwind(Worker worker, Thread thread) {
     worker.turn.release();
     Uninterruptibles.joinUninterruptibly(thread, MAX_REAL_WAIT);

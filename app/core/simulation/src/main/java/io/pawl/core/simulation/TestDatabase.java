@@ -54,8 +54,8 @@ public final class TestDatabase implements AutoCloseable {
   static TestDatabase startIn(TemporaryDirectory home) {
     return ResourceStack.ownedBy(resources -> {
       NodeBuilder builder = builderIn(resources.add(home).path());
-      NodeBuilder ofDatabase = builder.database(builder.create());
-      return new TestDatabase(ofDatabase, home, ofDatabase.start());
+      NodeBuilder builderWithId = builder.database(builder.create());
+      return new TestDatabase(builderWithId, home, builderWithId.start());
     });
   }
 
@@ -66,6 +66,7 @@ public final class TestDatabase implements AutoCloseable {
             .kek(KekSource.generate(home.resolve("kek")))
             .diskReserve(0)
             .maxCacheSize(CACHE_BYTES);
+    // Any engine will do. If there is none, the builder reports that.
     return Engines.names().stream().findFirst().map(builder::store).orElse(builder);
   }
 
@@ -92,6 +93,7 @@ public final class TestDatabase implements AutoCloseable {
   public synchronized void close() {
     if (!isClosed) {
       isClosed = true;
+      // This closes the node first, and deletes the directory even if that fails.
       try (ResourceStack resources = new ResourceStack()) {
         resources.add(home);
         resources.add(node);

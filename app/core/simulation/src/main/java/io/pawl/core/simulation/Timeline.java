@@ -30,14 +30,16 @@ final class Timeline {
   private final boolean showsInternals;
   private final List<Event> events = new ArrayList<>();
 
-  /// Counts each start of a transaction, and each commit.
+  /// Counts each start of a transaction, and each commit, for [#hideIfUneventful].
   private int signsOfWriting;
 
   /// What an activity is.
   enum Kind {
+    /// An action that makes its calls on one node.
     ACTION,
-    /// An action that controls the whole cluster.
+    /// An action of a test that drives the whole cluster.
     DIRECTION,
+    /// A transaction or a read.
     CALL,
     WATCH,
     /// An incident during which its node is down or partitioned.
@@ -57,9 +59,11 @@ final class Timeline {
     COMMIT,
     PAUSE,
     RESUMPTION,
+    /// Any other event, such as the only one of an activity that takes no time.
     MOMENT,
     SUCCESS,
     FAILURE,
+    /// A failure with `OUTCOME_UNKNOWN`.
     DOUBT;
 
     boolean isEnd() {
@@ -80,7 +84,9 @@ final class Timeline {
 
   /// Something that happens on a node, or in the test. Compared by identity.
   final class Activity {
+    /// The name of the node, or a word such as `test` or `check`.
     final String actor;
+
     final Kind kind;
     final String name;
 
@@ -98,7 +104,7 @@ final class Timeline {
       record(mark, predicate, () -> "");
     }
 
-    /// Adds an event, unless it is only a consequence of the run's end.
+    /// Adds an event, unless the run has ended. Later events are only consequences of that end.
     void record(Mark mark, String predicate, Supplier<String> details) {
       if (mark == Mark.COMMIT) {
         signsOfWriting++;
@@ -167,6 +173,7 @@ final class Timeline {
   }
 
   void recordAdvanceOfClock(Duration duration) {
+    // Drop the zeros of a round duration, so that `1 h 0.000 s` becomes `1 h`.
     String amount = TimelineText.formatTime(duration).replace(" 0.000 s", "").replace(".000", "");
     record("clock", Kind.MILESTONE, "advances by " + amount);
   }

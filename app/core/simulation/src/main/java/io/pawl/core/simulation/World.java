@@ -52,12 +52,15 @@ final class World {
   }
 
   /// Performs a run, closes its resources, and returns the first failure of either.
-  Optional<Throwable> failureOf(Runnable run) {
-    Optional<Throwable> failure = threads.failureOf(run);
-    // An application or an engine may hang while it closes, so these get a watchdog too.
-    Optional<Throwable> ofStops = new SimulatedThreads(() -> {}).failureOf(applications::close);
-    Optional<Throwable> ofResources = new SimulatedThreads(() -> {}).failureOf(resources::close);
-    return failure.or(() -> ofStops).or(() -> ofResources);
+  Optional<Throwable> performRun(Runnable run) {
+    Optional<Throwable> failure = threads.performRun(run);
+    // An application or an engine may hang while it closes. Each step therefore runs on new
+    // simulated threads, only for the sake of their watchdog.
+    Optional<Throwable> failureToStop =
+        new SimulatedThreads(() -> {}).performRun(applications::close);
+    Optional<Throwable> failureToClose =
+        new SimulatedThreads(() -> {}).performRun(resources::close);
+    return failure.or(() -> failureToStop).or(() -> failureToClose);
   }
 
   /// Stops an application after the run, however that ends, and before any resource is closed.
@@ -65,13 +68,14 @@ final class World {
     applications.add(stop);
   }
 
-  CompletableFuture<Void> endOfSetUp() {
-    return endOfSetUp;
-  }
-
   /// Closes a resource after the run, however that ends, and before those added earlier.
   void closeAtEnd(AutoCloseable resource) {
     resources.add(resource);
+  }
+
+  /// The [Simulation] completes this future once the test's setup has run.
+  CompletableFuture<Void> endOfSetUp() {
+    return endOfSetUp;
   }
 
   SimulatedThreads threads() {
@@ -82,7 +86,8 @@ final class World {
     return time;
   }
 
-  /// The time since the start of the run: that of the [tasks][#time], and what was skipped.
+  /// The time since the start of the run: the [virtual time][#time], plus what was
+  /// [skipped][#skip].
   Duration now() {
     return Duration.ofNanos(time.nanos()).plus(skipped);
   }
@@ -103,15 +108,16 @@ final class World {
     skipped = skipped.plus(duration);
   }
 
-  /// Decides whether the cluster idles before the next action. Only a clock could show that.
-  Optional<Duration> nextIdleTime() {
+  /// Decides whether the cluster idles before the next action, with a chance of one in three. It
+  /// never idles unless the application has asked for the clock, because nothing else would notice.
+  Optional<Duration> chooseIdleTime() {
     return isClockInUse && !seed.idleTime().isZero() && randomForIdling.nextInt(3) == 0
         ? Optional.of(seed.idleTime())
         : Optional.empty();
   }
 
   /// Decides whether a new call has to run its function twice.
-  boolean nextCallReruns() {
+  boolean decideToRerun() {
     return seed.forcesReruns() && randomForReruns.nextBoolean();
   }
 
@@ -120,7 +126,7 @@ final class World {
   }
 
   /// A random positive duration.
-  Duration upTo(Duration max) {
+  Duration randomUpTo(Duration max) {
     return Duration.ofNanos(1 + random.nextLong(max.toNanos()));
   }
 

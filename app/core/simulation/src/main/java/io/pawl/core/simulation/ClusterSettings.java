@@ -9,17 +9,26 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/// How to set up the cluster of each run. A [Simulation] changes only a copy that it has not shared
-/// yet.
-final class Setup {
+/// The settings of a [Simulation] for the cluster of each run. The fields are mutable, but a
+/// simulation changes only a new [#copy], before it shares that copy.
+final class ClusterSettings {
   final int members;
+
+  /// Empty if the stores are in memory.
   List<Engine> engines = List.of();
-  UnaryOperator<Peers> peers = UnaryOperator.identity();
+
+  /// Lets a test intercept each process's requests to the other members.
+  UnaryOperator<Peers> wrapPeers = UnaryOperator.identity();
+
+  /// Receives each process once it has started.
   Consumer<SimulatedNode> onStart = _ -> {};
+
+  /// Whether the test is [expecting][Simulation#expecting] an exception of the application.
   Predicate<Throwable> isExpected = _ -> false;
+
   boolean showsInternals;
 
-  Setup(int members) {
+  ClusterSettings(int members) {
     this.members = members;
   }
 
@@ -27,10 +36,10 @@ final class Setup {
     return IntStream.rangeClosed(1, members).mapToObj(n -> "n" + n).toList();
   }
 
-  Setup copy() {
-    Setup copy = new Setup(members);
+  ClusterSettings copy() {
+    ClusterSettings copy = new ClusterSettings(members);
     copy.engines = engines;
-    copy.peers = peers;
+    copy.wrapPeers = wrapPeers;
     copy.onStart = onStart;
     copy.isExpected = isExpected;
     copy.showsInternals = showsInternals;
