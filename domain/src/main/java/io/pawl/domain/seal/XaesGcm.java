@@ -9,7 +9,8 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /// XAES-256-GCM (`c2sp.org/XAES-256-GCM`): AES-256-GCM under a key that is derived from the DEK and
-/// a salt. Each thread has its own ciphers.
+/// a salt. Each thread has its own ciphers. [KeyWrap] also uses this class, for plain AES and
+/// AES-GCM.
 final class XaesGcm {
   static final int NONCE_LENGTH = 12;
   static final int TAG_LENGTH = 16;
@@ -39,25 +40,22 @@ final class XaesGcm {
     return newCipher("AES/GCM/NoPadding");
   }
 
-  /// Derives a message key: two CMAC-AES-256 blocks over a counter, the letter X and the salt.
+  /// Derives a message key, each half of which is the CMAC-AES-256 of one block under the DEK:
+  ///
+  /// ```
+  /// counter u16 = 1 or 2 | 'X' | 00 | salt 12
+  /// ```
+  ///
+  /// The CMAC of a single block is the encryption of that block XOR a subkey.
   static SecretKey derive(byte[] dek, Salt salt) {
     Cipher aes = AES.get();
     byte[] derived = new byte[0];
     try {
       aes.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(dek, "AES"));
       byte[] subkey = doubled(aes.doFinal(new byte[BLOCK]));
-      byte[] blocks = new byte[2 * BLOCK];
-      byte[] salted = salt.bytes().toArray();
+      byte[] blocks = derivationBlocks(salt);
       for (int i = 0; i < blocks.length; i++) {
-        int place = i % BLOCK;
-        int input =
-            switch (place) {
-              case 0, 3 -> 0;
-              case 1 -> 1 + i / BLOCK;
-              case 2 -> 'X';
-              default -> salted[place - 4];
-            };
-        blocks[i] = (byte) (input ^ subkey[place]);
+        blocks[i] ^= subkey[i % BLOCK];
       }
       derived = aes.doFinal(blocks);
       return new SecretKeySpec(derived, "AES");
@@ -68,12 +66,25 @@ final class XaesGcm {
     }
   }
 
-  /// Multiplies the block by x in GF(2^128), which is how CMAC derives its subkey.
+  private static byte[] derivationBlocks(Salt salt) {
+    byte[] blocks = new byte[2 * BLOCK];
+    byte[] saltBytes = salt.bytes().toArray();
+    for (int counter = 1; counter <= 2; counter++) {
+      int start = (counter - 1) * BLOCK;
+      blocks[start + 1] = (byte) counter;
+      blocks[start + 2] = 'X';
+      System.arraycopy(saltBytes, 0, blocks, start + BLOCK - Salt.LENGTH, Salt.LENGTH);
+    }
+    return blocks;
+  }
+
+  /// Multiplies the block by x in GF(2^128), which is how CMAC derives its subkey. That shifts the
+  /// block left by one bit, and XORs `0x87` into the last byte if the top bit was set (RFC 4493).
   private static byte[] doubled(byte[] block) {
     byte[] doubled = new byte[BLOCK];
     for (int i = 0; i < BLOCK; i++) {
-      int next = i + 1 < BLOCK ? Byte.toUnsignedInt(block[i + 1]) >>> 7 : 0;
-      doubled[i] = (byte) (block[i] << 1 | next);
+      int carry = i + 1 < BLOCK ? Byte.toUnsignedInt(block[i + 1]) >>> 7 : 0;
+      doubled[i] = (byte) (block[i] << 1 | carry);
     }
     doubled[BLOCK - 1] ^= (byte) (block[0] < 0 ? 0x87 : 0);
     return doubled;
@@ -87,7 +98,7 @@ final class XaesGcm {
 
   static Cipher init(Cipher gcm, int mode, SecretKey key, byte[] nonce, byte[] associatedData)
       throws GeneralSecurityException {
-    gcm.init(mode, key, new GCMParameterSpec(8 * TAG_LENGTH, nonce));
+    gcm.init(mode, key, new GCMParameterSpec(Byte.SIZE * TAG_LENGTH, nonce));
     gcm.updateAAD(associatedData);
     return gcm;
   }
