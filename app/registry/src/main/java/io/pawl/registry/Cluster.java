@@ -38,14 +38,16 @@ import java.util.stream.IntStream;
 /// The registry protects writers whose disks are restored or cloned, but not itself. Never restore
 /// or clone the members' directories, because the copy would grant the same epochs again.
 public record Cluster(Path home, ClusterId id, ClusterKey key, List<RaftMember> members) {
-  private static final int SIZE = 3;
+  private static final int MEMBER_COUNT = 3;
   private static final Range<Integer> PORTS = Range.closed(1, 0xFFFF);
   private static final String FILE = "cluster";
 
   /// Creates a cluster with a new key, in a new directory. Each member needs a loopback port.
   @CanIgnoreReturnValue
   public static Cluster create(Path home, List<Integer> ports) throws IOException {
-    if (ports.size() != SIZE || Set.copyOf(ports).size() != SIZE || !PORTS.containsAll(ports)) {
+    if (ports.size() != MEMBER_COUNT
+        || Set.copyOf(ports).size() != MEMBER_COUNT
+        || !PORTS.containsAll(ports)) {
       throw INPUT_MALFORMED.fault("Expected three different ports, but got %s.", ports);
     }
     if (Files.exists(home)) {
@@ -86,14 +88,14 @@ public record Cluster(Path home, ClusterId id, ClusterKey key, List<RaftMember> 
   private static Cluster read(Path home, Bytes content, ByteReader in) {
     ClusterId id = ClusterId.read(in);
     ClusterKey key = new ClusterKey(id, in.bytes(SecretBytes.LENGTH, "key").toArray());
-    List<Integer> ports = IntStream.range(0, SIZE).mapToObj(_ -> in.u16("port")).toList();
+    List<Integer> ports = IntStream.range(0, MEMBER_COUNT).mapToObj(_ -> in.u16("port")).toList();
     long checksum = content.prefix(content.length() - in.remaining()).crc32c();
     in.require(in.u32("checksum") == checksum, "Checksum mismatch.");
     return new Cluster(home, id, key, membersAt(ports));
   }
 
   private static List<RaftMember> membersAt(List<Integer> ports) {
-    return IntStream.range(0, SIZE)
+    return IntStream.range(0, MEMBER_COUNT)
         .mapToObj(i -> new RaftMember("member-" + (i + 1), "127.0.0.1:" + ports.get(i)))
         .toList();
   }

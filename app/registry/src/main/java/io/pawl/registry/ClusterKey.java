@@ -17,10 +17,12 @@ import javax.crypto.spec.SecretKeySpec;
 /// The cluster's only key. Writers encrypt under it, and members authenticate their log and their
 /// snapshots with HMAC-SHA-256, under a subkey that [MacEnvelope] derives from it.
 public final class ClusterKey implements LogMac {
-  /// The registry's rows are indexed by key id and slot. This application has just this key.
+  /// The id of this key. A registration names a key, because the library has many.
   public static final DekId ID = new DekId(1);
 
   private final SecretKey aes;
+
+  /// Holds the same key as `aes`, in the form that [MacEnvelope] needs.
   private final Keystore keystore;
 
   ClusterKey(ClusterId cluster, byte[] material) {

@@ -40,10 +40,13 @@ final class Main {
     List<String> args = List.of(arguments);
     try {
       if (args.size() == 5 && args.getFirst().equals("create")) {
-        Cluster.create(
-            Path.of(args.get(1)), args.subList(2, 5).stream().map(Integer::valueOf).toList());
+        Path directory = Path.of(args.get(1));
+        List<Integer> ports = args.subList(2, 5).stream().map(Integer::valueOf).toList();
+        Cluster.create(directory, ports);
       } else if (args.size() == 6 && args.getFirst().equals("run")) {
-        run(Cluster.open(Path.of(args.get(1))), args.subList(2, 5), new NodeName(args.get(5)));
+        Cluster cluster = Cluster.open(Path.of(args.get(1)));
+        List<String> engines = args.subList(2, 5);
+        run(cluster, engines, new NodeName(args.getLast()));
       } else {
         fail(USAGE);
       }
@@ -56,20 +59,14 @@ final class Main {
     }
   }
 
+  /// Starts the members, lets a writer encrypt two messages, and prints each member's row for it.
   private static void run(Cluster cluster, List<String> engines, NodeName name) throws IOException {
     checkArgument(
         Collections.frequency(engines, "off") <= 1, "A majority of the members must start.");
     try (ResourceStack running = new ResourceStack()) {
-      SequencedMap<String, RegistryMember> members = new LinkedHashMap<>();
-      for (int i = 0; i < engines.size(); i++) {
-        RaftMember self = cluster.members().get(i);
-        if (!engines.get(i).equals("off")) {
-          RegistryMember member = RegistryMember.start(cluster, self, engine(engines.get(i)));
-          members.put(self.id() + " on " + engines.get(i), running.add(member));
-        }
-      }
+      SequencedMap<String, RegistryMember> members = startMembers(cluster, engines, running);
 
-      Writer.Registry registry = showingOutcomes(members.firstEntry().getValue());
+      Writer.Registry registry = printingOutcomes(members.firstEntry().getValue());
       Writer writer =
           Writer.start(name, Path.of(name.value() + ".epoch"), cluster.key().aes(), registry);
       for (String message : List.of("hello", "world")) {
@@ -85,7 +82,21 @@ final class Main {
     }
   }
 
-  private static Writer.Registry showingOutcomes(RegistryMember member) {
+  /// Starts the members that are not off, and returns them by label, such as `member-1 on rocksdb`.
+  private static SequencedMap<String, RegistryMember> startMembers(
+      Cluster cluster, List<String> engines, ResourceStack running) throws IOException {
+    SequencedMap<String, RegistryMember> members = new LinkedHashMap<>();
+    for (int i = 0; i < engines.size(); i++) {
+      RaftMember self = cluster.members().get(i);
+      if (!engines.get(i).equals("off")) {
+        RegistryMember member = RegistryMember.start(cluster, self, engine(engines.get(i)));
+        members.put(self.id() + " on " + engines.get(i), running.add(member));
+      }
+    }
+    return members;
+  }
+
+  private static Writer.Registry printingOutcomes(RegistryMember member) {
     return request -> {
       RegistrationOutcome outcome = member.register(request);
       IO.println(

@@ -79,7 +79,8 @@ final class RegistryApplier implements Applier {
   ///   an entry, and each must see those before it
   private Result register(Registration request, long index, Map<WriterKey, WriterRow> decided) {
     if (!request.dek().equals(ClusterKey.ID)) {
-      // One encryption key has at most 65,536 slots, so a snapshot always fits into one commit.
+      // Refusing other keys limits the store to one key's 65,536 slots, so that a snapshot can
+      // always be installed in one commit.
       return RegistrationResults.unknownKey(request).toResult();
     }
     WriterKey slot = request.rowKey();
@@ -111,7 +112,8 @@ final class RegistryApplier implements Applier {
     return store.get(APPLIED).map(row -> decodeApplied(cluster, row)).orElse(AppliedEntry.NONE);
   }
 
-  /// Refuses the position of another cluster, whose rows would lack this one's registrations.
+  /// Decodes the [#APPLIED] row. Fails if another cluster wrote it, because the rows beside it
+  /// would then lack this cluster's registrations.
   static AppliedEntry decodeApplied(ClusterId cluster, Bytes row) {
     return Rows.parse(
         row,

@@ -58,6 +58,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// The log and its snapshots are the source of truth, and the store is only their outcome. A member
 /// can therefore start on any engine, and the log fills in whatever that store lacks.
+///
+/// If the log cannot continue, the member *halts*: it closes itself, and calls throw the reason.
 public final class RegistryMember implements Writer.Registry, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RegistryMember.class);
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -89,7 +91,8 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
     ResourceStack resources = new ResourceStack();
     try {
       if (cluster.logOf(self).isErased()) {
-        // With a new log, it could help to elect a leader that lacks a committed registration.
+        // A member that started with an empty log could help to elect a leader that lacks a
+        // committed registration.
         throw LogError.VOTE_LOST.fault("The log of %s is missing.", self.id());
       }
       resources.add(DirectoryLock.acquire(cluster.directoryOf(self), "lock"));
@@ -97,17 +100,19 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
           resources.add(new FailStopStore(openStore(engine, cluster.directoryOf(self))));
       RegistryApplier applier = new RegistryApplier(cluster.id(), store);
       CompletableFuture<Fault> halted = new CompletableFuture<>();
+      LogSettings settings =
+          LogSettings.builder(self, cluster.logOf(self))
+              .bind(HostAndPort.fromString(self.address()))
+              .initialMembers(cluster.members())
+              .build();
       RunningLog log =
           new RatisEngine()
               .start(
-                  LogSettings.builder(self, cluster.logOf(self))
-                      .bind(HostAndPort.fromString(self.address()))
-                      .initialMembers(cluster.members())
-                      .build(),
+                  settings,
                   applier,
                   new RegistrySnapshots(cluster.id(), store, cluster.key()),
                   new MacOnlyCipher(cluster.key()),
-                  fault -> halted.complete(withOwnRemedy(fault, self)));
+                  fault -> halted.complete(withRegistryRemedy(fault, self)));
       resources.add(log);
 
       RegistryMember member = new RegistryMember(log, applier, resources, halted);
@@ -116,7 +121,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
     } catch (IOException | RuntimeException e) {
       resources.closeAfter(e);
       if (e instanceof Fault fault) {
-        throw withOwnRemedy(fault, self);
+        throw withRegistryRemedy(fault, self);
       }
       throw e;
     }
@@ -150,10 +155,12 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
     Proposal proposal =
         new Proposal(new RequestId(id.high(), id.low()), new Register(registration));
     Result result = retry(() -> log.propose(proposal), RegistryMember::isDecided);
-    // Undo the applier's encoding of the outcome. A refusal lacks the row, so that is read again.
+    // The applier encoded the outcome as a result. A refusal lacks the row, so read it here.
     return RegistrationResults.outcomeOf(result, () -> find(registration.rowKey()).orElseThrow());
   }
 
+  /// Whether the result is final. `NO_LEADER` and `OVERLOADED` come from the log, which has not
+  /// appended the proposal.
   private static boolean isDecided(Result result) {
     return switch (result) {
       case Result.Done _ -> true;
@@ -162,7 +169,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
     };
   }
 
-  /// Reads a slot's row from this member's store, once that has every committed registration.
+  /// Waits until this member has applied every committed registration, and reads a slot's row.
   public Optional<WriterRow> find(WriterKey key) {
     retry(log::readBarrier, isCurrent -> isCurrent);
     return applier.find(key);
@@ -194,7 +201,7 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
         "Check that two of the three members are running, and try again.");
   }
 
-  /// The log cannot continue, for example because the applier has thrown.
+  /// Closes this member when its log cannot continue, for example because the applier has thrown.
   private void halt(RaftMember self, Fault reason) {
     LOG.error("{} has halted. {}", self.id(), reason.getMessage());
     try {
@@ -204,8 +211,9 @@ public final class RegistryMember implements Writer.Registry, AutoCloseable {
     }
   }
 
-  /// The usual remedies assume the library, whose members can be repaired, replaced and moved.
-  private static Fault withOwnRemedy(Fault fault, RaftMember self) {
+  /// Replaces a fault's advice with one that works here. The default remedies are written for the
+  /// library, which can repair, replace and move its members.
+  private static Fault withRegistryRemedy(Fault fault, RaftMember self) {
     String remedy =
         switch (fault.sentinel()) {
           case StoreError.STORE_CORRUPTED, LogError.STATE_MISMATCH ->

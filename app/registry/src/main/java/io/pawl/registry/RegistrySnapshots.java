@@ -36,10 +36,10 @@ import java.util.function.LongConsumer;
 /// for every engine, which is why a member can switch engines. The rows are no secret, and a full
 /// registry takes about 4 MB, so the file is neither encrypted nor streamed.
 final class RegistrySnapshots implements Snapshots {
-  /// No log entry has this context, so an entry's MAC is never valid for a snapshot.
+  /// The MAC also covers this label, so that the MAC of a log entry is never valid for a snapshot.
   private static final byte[] CONTEXT = Bytes.utf8("pawl.registry.snapshot").toArray();
 
-  /// No more is read of a file. A longer one is not a snapshot, and fails its authentication.
+  /// About twice the size of a full registry. A longer file is cut off here, so its MAC fails.
   private static final int MAX_FILE_BYTES = 8 << 20;
 
   private final ClusterId cluster;
@@ -62,7 +62,7 @@ final class RegistrySnapshots implements Snapshots {
           rows.put(key, row);
           return true;
         });
-    store.sync();
+    store.sync(); // The log may next delete the entries that produced these rows.
 
     ByteWriter content = new ByteWriter();
     rows.forEach((key, row) -> content.blob(key).blob(row));
@@ -89,19 +89,19 @@ final class RegistrySnapshots implements Snapshots {
 
   @Override
   public DekId keyOfSnapshot(Path file) {
-    return MacEnvelope.decode(Bytes.wrap(read(file))).orElseThrow().dek();
+    return MacEnvelope.decode(Bytes.wrap(readFile(file))).orElseThrow().dek();
   }
 
   private Map<Bytes, Bytes> authenticRows(Path file) {
-    byte[] envelope = read(file);
+    byte[] envelope = readFile(file);
     try {
-      return Rows.parse(Bytes.wrap(mac.verify(envelope, CONTEXT)), RegistrySnapshots::decode);
+      return Rows.parse(Bytes.wrap(mac.verify(envelope, CONTEXT)), RegistrySnapshots::readRows);
     } catch (Fault e) {
       throw LogError.SNAPSHOT_MALFORMED.fault(e, "%s is not authentic. %s", file, e.detail());
     }
   }
 
-  private static Map<Bytes, Bytes> decode(ByteReader in) {
+  private static Map<Bytes, Bytes> readRows(ByteReader in) {
     Map<Bytes, Bytes> rows = new TreeMap<>();
     while (in.remaining() > 0) {
       rows.put(in.blob("key"), in.blob("row"));
@@ -109,7 +109,7 @@ final class RegistrySnapshots implements Snapshots {
     return rows;
   }
 
-  private static byte[] read(Path file) {
+  private static byte[] readFile(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       return in.readNBytes(MAX_FILE_BYTES);
     } catch (IOException e) {
