@@ -49,6 +49,7 @@ public interface Kek extends AutoCloseable {
   /// @throws Fault `KEK_MISMATCH` if the result does not unwrap to the DEK
   default WrappedDek wrapAndVerify(OpaqueBinding binding, SecretBytes dek) {
     WrappedDek wrapped = wrap(binding, dek);
+    // During a KEK replacement, check with the new KEK alone, since that is the one that wrapped.
     Optional<SecretBytes> unwrapped = all().getFirst().unwrap(binding, wrapped);
     boolean isSame = unwrapped.filter(dek::isSameAs).isPresent();
     unwrapped.ifPresent(SecretBytes::close);

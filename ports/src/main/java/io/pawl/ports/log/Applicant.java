@@ -15,7 +15,8 @@ import java.util.Optional;
 ///   `RELEASE_TOO_OLD` if the cluster is beyond it, or is being upgraded beyond it
 /// @param wasMember whether the node has been a member before. If so, and it has since been
 ///   removed, it is refused with `MEMBER_REMOVED` instead of being added again
-/// @param predecessors the ids of the earlier members in the node's data directory
+/// @param predecessors the ids of the members that the node ran as before, from the same data
+///   directory. These are the only members that it may replace
 public record Applicant(
     RaftMember member, ClusterVersion supported, boolean wasMember, List<String> predecessors) {
   public Applicant {
@@ -29,9 +30,9 @@ public record Applicant(
     this(member, supported, wasMember, List.of());
   }
 
-  /// Refuses to let a node replace the member that has its name, unless the node holds that
-  /// member's data directory. Without the directory, a node cannot tell a lost disk from a wrong
-  /// path, so only an operator may remove the member.
+  /// Returns the refusal for a node whose name a member already has, or empty if that member is one
+  /// of the node's predecessors, which it may replace. Without the member's data directory, a node
+  /// cannot tell a lost disk from a wrong path, so only an operator may remove the member.
   ///
   /// @param namesake the id of the member that has the node's name
   public static Optional<Fault> refusalToReplace(String namesake, List<String> predecessors) {

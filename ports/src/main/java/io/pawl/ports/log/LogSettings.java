@@ -107,7 +107,7 @@ public record LogSettings(
 
     /// Sets a check that runs on the leader before a proposal is appended, and may refuse it. The
     /// check sees the command opened, and must neither block nor throw. The sentinel of a refusal
-    /// must be a `CoreError` or belong to a port.
+    /// must be one that `Sentinels` lists, because it reaches a follower by name.
     @CanIgnoreReturnValue
     public Builder admission(Function<Proposal, Optional<Result>> check) {
       admission = check;
@@ -124,8 +124,8 @@ public record LogSettings(
       return this;
     }
 
-    /// Sets a listener that learns why a start has replaced the member's snapshot with a new one
-    /// from its store. The start then succeeds, so no exception reports that damage.
+    /// Sets a listener for a snapshot that is unusable at startup. The log replaces such a snapshot
+    /// with a new one from the store, and starts normally, so no exception reports it.
     @CanIgnoreReturnValue
     public Builder onUnusableSnapshot(Consumer<Fault> listener) {
       onUnusableSnapshot = listener;

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.log;
 
-/// A member's role in its cluster. A suspended member takes no part in Raft.
+/// A member's role in its cluster. In the last four roles, the member is *suspended*: it keeps its
+/// data and reports its status, but takes no part in Raft.
 public enum MemberRole {
   LEADER,
   FOLLOWER,
   CANDIDATE,
   /// Not a member yet.
   JOINING,
-  /// Suspended: its log is intact, but is a copy or has lost its vote.
+  /// Suspended: its log is intact, but its data directory is a copy, or it has lost its Raft vote.
   COPIED,
   /// Suspended: its data is damaged.
   DAMAGED,

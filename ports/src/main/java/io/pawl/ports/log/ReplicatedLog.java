@@ -47,9 +47,12 @@ public interface ReplicatedLog {
   /// Returns this member's local status, without contacting other members.
   Status status();
 
-  /// Returns an index after which the local log has no entry that is yet to change the state. A log
-  /// may leave out the entries at its end that have no proposals. It returns `Long.MAX_VALUE` while
-  /// it lacks the entry of the configuration that its status reflects. May block.
+  /// Returns how far this member must apply its local log for the state to include every change in
+  /// that log. This is the last index, or a lower one if the log ends with entries that have no
+  /// proposals. May block.
+  ///
+  /// A member can learn of a configuration before it has the entries up to it. Its log is then
+  /// known to be incomplete, and the result is `Long.MAX_VALUE`.
   default long lastChangeIndex() {
     return status().last().index();
   }

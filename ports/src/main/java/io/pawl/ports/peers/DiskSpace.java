@@ -3,7 +3,15 @@ package io.pawl.ports.peers;
 
 import com.google.common.math.LongMath;
 
-/// The space on a member's data disk, in bytes.
+/// The free space on a member's data disk, and the thresholds that derive from its reserve, in
+/// bytes. The more important an activity is, the less free space it must leave:
+///
+/// ```
+/// scheduled backups                   margin()     3/2 of the reserve
+/// writes                              reserve()
+/// removals, an operator's backups     floor()      1/2
+/// compactions                         logBytes()   1/16
+/// ```
 ///
 /// @param reserve the least free space with which the cluster accepts writes
 public record DiskSpace(long free, long reserve) {
@@ -18,12 +26,13 @@ public record DiskSpace(long free, long reserve) {
     return reserve / 4;
   }
 
-  /// The free space that even a compaction leaves, because the member halts if its log is full.
+  /// The free space that even a compaction leaves for the log, because a member halts if it cannot
+  /// append.
   public long logBytes() {
     return reserve / 16;
   }
 
-  /// The free space that unattended backups must leave, so that they never stop writes.
+  /// The free space that scheduled backups must leave, so that they never stop writes.
   public long margin() {
     return LongMath.saturatedAdd(reserve, floor());
   }

@@ -17,9 +17,9 @@ import java.util.Optional;
 ///   replacement
 /// @param notReadyReason why the member is not ready to participate fully; empty if it is ready
 /// @param certificate empty if TLS is disabled
-/// @param disk above the reserve, its free space includes what a second snapshot or a second store
-///   takes for the moment
-/// @param writesRefused present while any member is known to be short of disk space
+/// @param disk the member's data disk. The space that a temporary second snapshot or store occupies
+///   counts as free, unless the disk is below its reserve
+/// @param writesRefused the reason, while any member is known to be short of disk space
 /// @param warnings what an operator should attend to, although the member may be ready
 /// @param origin present if the cluster was recovered from another one without losing a write
 /// @param backups empty if none are scheduled

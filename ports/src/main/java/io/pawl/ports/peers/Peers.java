@@ -12,7 +12,8 @@ public interface Peers {
 
   CompletableFuture<MemberStatus> status(RaftMember member);
 
-  /// Returns the member's state digest at a log index, or empty if it has none for that index.
+  /// Returns the member's state digest at a log index, by which members check that their states
+  /// agree. Empty if it has none for that index.
   CompletableFuture<Optional<Long>> digest(RaftMember member, long index);
 
   /// Makes a member compact its log, and its store if that frees space. It can take minutes.

@@ -12,18 +12,12 @@ import java.util.function.IntConsumer;
 /// One member's state on disk: an ordered map of byte strings, whose values are called *rows*. This
 /// is the port that a storage engine implements.
 ///
-/// ## What is stored
+/// Despite its name, the interface has no notion of a writer or an epoch, because the registry's
+/// rules belong to the domain. An engine only stores the outcome, so members on different engines
+/// cannot decide differently.
 ///
-/// - The registry application, `app/registry`, stores the writer registry directly. Each slot has
-///   one row, which records the first and the latest epoch that its writer was granted. One more
-///   row holds the cluster's id and the position of the last applied log entry. These rows contain
-///   no secret, and are not encrypted.
-/// - The library, `app/core`, keeps the registry and all other tables in a B+ tree of its own. The
-///   engine holds that tree's encrypted pages, and a few rows of bookkeeping.
-///
-/// The interface has no notion of a writer or an epoch, because the registry's rules belong to the
-/// domain. An engine only stores the outcome, so members on different engines cannot decide
-/// differently.
+/// `docs/guides/add-a-storage-engine.md` shows a complete engine and the contract tests it must
+/// pass.
 ///
 /// ## Durability
 ///
@@ -37,9 +31,9 @@ import java.util.function.IntConsumer;
 /// ## Limits
 ///
 /// A member cannot skip a log entry, so it halts if its engine rejects a commit. An engine must
-/// therefore accept everything up to the four limits below, which neither application exceeds. The
-/// memory for a commit may depend on the size of its changes, but not on the rows that they replace
-/// or lie next to, because those can add up to gigabytes.
+/// therefore accept everything up to the four limits below, which Pawl never exceeds. The memory
+/// for a commit may depend on the size of its changes, but not on the rows that they replace or lie
+/// next to, because those can add up to gigabytes.
 ///
 /// ## Concurrency and failures
 ///
@@ -53,8 +47,16 @@ import java.util.function.IntConsumer;
 /// the caller only closes the store. Opening it again must then give the same guarantees as after a
 /// crash.
 ///
-/// `docs/guides/add-a-storage-engine.md` shows a complete engine and the contract tests it must
-/// pass.
+/// ## What is stored
+///
+/// An engine need not know this. It explains where the limits come from.
+///
+/// - The registry application, `app/registry`, stores the writer registry directly. Each slot has
+///   one row, which records the first and the latest epoch that its writer was granted. One more
+///   row holds the cluster's id and the position of the last applied log entry. These rows contain
+///   no secret, and are not encrypted.
+/// - The library, `app/core`, keeps the registry and all other tables in a B+ tree of its own. The
+///   engine holds that tree's encrypted pages, and a few rows of bookkeeping.
 public interface WriterRegistryStore extends OrderedBytes, AutoCloseable {
   /// The length of the longest key, which is that of a registry row. The library's keys have at
   /// most 17 bytes. The limit also applies to lookups and scans, and only a scan may have an empty
