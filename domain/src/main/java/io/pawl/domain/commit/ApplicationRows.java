@@ -23,6 +23,8 @@ import java.util.regex.Pattern;
 /// Whatever stores or transmits it, such as the store or a snapshot, encrypts it.
 public final class ApplicationRows {
   public static final Bytes PREFIX = Bytes.utf8("!table:");
+
+  /// The key of the row that counts the rows of all tables.
   public static final Bytes COUNT = Bytes.utf8("!rows");
 
   /// The keys of all tables. In ASCII, the semicolon follows the colon.
@@ -81,6 +83,7 @@ public final class ApplicationRows {
         .formatted(valueOf(row).length(), tableOf(key), revisionOf(row));
   }
 
+  /// Returns the name of a key's table, or the empty string if the key has no `|` after a name.
   public static String tableOf(Bytes key) {
     String tableAndKey = new String(key.suffix(PREFIX.length()).toArray(), ISO_8859_1);
     return tableAndKey.substring(0, Math.max(0, tableAndKey.indexOf('|')));

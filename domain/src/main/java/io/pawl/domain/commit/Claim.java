@@ -10,7 +10,8 @@ import io.pawl.domain.registry.NodeId;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
-/// A transaction's request for a turn, which it makes once it keeps losing to others.
+/// A transaction's request for a *turn*: a short time in which the transactions that would conflict
+/// with it wait. A transaction makes a claim when its commits keep being refused for conflicts.
 ///
 /// A claim changes no row, and the [Commit] rule ignores it. It goes through the log only so that
 /// all members see the claims in the same order. Each member then holds back those of its own
@@ -55,7 +56,8 @@ public record Claim(long id, long node, long turnMillis, Footprint reads, Footpr
         Footprint.read(in));
   }
 
-  /// The transaction may be removing rows to end a shortage.
+  /// A claim is admitted whenever a removal would be, because its transaction may be removing rows
+  /// to end a shortage of disk space.
   @Override
   public Priority priority() {
     return Priority.REMOVAL;

@@ -14,8 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The keys that a function has read or written. A footprint that is kept or sent must first be cut
-/// down to [#MAX_BYTES], by [adding][#widened] keys or by [dropping][#narrowed] some.
+/// The keys that a transaction has read or written, as ranges. Comparing footprints shows whether
+/// two transactions conflict.
+///
+/// A footprint that is kept in memory or sent in a [Claim] must first be made to *fit* in
+/// [#MAX_BYTES]. [#widened] does that by merging ranges, and [#narrowed] by dropping them.
 ///
 /// ```
 /// footprint     range_count u32 | ranges, each: from_len u32 | from | to_len u32 | to
@@ -47,8 +50,8 @@ public record Footprint(List<Range<Bytes>> ranges) {
   }
 
   /// Returns a footprint that fits, and includes all of these keys. If necessary, it covers each
-  /// table from its first key to its last. If there are too many tables, it covers those between
-  /// too.
+  /// table from its first key to its last. If that is still too large, it is a single range from
+  /// the first key of all to the last.
   public Footprint widened() {
     if (fits()) {
       return this;
@@ -56,11 +59,12 @@ public record Footprint(List<Range<Bytes>> ranges) {
     Map<String, Range<Bytes>> byTable = new LinkedHashMap<>();
     ranges.forEach(
         it -> byTable.merge(ApplicationRows.tableOf(it.lowerEndpoint()), it, Range::span));
-    Footprint tables = of(byTable.values().stream());
-    return tables.fits() ? tables : of(ranges.stream().reduce(Range::span).stream());
+    Footprint onePerTable = of(byTable.values().stream());
+    return onePerTable.fits() ? onePerTable : of(ranges.stream().reduce(Range::span).stream());
   }
 
-  /// Returns this footprint if it fits, and otherwise its first range that overlaps the other.
+  /// Returns this footprint if it fits. Otherwise, keeps only the first range that overlaps
+  /// `other`, which is enough to show that the two conflict.
   public Footprint narrowed(Footprint other) {
     return fits() ? this : of(firstOverlapWith(other).stream());
   }
@@ -83,8 +87,7 @@ public record Footprint(List<Range<Bytes>> ranges) {
         .flatMap(own -> other.firstOverlapWith(this).map(own::intersection));
   }
 
-  /// Returns the first of these ranges that overlaps one of the other's, in a single pass over
-  /// both.
+  /// Returns the first of these ranges that overlaps one of the other's. Takes linear time.
   private Optional<Range<Bytes>> firstOverlapWith(Footprint other) {
     int own = 0;
     int theirs = 0;

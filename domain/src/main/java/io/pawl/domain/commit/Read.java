@@ -34,6 +34,8 @@ public sealed interface Read {
   ///
   /// @param version empty if the row did not exist
   record Row(Bytes key, Optional<Long> version) implements Read {
+    private static final int KIND = 1;
+
     public Row {
       checkArgument(ApplicationRows.includes(key), "Only an application's rows can be read.");
     }
@@ -49,7 +51,7 @@ public sealed interface Read {
 
     @Override
     public void writeTo(ByteWriter out) {
-      out.u8(1).blob(key).optional(version, out::u64);
+      out.u8(KIND).blob(key).optional(version, out::u64);
     }
   }
 
@@ -60,6 +62,7 @@ public sealed interface Read {
   ///   soon as it has read more bytes than this, so its cost does not depend on how many rows have
   ///   been added since
   record Range(Bytes from, Bytes to, long size, Bytes digest) implements Read {
+    private static final int KIND = 2;
     private static final int DIGEST_LENGTH = 32;
 
     public Range {
@@ -97,9 +100,10 @@ public sealed interface Read {
 
     @Override
     public void writeTo(ByteWriter out) {
-      out.u8(2).blob(from).blob(to).u32(size).bytes(digest);
+      out.u8(KIND).blob(from).blob(to).u32(size).bytes(digest);
     }
 
+    /// Accumulates the size and the digest of rows, which are added in key order.
     private static final class Summary {
       private final Hasher hasher = Hashing.sha256().newHasher();
       private long size;
@@ -118,8 +122,8 @@ public sealed interface Read {
   static Read read(ByteReader in) {
     int kind = in.u8("kind");
     return switch (kind) {
-      case 1 -> new Row(in.blob("key"), in.optional("exists", it -> it.u64("version")));
-      case 2 ->
+      case Row.KIND -> new Row(in.blob("key"), in.optional("exists", it -> it.u64("version")));
+      case Range.KIND ->
           new Range(
               in.blob("from"),
               in.blob("to"),

@@ -38,7 +38,7 @@ import io.pawl.domain.wire.Bytes;
 /// ```
 public record SealedCommand(Bytes envelope) implements Command {
   public SealedCommand {
-    Envelope.key(envelope).orElseThrow();
+    Envelope.key(envelope).orElseThrow(); // Rejects an envelope with a malformed header.
   }
 
   /// Encrypts a command, so that it opens only as the command of this request.

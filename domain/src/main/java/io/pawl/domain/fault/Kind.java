@@ -40,7 +40,8 @@ public enum Kind {
     /// On another member.
     ELSEWHERE;
 
-    /// Whether any request can safely be retried, and can succeed without anybody's intervention.
+    /// Whether a retry is safe even for a request that is not idempotent, and can succeed without
+    /// anybody's intervention.
     public boolean isAutomatic() {
       return this != NEVER && this != IF_IDEMPOTENT && this != ONCE_RESOLVED;
     }

@@ -23,9 +23,9 @@ public record DatabaseId(long value) {
     return new DatabaseId(HexFormat.fromHexDigitsToLong(hex));
   }
 
-  /// Returns an ID for a database that is restored, or recovered by force, from this one. It
-  /// consists of `random`, and of a hash that includes this ID. This database's members can
-  /// therefore recognize their successor by its ID alone.
+  /// Returns an ID for a database that is restored, or recovered by force, from this one. Its upper
+  /// 32 bits are `random`, and its lower 32 are a hash of this ID and `random`. This database's
+  /// members can therefore recognize their successor by its ID alone.
   public DatabaseId successor(int random) {
     long hash = Hashing.sha256().newHasher().putLong(value).putInt(random).hash().asLong();
     return new DatabaseId((long) random << Integer.SIZE | hash >>> Integer.SIZE);
@@ -33,7 +33,8 @@ public record DatabaseId(long value) {
 
   /// Returns whether this is a direct [#successor] of another database.
   public boolean succeeds(DatabaseId other) {
-    return equals(other.successor((int) (value >>> Integer.SIZE)));
+    int random = (int) (value >>> Integer.SIZE);
+    return equals(other.successor(random));
   }
 
   @Override

@@ -6,12 +6,14 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The KEK that wraps a key ring, and those that wrapped it before.
+/// The key encryption key (KEK) that wraps a key ring, and those that wrapped it before.
+///
+/// After a KEK is replaced, the members' old files still hold keys that it wrapped. It is
+/// *released* once they have erased those files.
 ///
 /// @param former the last [#MAX_FORMER] KEKs that were replaced, newest first. A KEK cannot become
 ///   current again while it is in this list
-/// @param unreleasedCount how many of them, from the start of the list, a member's files may still
-///   need
+/// @param unreleasedCount how many of them, from the start of the list, have not been released yet
 public record KekHistory(KekId current, List<KekId> former, int unreleasedCount) {
   /// Older KEKs are forgotten.
   public static final int MAX_FORMER = 64;
@@ -43,8 +45,8 @@ public record KekHistory(KekId current, List<KekId> former, int unreleasedCount)
   /// Makes another KEK current. Has no effect if that KEK is current already, or is a former one.
   ///
   /// A full history forgets its oldest KEK, even an unreleased one, which [#stillNeeded] then
-  /// omits. Nothing prevents that, but it takes dozens of replacements in a row that all stop
-  /// before their release. One replacement adds at most two former KEKs.
+  /// omits. That takes dozens of replacements in a row that are all interrupted before their
+  /// release.
   public KekHistory replacedBy(KekId next) {
     if (next.equals(current) || former.contains(next)) {
       return this;

@@ -53,8 +53,8 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys,
     return keys.stream().sorted(Comparator.comparing(RingKey::id)).toList();
   }
 
-  private KeyRing withKeys(List<RingKey> others) {
-    return new KeyRing(activeStorage, activeRaft, others, kek);
+  private KeyRing withKeys(List<RingKey> newKeys) {
+    return new KeyRing(activeStorage, activeRaft, newKeys, kek);
   }
 
   public KeyRing withKek(KekHistory history) {
@@ -70,8 +70,8 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys,
     return find(id, keys);
   }
 
-  /// Whether writers may register under a key. Only raft keys use registered nonces. What a storage
-  /// key encrypts has a nonce that is derived from its content.
+  /// Whether writers may register under a key. Only raft keys use registered nonces. A storage key
+  /// has no writers, because its nonces are derived from the content that it encrypts.
   public boolean acceptsWriters(DekId id) {
     return hasPurpose(Purpose.RAFT, id, keys);
   }

@@ -21,23 +21,24 @@ public final class KeyRingCodec {
   public static final Bytes KEY = Bytes.utf8("!encryption|keyring");
 
   private static final int VERSION = 3;
+  private static final int ACTIVE_RAFT_OFFSET = Byte.BYTES + Integer.BYTES;
 
   private KeyRingCodec() {}
 
   public static Bytes encode(KeyRing ring) {
     ByteWriter out = new ByteWriter().u8(VERSION);
     out.u32(ring.activeStorage().value()).u32(ring.activeRaft().value()).u32(ring.keys().size());
-    ring.keys().forEach(key -> write(out, key));
-    write(out, ring.kek());
+    ring.keys().forEach(key -> writeKey(out, key));
+    writeHistory(out, ring.kek());
     return out.toBytes();
   }
 
-  private static void write(ByteWriter out, KekHistory history) {
+  private static void writeHistory(ByteWriter out, KekHistory history) {
     history.current().writeTo(out).u8(history.unreleasedCount()).u8(history.former().size());
     history.former().forEach(kek -> kek.writeTo(out));
   }
 
-  private static void write(ByteWriter out, RingKey key) {
+  private static void writeKey(ByteWriter out, RingKey key) {
     out.u32(key.id().value()).u8(key.purpose().code());
     out.u64(key.createdAt().unixMillis()).u64(key.revision());
     out.blob(key.wrapped().bytes());
@@ -50,9 +51,9 @@ public final class KeyRingCodec {
   /// Reads only the id of the active raft key from an encoded ring.
   public static DekId activeRaft(Bytes value) {
     return Rows.parse(
-        value.prefix(1 + 2 * Integer.BYTES),
+        value.prefix(ACTIVE_RAFT_OFFSET + Integer.BYTES),
         in -> {
-          in.bytes(1 + Integer.BYTES, "version and active_storage");
+          in.bytes(ACTIVE_RAFT_OFFSET, "version and active_storage");
           return new DekId(in.u32("active_raft"));
         });
   }

@@ -16,13 +16,14 @@ public enum Purpose {
     this.code = code;
   }
 
+  /// The byte under which this purpose is stored.
   public int code() {
     return code;
   }
 
   /// Decodes a purpose from a log entry or a row.
   public static Purpose ofCode(int code) {
-    checkArgument(code == 1 || code == 2, "Unknown key purpose %s.", code);
-    return code == 1 ? STORAGE : RAFT;
+    checkArgument(code == STORAGE.code || code == RAFT.code, "Unknown key purpose %s.", code);
+    return code == STORAGE.code ? STORAGE : RAFT;
   }
 }

@@ -11,6 +11,8 @@ import io.pawl.domain.wire.Bytes;
 @Api(Audience.ADAPTERS)
 public record WrappedDek(Bytes bytes) {
   public static final int MAX_LENGTH = 4096;
+
+  /// No key at all. A key ring never contains this value.
   public static final WrappedDek EMPTY = new WrappedDek(Bytes.EMPTY);
 
   public WrappedDek {

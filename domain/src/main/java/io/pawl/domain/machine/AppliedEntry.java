@@ -3,10 +3,10 @@ package io.pawl.domain.machine;
 
 /// The last entry that a state has applied.
 ///
-/// @param digest the running hash of all writes up to that entry
-/// @param lineage a random number that each entry inherits from the previous one. A new one is
-///   drawn whenever a member leads alone. It distinguishes two forks of a log that have different
-///   entries at the same position (ADR 0087). It is 0 if the log has assigned none
+/// @param digest the [running hash][StateDigest] of all writes up to that entry
+/// @param lineage tells apart two forks of a log that have different entries at the same position
+///   (ADR 0087). A fork can only begin while a member leads a cluster of one, so such a leader
+///   draws a random lineage, which later entries inherit. It is 0 if the log has assigned none
 public record AppliedEntry(LogPosition position, long digest, long lineage) {
   /// The value for a state that has applied no entry.
   public static final AppliedEntry NONE = new AppliedEntry(new LogPosition(0, 0));

@@ -5,7 +5,7 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
-/// The opcode and the format version with which commands start.
+/// The two bytes with which most commands start: `opcode u8 | version u8 = 2`.
 public final class CommandHeader {
   private static final int FORMAT = 2;
 
@@ -15,7 +15,8 @@ public final class CommandHeader {
     return out.u8(opcode.code()).u8(FORMAT);
   }
 
-  /// Reads the format version, which follows the opcode.
+  /// Reads and checks the version, and returns the reader for chaining. The opcode has already been
+  /// read, to select the command's decoder.
   public static ByteReader requireCurrentFormat(ByteReader in) {
     int version = in.u8("version");
     in.require(

@@ -7,9 +7,12 @@ import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import java.util.Optional;
 
-/// Stops accepting old request ids, and removes a batch of the results that are no longer needed.
-/// The state machine has no clock, so the leader chooses the revisions. A wrong choice can get a
-/// request refused, but never applied twice.
+/// Shrinks the [ResultTable], which keeps the result of each request so that a retry is not applied
+/// twice. The state machine has no clock, so the leader chooses which revisions expire. A wrong
+/// choice can get a request refused, but never applied twice.
+///
+/// A revision expires in two steps. One command starts to refuse the [request ids][RequestId] that
+/// name it, and a later command removes their results.
 ///
 /// ```
 /// 1f expire    refuse_before u64 | remove_before u64
@@ -37,13 +40,14 @@ public record ExpireResults(long refuseBefore, long removeBefore) implements Com
   }
 
   /// Returns the next step toward dropping the results before a revision, or empty if too few are
-  /// left to be worth an entry. Scans the store.
+  /// left to be worth an entry. The step refuses the ids before that revision, and removes the
+  /// results of ids that are refused already. Scans the store.
   public static Optional<ExpireResults> next(State state, long before) {
     long oldest = ResultTable.oldestRetained(state);
     ExpireResults step = new ExpireResults(Math.max(before, oldest), oldest);
-    boolean isDue =
+    boolean hasFullBatch =
         ResultTable.keysBefore(state, step.refuseBefore(), BATCH_SIZE).size() == BATCH_SIZE;
-    return isDue ? Optional.of(step) : Optional.empty();
+    return hasFullBatch ? Optional.of(step) : Optional.empty();
   }
 
   @Override

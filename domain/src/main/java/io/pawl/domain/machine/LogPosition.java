@@ -16,6 +16,7 @@ public record LogPosition(long term, long index) {
     checkArgument(term >= 0 && index >= 0, "Negative log position (%s, %s).", term, index);
   }
 
+  /// Compares two positions in the same log, where the index alone decides.
   public boolean isAfter(LogPosition other) {
     return index > other.index;
   }

@@ -5,7 +5,8 @@ import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.wire.ByteReader;
 import java.util.List;
 
-/// The first byte of a [Command]. Codes below 8 are those of the original design.
+/// The first byte of a [Command], which identifies its type. Logs store these codes, so a code must
+/// never change.
 public enum Opcode {
   REGISTER(0x03),
   BOOTSTRAP(0x04),

@@ -31,8 +31,8 @@ public interface OrderedBytes {
   /// later commits.
   void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor);
 
-  /// Like [#scan], but ends before the key `to`. In a command's transaction, it also sees the
-  /// writes of the current log entry, so a command can safely base its decision on the result.
+  /// Like [#scan], but ends before the key `to`. A storage engine need not override this. Pawl's
+  /// state machine does, to include the writes that it has not committed yet.
   default void scanRange(Bytes from, Bytes to, BiPredicate<Bytes, Bytes> visitor) {
     scan(from, (key, row) -> key.compareTo(to) < 0 && visitor.test(key, row));
   }

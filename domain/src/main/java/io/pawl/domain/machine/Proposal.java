@@ -12,10 +12,10 @@ import java.util.function.Function;
 /// @param id the same in every attempt, so that the command takes effect at most once
 public record Proposal(RequestId id, Command command) {
 
-  /// Encodes a log entry. Concurrent proposals are batched into one entry.
+  /// Encodes a whole log entry, which is a batch of concurrent proposals.
   ///
   /// ```
-  /// for each proposal: seen u64 | digest 16 | length u32 | command
+  /// for each proposal: request id 24 | length u32 | command
   /// ```
   public static Bytes encode(List<Proposal> proposals) {
     ByteWriter out = new ByteWriter();
@@ -25,7 +25,9 @@ public record Proposal(RequestId id, Command command) {
     return out.toBytes();
   }
 
-  /// Reads one proposal of an entry.
+  /// Reads the next proposal of an entry.
+  ///
+  /// @param decodeCommand is passed in, because this package does not know every type of command
   public static Proposal read(ByteReader in, Function<Bytes, Command> decodeCommand) {
     RequestId id = RequestId.read(in);
     return new Proposal(id, decodeCommand.apply(in.blob("command")));

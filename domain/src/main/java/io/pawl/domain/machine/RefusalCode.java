@@ -7,8 +7,11 @@ import io.pawl.domain.fault.Sentinel;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The reasons for which a command can be refused. The state stores a code and some numbers, so
-/// never add, remove or reorder the numbers of a code. A message can be reworded at any time.
+/// The reasons for which a command can be refused. Each has a code, a message template, and the
+/// labels of the numbers that fill in the template.
+///
+/// The state stores a [Refusal] as the code and the numbers, so never add, remove or reorder the
+/// labels of a code. A template can be reworded at any time.
 public enum RefusalCode {
   WRITER_KEY_UNKNOWN(
       20,
@@ -26,17 +29,17 @@ public enum RefusalCode {
       22,
       CoreError.SLOT_TAKEN,
       "Node {node:hex} cannot register under key {key}: its slot belongs to node {owner:hex}.",
-      deniedRegistration()),
+      registrationLabels()),
   EPOCH_ROLLBACK(
       23,
       CoreError.EPOCH_ROLLBACK,
       "Node {node:hex} requested epoch {epoch} under key {key}, but has already registered epoch {lastEpoch}.",
-      deniedRegistration()),
+      registrationLabels()),
   WRITER_CLONED(
       24,
       CoreError.WRITER_CLONED,
       "Another incarnation of node {node:hex} has already registered epoch {epoch} under key {key}.",
-      deniedRegistration()),
+      registrationLabels()),
   ALREADY_BOOTSTRAPPED(
       40,
       CoreError.KEY_CONFLICT,
@@ -104,8 +107,9 @@ public enum RefusalCode {
     this.labels = ImmutableList.copyOf(labels);
   }
 
-  /// The labels of the numbers with which the writer registry denies a registration.
-  private static String[] deniedRegistration() {
+  /// The labels of a denied registration, in the order in which `RegistrationResults` supplies the
+  /// numbers.
+  private static String[] registrationLabels() {
     return new String[] {"node", "key", "epoch", "owner", "lastEpoch"};
   }
 

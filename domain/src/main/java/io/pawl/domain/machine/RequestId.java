@@ -6,7 +6,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
-/// Identifies a request across its retries.
+/// Identifies a request across its retries. In its encoding, `seen u64 | digest 16`, the first
+/// field is `seenRevision`, and the second is `high` and `low`.
 ///
 /// @param seenRevision a revision that the caller had seen before its first attempt, from which the
 ///   state machine can tell whether it still retains the result

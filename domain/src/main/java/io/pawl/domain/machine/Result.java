@@ -8,7 +8,8 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 
-/// The result of a request: done, refused or unknown.
+/// The result of a request, as its caller sees it: done, refused or unknown. [StoredResult] is the
+/// form that the state keeps. [Done] serves as both.
 public sealed interface Result {
 
   /// The request took effect.
@@ -30,15 +31,15 @@ public sealed interface Result {
       ByteWriter out = new ByteWriter();
       return writer
           .map(it -> out.u8(it.kind()).u64(revision).bytes(it.row()))
-          .orElseGet(() -> out.u8(1).u64(revision))
+          .orElseGet(() -> out.u8(DONE).u64(revision))
           .toBytes();
     }
   }
 
   /// What the writer registry has accepted.
   ///
-  /// @param kind the outcome, as the first byte of the [StoredResult]
-  /// @param row the writer's row in the registry
+  /// @param kind [StoredResult#INSERTED], [StoredResult#ADVANCED] or [StoredResult#REPLAYED]
+  /// @param row the writer's row in the registry, encoded
   record RegisteredWriter(int kind, Bytes row) {}
 
   /// The request changed nothing. The detail is a human-readable message, and is never stored.

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
-/// A read-only view of the replicated state, which is an ordered map of bytes. As thread-safe as
-/// the rows that it shows.
+/// A read-only view of the replicated state, which is an ordered map of bytes. It is thread-safe if
+/// the underlying map is.
 ///
-/// Three rows belong to the state machine itself:
+/// This class also decodes the three rows that the [StateMachine] keeps for itself:
 ///
 /// ```
 /// "!applied"          term u64 | index u64 | digest u64 | [lineage u64], of the last applied entry
@@ -59,7 +59,7 @@ public sealed class State implements OrderedBytes permits CommandTransaction {
   }
 
   /// Decodes the position at the start of the [#APPLIED] row, and ignores the rest.
-  public static LogPosition readApplied(Bytes row) {
+  public static LogPosition readAppliedPosition(Bytes row) {
     return Rows.parse(
         row.prefix(2 * Long.BYTES), in -> new LogPosition(in.u64("term"), in.u64("index")));
   }
@@ -74,7 +74,8 @@ public sealed class State implements OrderedBytes permits CommandTransaction {
     long digest = in.u64("digest");
     boolean hasLineage = in.remaining() > 0;
     long lineage = hasLineage ? in.u64("lineage") : 0;
-    in.require(hasLineage == (lineage != 0), "A stored lineage must not be 0.");
+    // A lineage of 0 is stored by omitting the field, so that each value has only one encoding.
+    in.require(!hasLineage || lineage != 0, "A stored lineage must not be 0.");
     return new AppliedEntry(position, digest, lineage);
   }
 

@@ -15,15 +15,19 @@ import java.util.Optional;
 final class StateDigest {
   private static final HashFunction HASH = Hashing.farmHashFingerprint64();
 
+  /// Stands for the checksum of a removed row. No CRC is negative.
+  private static final long REMOVED = -1;
+
   private StateDigest() {}
 
   /// Extends the digest with the writes of one entry.
   static long after(long before, LogPosition entry, Map<Bytes, Optional<Bytes>> changes) {
     long sum = 0;
     for (Map.Entry<Bytes, Optional<Bytes>> change : changes.entrySet()) {
-      long row = change.getValue().map(Bytes::crc32c).orElse(-1L);
+      long keyCrc = change.getKey().crc32c();
+      long rowCrc = change.getValue().map(Bytes::crc32c).orElse(REMOVED);
       // Addition is commutative, so the iteration order of the map does not matter.
-      sum += HASH.hashLong(change.getKey().crc32c() << Integer.SIZE ^ row).asLong();
+      sum += HASH.hashLong((keyCrc << Integer.SIZE) ^ rowCrc).asLong();
     }
     return HASH.newHasher()
         .putLong(before)

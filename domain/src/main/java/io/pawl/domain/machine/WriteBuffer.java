@@ -10,11 +10,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/// Uncommitted writes on top of other rows. Every read but [#scan] sees them.
+/// Uncommitted writes on top of a base map. [#get] and [#scanRange] see them, but [#scan] shows
+/// only the base. The buffer also tracks their total size, for the [WriteLimits].
 final class WriteBuffer implements OrderedBytes {
   private final OrderedBytes base;
   private final Map<Bytes, Optional<Bytes>> writes = new LinkedHashMap<>();
-  private long size;
+  private long totalBytes;
 
   WriteBuffer(OrderedBytes base) {
     this.base = base;
@@ -27,25 +28,26 @@ final class WriteBuffer implements OrderedBytes {
 
   /// The refusal for these writes, if their total exceeds the [WriteLimits].
   Optional<Refusal> excess() {
-    return WriteLimits.checkTotal(writes.size(), size);
+    return WriteLimits.checkTotal(writes.size(), totalBytes);
   }
 
   /// Like [#excess], for the writes of both buffers. A key that both write counts twice.
   Optional<Refusal> excessWith(WriteBuffer other) {
-    return WriteLimits.checkTotal(writes.size() + other.writes.size(), size + other.size);
+    return WriteLimits.checkTotal(
+        writes.size() + other.writes.size(), totalBytes + other.totalBytes);
   }
 
   void put(Bytes key, Optional<Bytes> row) {
     Optional<Bytes> replaced = writes.put(key, row);
-    size += WriteLimits.sizeOf(key, row);
+    totalBytes += WriteLimits.sizeOf(key, row);
     if (replaced != null) {
-      size -= WriteLimits.sizeOf(key, replaced);
+      totalBytes -= WriteLimits.sizeOf(key, replaced);
     }
   }
 
   void clear() {
     writes.clear();
-    size = 0;
+    totalBytes = 0;
   }
 
   @Override
@@ -64,9 +66,10 @@ final class WriteBuffer implements OrderedBytes {
     Merge merge = new Merge(visitor);
     writes.forEach((key, row) -> {
       if (row.isPresent() && key.compareTo(from) >= 0 && key.compareTo(to) < 0) {
-        merge.unvisited.put(key, row.get());
+        merge.unvisitedWrites.put(key, row.get());
       }
     });
+    // A row of the base is skipped if the buffer has replaced or removed it.
     base.scanRange(
         from,
         to,
@@ -77,7 +80,7 @@ final class WriteBuffer implements OrderedBytes {
 
   /// Interleaves written rows with those of a scan. Its methods return whether to continue.
   private static final class Merge {
-    final NavigableMap<Bytes, Bytes> unvisited = new TreeMap<>();
+    final NavigableMap<Bytes, Bytes> unvisitedWrites = new TreeMap<>();
     private final BiPredicate<Bytes, Bytes> visitor;
     private boolean wantsMore = true;
 
@@ -91,8 +94,8 @@ final class WriteBuffer implements OrderedBytes {
     }
 
     boolean visitWritesBefore(Bytes key) {
-      while (wantsMore && unvisited.lowerKey(key) != null) {
-        Map.Entry<Bytes, Bytes> first = unvisited.pollFirstEntry();
+      while (wantsMore && unvisitedWrites.lowerKey(key) != null) {
+        Map.Entry<Bytes, Bytes> first = unvisitedWrites.pollFirstEntry();
         wantsMore = visitor.test(first.getKey(), first.getValue());
       }
       return wantsMore;

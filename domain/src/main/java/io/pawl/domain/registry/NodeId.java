@@ -13,11 +13,7 @@ public record NodeId(long bits) {
   private static final long FNV_PRIME = 0x100000001b3L;
 
   public NodeId {
-    checkArgument(!isReserved(bits), "Node id 0 is reserved.");
-  }
-
-  public static boolean isReserved(long bits) {
-    return bits == 0;
+    checkArgument(bits != 0, "Node id 0 is reserved.");
   }
 
   public static NodeId of(NodeName name) {

@@ -25,11 +25,6 @@ import java.util.function.Supplier;
 
 /// Turns the outcome of a registration into the result that its writer receives, and back.
 public final class RegistrationResults {
-  // The first byte of a StoredResult, in which 1 and 2 stand for the results of other commands.
-  private static final int INSERTED = 3;
-  private static final int ADVANCED = 4;
-  private static final int REPLAYED = 5;
-
   private RegistrationResults() {}
 
   /// Returns `Done` if the writer may use its epoch, and a refusal otherwise.
@@ -46,15 +41,15 @@ public final class RegistrationResults {
   public static Result.Done of(long revision, Accepted outcome) {
     int kind =
         switch (outcome) {
-          case Inserted _ -> INSERTED;
-          case Advanced _ -> ADVANCED;
-          case Replayed _ -> REPLAYED;
+          case Inserted _ -> StoredResult.INSERTED;
+          case Advanced _ -> StoredResult.ADVANCED;
+          case Replayed _ -> StoredResult.REPLAYED;
         };
     Bytes row = StoredRowCodec.encodeValue(outcome.row());
     return new Result.Done(revision, Optional.of(new Result.RegisteredWriter(kind, row)));
   }
 
-  /// A refusal has a code and numbers, from which each member formats the error message.
+  /// The numbers must be in the order of the labels that [RefusalCode] declares for them.
   private static Refusal refusal(Registration registration, Denied outcome) {
     return Refusal.of(
         outcome.code(),
@@ -65,7 +60,7 @@ public final class RegistrationResults {
         outcome.row().lastEpoch().value());
   }
 
-  /// Refuses a registration under a key that has no writers.
+  /// Refuses a registration under a key that is unknown, or is not one that writers use.
   public static Refusal unknownKey(Registration registration) {
     return Refusal.of(
         RefusalCode.WRITER_KEY_UNKNOWN, registration.node().bits(), registration.dek().value());
@@ -74,7 +69,8 @@ public final class RegistrationResults {
   /// The inverse of [#of], for the result of a [Register].
   ///
   /// @param currentRow reads the slot's row, which a refusal does not carry
-  /// @throws io.pawl.domain.fault.Fault if the result is not a decision of the registry's dispatch
+  /// @throws io.pawl.domain.fault.Fault if the result is unknown, or a refusal that
+  ///   [WriterRegistry] did not decide
   public static RegistrationOutcome outcomeOf(Result result, Supplier<WriterRow> currentRow) {
     return switch (result) {
       case Refused refused when refused.sentinel() == EPOCH_ROLLBACK ->
@@ -90,9 +86,9 @@ public final class RegistrationResults {
     Result.RegisteredWriter writer = result.writer().orElseThrow();
     WriterRow row = Rows.parse(writer.row(), StoredRowCodec::readValue);
     return switch (writer.kind()) {
-      case INSERTED -> new Inserted(row);
-      case ADVANCED -> new Advanced(row);
-      case REPLAYED -> new Replayed(row);
+      case StoredResult.INSERTED -> new Inserted(row);
+      case StoredResult.ADVANCED -> new Advanced(row);
+      case StoredResult.REPLAYED -> new Replayed(row);
       default -> throw new IllegalArgumentException("Not the result of a registration.");
     };
   }

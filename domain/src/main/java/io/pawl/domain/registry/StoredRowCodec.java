@@ -15,8 +15,9 @@ import io.pawl.domain.wire.Decoded;
 /// value  node_id u64 | first_seen u16 | last_seen u16 | incarnation 16                   28 bytes
 /// ```
 ///
-/// Encoded keys sort in [WriterKey] order. A value of another length is an error, and is never
-/// treated as a missing row.
+/// `first_seen` and `last_seen` are the first and the last epoch of the [WriterRow]. Encoded keys
+/// sort in [WriterKey] order. A value of another length is an error, and is never treated as a
+/// missing row.
 public final class StoredRowCodec {
   /// The key prefix of all registry rows.
   public static final Bytes NAMESPACE = Bytes.utf8("!encryption|writers|");

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
+import io.pawl.domain.key.DekId;
 import io.pawl.domain.key.KekHistory;
 import io.pawl.domain.key.KekId;
 import io.pawl.domain.key.KeyRing;
@@ -23,7 +24,13 @@ import io.pawl.domain.wire.ByteWriter;
 import java.util.List;
 import java.util.Optional;
 
-/// The first and the last step of replacing the KEK. [KeyChangeCodec] describes the encoding.
+/// The commands that replace the key encryption key (KEK), which wraps the keys of the [KeyRing].
+///
+/// 1. [Replace] stores every key wrapped with the new KEK.
+/// 2. Each member erases its old files, which still need the old KEK. This takes no command.
+/// 3. [Release] records that the old KEK is no longer needed.
+///
+/// [KeyChangeCodec] describes the encoding.
 public sealed interface KekChange extends Command {
 
   /// Replaces the wrapped bytes of every key, and records the KEK that has wrapped them. The keys
@@ -52,8 +59,8 @@ public sealed interface KekChange extends Command {
       if (history.former().contains(to)) {
         return Refusal.of(RefusalCode.KEK_CHANGED);
       }
-      if (!Lists.transform(existing.keys(), RingKey::id)
-          .equals(Lists.transform(keys, WrappedKey::id))) {
+      List<DekId> ringIds = Lists.transform(existing.keys(), RingKey::id);
+      if (!ringIds.equals(Lists.transform(keys, WrappedKey::id))) {
         return Refusal.of(RefusalCode.KEY_RING_CHANGED, keys.size(), existing.keys().size());
       }
       for (WrappedKey key : keys) {
@@ -66,6 +73,7 @@ public sealed interface KekChange extends Command {
         return Refusal.of(RefusalCode.REWRAP_DUPLICATE);
       }
 
+      // If `from` is not the recorded id, the history keeps both as ids of the old KEK.
       KekHistory next =
           history.current().equals(to) ? history : history.replacedBy(from).replacedBy(to);
       KeyTable.put(tx, existing.rewrapped(wrapped).withKek(next));
@@ -74,8 +82,11 @@ public sealed interface KekChange extends Command {
 
     @Override
     public void writeTo(ByteWriter out) {
-      to.writeTo(from.writeTo(CommandHeader.write(out, Opcode.REPLACE_KEK))).u32(keys.size());
-      keys.forEach(key -> KeyChangeCodec.write(out, key));
+      CommandHeader.write(out, Opcode.REPLACE_KEK);
+      from.writeTo(out);
+      to.writeTo(out);
+      out.u32(keys.size());
+      keys.forEach(key -> KeyChangeCodec.writeKey(out, key));
     }
 
     public static Replace read(ByteReader in) {

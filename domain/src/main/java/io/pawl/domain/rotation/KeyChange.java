@@ -30,9 +30,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// Adds or removes keys of the key ring. [KeyChangeCodec] describes the encoding.
+/// The commands in the life of a data encryption key. They write to the [KeyTable].
+///
+/// - [Bootstrap] creates the [KeyRing], with one key for each [Purpose].
+/// - [Rotate] adds a key and makes it the active one. The previous key still decrypts.
+/// - [AutoRotate] does the same, but only if a given key is still the active one.
+/// - [ScheduleRotation] sets the age at which the leader rotates a key.
+/// - [Retire] removes a key that is no longer active.
+///
+/// [KeyChangeCodec] describes the encoding.
 public sealed interface KeyChange extends Command {
-  /// The raft key that this command would add. Its revision is a placeholder.
+  /// The raft key that this command would add, so that the log can verify entries under that key
+  /// before the command is applied. The key's revision is not known yet, and is given as 0.
   default Optional<RingKey> addedRaftKey() {
     return Optional.empty();
   }
@@ -78,18 +87,18 @@ public sealed interface KeyChange extends Command {
       RingKey storageKey = new RingKey(storage, Purpose.STORAGE, createdAt, tx.newRevision());
       RingKey raftKey = new RingKey(raft, Purpose.RAFT, createdAt, tx.newRevision());
       if (storageKey.conflictsWith(raftKey)) {
-        return conflict(storageKey, raftKey);
+        return conflictRefusal(storageKey, raftKey);
       }
       KeyTable.put(tx, KeyRing.initial(storageKey, raftKey, KekHistory.startingWith(kek)));
       tx.raiseClusterVersion(clusterVersion);
-      return register(tx, raft.id(), cohort);
+      return registerWriters(tx, raft.id(), cohort);
     }
 
     @Override
     public void writeTo(ByteWriter out) {
       KeyChangeCodec.writeHeader(out, Opcode.BOOTSTRAP, createdAt);
-      KeyChangeCodec.write(out, storage);
-      KeyChangeCodec.write(out, raft);
+      KeyChangeCodec.writeKey(out, storage);
+      KeyChangeCodec.writeKey(out, raft);
       out.u32(cohort.size());
       cohort.forEach(writer -> writer.writeTo(out));
       kek.writeTo(out);
@@ -112,12 +121,12 @@ public sealed interface KeyChange extends Command {
 
     @Override
     public Optional<RingKey> addedRaftKey() {
-      return proposed(raft, Purpose.RAFT, createdAt);
+      return unappliedKey(raft, Purpose.RAFT, createdAt);
     }
 
     /// Like [#addedRaftKey], for the storage key.
     public Optional<RingKey> addedStorageKey() {
-      return proposed(storage, Purpose.STORAGE, createdAt);
+      return unappliedKey(storage, Purpose.STORAGE, createdAt);
     }
   }
 
@@ -125,7 +134,7 @@ public sealed interface KeyChange extends Command {
   ///
   /// @param proposer registers the member that generated a raft key. Empty for a storage key, which
   ///   has no writers
-  /// @param kek the ring's KEK when the key was wrapped
+  /// @param kek the ring's KEK when the key was wrapped. It must still be the ring's KEK
   record Rotate(
       CreatedAt createdAt,
       Purpose purpose,
@@ -157,8 +166,9 @@ public sealed interface KeyChange extends Command {
       RingKey added = new RingKey(key, purpose, createdAt, tx.newRevision());
       Optional<RingKey> conflict = existing.conflictWith(added);
       if (conflict.isPresent()) {
-        return conflict(conflict.get(), added);
+        return conflictRefusal(conflict.get(), added);
       }
+      // The id is not in the ring, but it may be that of a retired key.
       if (KeyTable.isTaken(tx, id)) {
         return Refusal.of(RefusalCode.KEY_ID_IN_USE, id.value());
       }
@@ -166,7 +176,7 @@ public sealed interface KeyChange extends Command {
         return Refusal.of(RefusalCode.KEY_RING_FULL, existing.keys().size());
       }
       KeyTable.put(tx, existing.rotatedTo(added));
-      return register(tx, id, proposer.stream().toList());
+      return registerWriters(tx, id, proposer.stream().toList());
     }
 
     @Override
@@ -191,7 +201,7 @@ public sealed interface KeyChange extends Command {
 
     @Override
     public Optional<RingKey> addedRaftKey() {
-      return purpose == Purpose.RAFT ? proposed(key, purpose, createdAt) : Optional.empty();
+      return purpose == Purpose.RAFT ? unappliedKey(key, purpose, createdAt) : Optional.empty();
     }
   }
 
@@ -285,8 +295,9 @@ public sealed interface KeyChange extends Command {
     }
   }
 
-  /// Returns a key before its command is applied, which is when it gets its revision.
-  private static Optional<RingKey> proposed(WrappedKey key, Purpose purpose, CreatedAt createdAt) {
+  /// Describes a key whose command has not been applied yet. Empty if it has no wrapped bytes.
+  private static Optional<RingKey> unappliedKey(
+      WrappedKey key, Purpose purpose, CreatedAt createdAt) {
     long unknownRevision = 0;
     return key.wrapped().isEmpty()
         ? Optional.empty()
@@ -294,7 +305,7 @@ public sealed interface KeyChange extends Command {
   }
 
   /// Registers a command's writers, and refuses any that are not under the raft key that it adds.
-  private static StoredResult register(
+  private static StoredResult registerWriters(
       CommandTransaction tx, DekId added, List<Registration> writers) {
     for (Registration writer : writers) {
       StoredResult result =
@@ -309,7 +320,7 @@ public sealed interface KeyChange extends Command {
     return tx.done();
   }
 
-  private static Refusal conflict(RingKey existing, RingKey proposed) {
+  private static Refusal conflictRefusal(RingKey existing, RingKey proposed) {
     return existing.id().equals(proposed.id())
         ? Refusal.of(RefusalCode.KEY_ID_IN_USE, proposed.id().value())
         : Refusal.of(RefusalCode.KEY_BYTES_IN_USE, proposed.id().value(), existing.id().value());

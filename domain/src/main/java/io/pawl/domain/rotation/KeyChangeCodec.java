@@ -11,7 +11,8 @@ import io.pawl.domain.registry.Registration;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 
-/// Encodes the fields that the commands of the key ring share. [Registration] encodes a writer.
+/// Encodes the fields that the commands of [KeyChange] and [KekChange] share. The table has the
+/// whole layout of each command, starting with its opcode in hex. A `writer` is a [Registration].
 ///
 /// ```
 /// 04 bootstrap  version u8 = 2 | created_at_ms u64 | dek_id u32 | len u32 | wrapped   for storage
@@ -29,6 +30,7 @@ import io.pawl.domain.wire.ByteWriter;
 final class KeyChangeCodec {
   private KeyChangeCodec() {}
 
+  /// Writes the start of a bootstrap or a rotation, which are the commands that add keys.
   static ByteWriter writeHeader(ByteWriter out, Opcode opcode, CreatedAt createdAt) {
     return CommandHeader.write(out, opcode).u64(createdAt.unixMillis());
   }
@@ -37,7 +39,7 @@ final class KeyChangeCodec {
     return new CreatedAt(CommandHeader.requireCurrentFormat(in).u64("created_at_ms"));
   }
 
-  static void write(ByteWriter out, WrappedKey key) {
+  static void writeKey(ByteWriter out, WrappedKey key) {
     out.u32(key.id().value()).blob(key.wrapped().bytes());
   }
 

@@ -12,7 +12,8 @@ import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
 import java.util.Optional;
 
-/// The cluster's wrapped keys, in one row that [KeyRingCodec] encodes, and their lifecycle.
+/// The rows that describe the cluster's keys: the ring, which [KeyRingCodec] encodes, the ids of
+/// the retired keys, and the rotation schedule.
 ///
 /// ```
 /// "!retired|" dek_id u32         u64, the revision that retired the key
@@ -34,13 +35,13 @@ public final class KeyTable {
     return state.get(KeyRingCodec.KEY).map(KeyRingCodec::activeRaft);
   }
 
-  /// Whether an id is unavailable for new keys.
+  /// Whether a key has this id, or had it before it was retired. An id is never reused.
   public static boolean isTaken(State state, DekId id) {
     return isRetired(state, id) || get(state, id).isPresent();
   }
 
   public static boolean isRetired(State state, DekId id) {
-    return state.get(retirementRow(id)).isPresent();
+    return state.get(retirementKey(id)).isPresent();
   }
 
   /// How old an active key may become, in milliseconds. 0 if there is no schedule.
@@ -57,10 +58,10 @@ public final class KeyTable {
   }
 
   static void markRetired(CommandTransaction tx, DekId id) {
-    tx.put(retirementRow(id), Rows.u64(tx.newRevision()));
+    tx.put(retirementKey(id), Rows.u64(tx.newRevision()));
   }
 
-  private static Bytes retirementRow(DekId id) {
+  private static Bytes retirementKey(DekId id) {
     return new ByteWriter().bytes(RETIRED).u32(id.value()).toBytes();
   }
 }

@@ -19,7 +19,12 @@ import java.nio.ByteBuffer;
 public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   private static final int VERSION = 2;
   private static final int NO_FLAG = 0;
-  private static final int PREFIX_LENGTH = 6;
+
+  /// The length of the version, the flag and the key id.
+  private static final int PREFIX_LENGTH = 2 * Byte.BYTES + Integer.BYTES;
+
+  /// The length of the purpose and the cluster id in the associated data.
+  private static final int BINDING_LENGTH = Byte.BYTES + 2 * Long.BYTES;
 
   /// The length of everything before the ciphertext.
   public static final int HEADER_LENGTH = PREFIX_LENGTH + Salt.LENGTH + Nonce.LENGTH;
@@ -42,7 +47,7 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   }
 
   static byte[] associatedData(KeyBinding key, byte[] context) {
-    return ByteBuffer.allocate(PREFIX_LENGTH + 1 + 16 + context.length)
+    return ByteBuffer.allocate(PREFIX_LENGTH + BINDING_LENGTH + context.length)
         .put(prefix(key.id()))
         .put((byte) key.purpose().code())
         .putLong(key.cluster().high())
@@ -55,7 +60,7 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   public static Decoded<DekId> key(Bytes envelope) {
     int length = envelope.length();
     return Decoded.parse(
-        envelope.prefix(PREFIX_LENGTH), CoreError.ENVELOPE_MALFORMED, in -> readKey(in, length));
+        envelope.prefix(PREFIX_LENGTH), CoreError.ENVELOPE_MALFORMED, in -> readPrefix(in, length));
   }
 
   /// Parses an envelope without authenticating it.
@@ -64,11 +69,14 @@ public record Envelope(DekId dek, Salt salt, Nonce nonce, Bytes ciphertext) {
   }
 
   private static Envelope read(ByteReader in) {
-    DekId key = readKey(in, in.remaining());
+    DekId key = readPrefix(in, in.remaining());
     return new Envelope(key, Salt.read(in), Nonce.read(in), in.bytes(in.remaining(), "ciphertext"));
   }
 
-  private static DekId readKey(ByteReader in, int length) {
+  /// Checks the prefix, and returns its key id.
+  ///
+  /// @param length that of the whole envelope, of which `in` may hold only the prefix
+  private static DekId readPrefix(ByteReader in, int length) {
     in.require(length >= OVERHEAD, "Got %s bytes, expected at least %s.", length, OVERHEAD);
     int version = in.u8("version");
     in.require(version == VERSION, "Unknown version %s.", version);

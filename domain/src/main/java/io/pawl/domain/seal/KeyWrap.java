@@ -18,7 +18,9 @@ import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Wraps DEKs under an in-memory KEK, with AES-256-GCM.
+/// Wraps data encryption keys (DEKs) under a key encryption key (KEK), with AES-256-GCM, and
+/// computes a KEK's id. Each operation has two forms: one for a KEK in memory, and one that takes
+/// the cipher of a hardware token. A wrapped key is:
 ///
 /// ```
 /// nonce 12 | ciphertext 32 | tag 16
@@ -33,7 +35,9 @@ public final class KeyWrap {
   /// The block that is encrypted to compute a KEK's id. Publishing part of the result is safe,
   /// because wrapping never passes this block to AES: GCM's inputs are all zeros, or end in a
   /// counter below 5.
-  private static final byte[] ID = "pawl.id.of.a.kek".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] ID_BLOCK = "pawl.id.of.a.kek".getBytes(StandardCharsets.US_ASCII);
+
+  private static final int ID_BYTES = 4;
 
   private KeyWrap() {}
 
@@ -45,7 +49,7 @@ public final class KeyWrap {
   /// The key check value of a KEK in a hardware token, computed with an AES-ECB cipher.
   public static String id(Cipher aes, SecretKey kek) throws GeneralSecurityException {
     aes.init(Cipher.ENCRYPT_MODE, kek);
-    return HexFormat.of().formatHex(aes.doFinal(ID), 0, 4);
+    return HexFormat.of().formatHex(aes.doFinal(ID_BLOCK), 0, ID_BYTES);
   }
 
   /// Wraps a DEK. The caller must pass a new random nonce for each call.
@@ -107,6 +111,7 @@ public final class KeyWrap {
     T run(SecretKey kek) throws GeneralSecurityException;
   }
 
+  /// Runs an operation with a temporary copy of an in-memory KEK.
   private static <T> T withKey(SecretBytes kek, KeyOperation<T> operation) {
     byte[] key = kek.toArray(SecretAccess.granted());
     try {

@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /// The form in which members compare their states. A state's digest is an unkeyed hash of
 /// plaintext, so someone who saw it before and after a commit could test guesses of that commit.
-/// Its MAC is equal on the same members, and tells nothing more to someone without the key.
+/// Members therefore exchange a MAC of the digest, which shows someone without the key only whether
+/// two states are equal.
 ///
 /// ```
 /// the first 8 bytes, little-endian, of the HMAC-SHA-256 of: index u64 | digest u64

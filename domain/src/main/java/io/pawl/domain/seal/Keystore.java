@@ -29,7 +29,7 @@ public final class Keystore implements AutoCloseable {
     private final KeyBinding binding;
     private final SecretBytes secret;
 
-    /// The derived MACs by label, which are dropped together with the key.
+    /// The cache of [#mac], by label. It is dropped together with the key.
     private final Map<Bytes, HashFunction> macs = new ConcurrentSkipListMap<>();
 
     Dek(KeyBinding binding, SecretBytes secret) {
@@ -65,7 +65,8 @@ public final class Keystore implements AutoCloseable {
       }
     }
 
-    /// Like [#deriveMac], for a constant label. Deriving costs more than a short MAC does.
+    /// Like [#deriveMac], but cached, because deriving the subkey costs more than a short MAC does.
+    /// The label must be a constant, or the cache would grow without limit.
     HashFunction mac(Bytes label) {
       return macs.computeIfAbsent(label, this::deriveMac);
     }
@@ -107,8 +108,8 @@ public final class Keystore implements AutoCloseable {
 
   /// Adds a copy of the key. Adding the same key again has no effect.
   ///
-  /// @throws Fault `KEY_CONFLICT` if the id or the key material is already in use with a different
-  ///   binding or key
+  /// @throws Fault `KEY_CONFLICT` if another key has this id, or this key is already here under
+  ///   another binding
   public synchronized void add(KeyBinding binding, SecretBytes dek) {
     checkState(!closed, "The keystore is closed.");
     for (Dek existing : keys.values()) {

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.domain.seal;
 
-import io.pawl.domain.fault.CoreError;
 import io.pawl.domain.registry.LocalEpoch;
 import io.pawl.domain.registry.NodeSlot;
 import io.pawl.domain.wire.ByteReader;
 import io.pawl.domain.wire.ByteWriter;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.wire.Decoded;
 
 /// The 12 bytes that must never repeat under one data encryption key (DEK).
 ///
@@ -25,10 +23,6 @@ import io.pawl.domain.wire.Decoded;
 ///   unsigned, and exists only in memory
 public record Nonce(NodeSlot slot, LocalEpoch epoch, long counter) {
   static final int LENGTH = XaesGcm.NONCE_LENGTH;
-
-  public static Decoded<Nonce> decode(Bytes bytes) {
-    return Decoded.parse(bytes, CoreError.ENVELOPE_MALFORMED, Nonce::read);
-  }
 
   static Nonce read(ByteReader in) {
     return new Nonce(

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 
-/// Authenticates and decrypts envelopes. Thread-safe.
+/// Authenticates and decrypts the [envelopes][Envelope] that a [Sealer] produces. Thread-safe.
 public final class Opener {
   private final Keystore keys;
 
@@ -31,15 +31,14 @@ public final class Opener {
     Dek dek = keys.get(parts.dek());
     byte[] secret = dek.toArray();
     try {
-      return XaesGcm.gcm(
+      Cipher gcm =
+          XaesGcm.gcm(
               Cipher.DECRYPT_MODE,
               XaesGcm.derive(secret, parts.salt()),
               parts.nonce().bytes().toArray(),
-              Envelope.associatedData(dek.binding(), context))
-          .doFinal(
-              ciphertext.array(),
-              ciphertext.arrayOffset() + ciphertext.position(),
-              ciphertext.remaining());
+              Envelope.associatedData(dek.binding(), context));
+      int offset = ciphertext.arrayOffset() + ciphertext.position();
+      return gcm.doFinal(ciphertext.array(), offset, ciphertext.remaining());
     } catch (AEADBadTagException altered) {
       throw CoreError.INTEGRITY.fault("Authentication failed under key %s.", parts.dek());
     } catch (GeneralSecurityException e) {

@@ -10,12 +10,14 @@ import io.pawl.domain.registry.WriterKey;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Exchanges each committed registration for its nonces, at most once. The registry accepts a retry
-/// of a registration. Without this check, a process could obtain a second sequence for the same
-/// epoch, which would repeat the nonces of the first. Thread-safe.
+/// Treats a committed registration as a receipt, which can be redeemed for the nonces of its epoch
+/// only once. Thread-safe.
+///
+/// The registry accepts a retry of a registration, so a process can be granted the same epoch
+/// twice. A second sequence for that epoch would repeat the nonces of the first.
 public final class Receipts {
   private final ClusterId cluster;
-  private final Map<WriterKey, LocalEpoch> last = new TreeMap<>();
+  private final Map<WriterKey, LocalEpoch> lastRedeemed = new TreeMap<>();
 
   public Receipts(ClusterId cluster) {
     this.cluster = cluster;
@@ -23,17 +25,17 @@ public final class Receipts {
 
   /// Returns the nonce sequence of a committed registration.
   ///
-  /// @param revision the revision that committed it
+  /// @param revision the revision that committed it. It serves only as evidence of the commit
   /// @throws IllegalArgumentException if this epoch or a later one has already been redeemed
   public synchronized NonceSequence redeem(Registration registration, long revision) {
     checkArgument(revision > 0, "Invalid revision %s for a registration.", revision);
-    LocalEpoch latest = last.get(registration.rowKey());
+    LocalEpoch latest = lastRedeemed.get(registration.rowKey());
     checkArgument(
         latest == null || registration.epoch().isAfter(latest),
         "Epoch %s has already been redeemed: %s.",
         latest,
         registration);
-    last.put(registration.rowKey(), registration.epoch());
+    lastRedeemed.put(registration.rowKey(), registration.epoch());
     return new NonceSequence(cluster, registration, NonceSequence.FIRST);
   }
 }

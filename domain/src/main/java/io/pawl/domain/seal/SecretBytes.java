@@ -13,6 +13,8 @@ import java.util.function.Consumer;
 
 /// A 256-bit secret, such as an unwrapped DEK or a KEK. It is never printed or hashed, is compared
 /// in constant time, and is zeroed when closed. Thread-safe.
+///
+/// A [SecretAccess] parameter is never read. It only marks the callers that handle raw bytes.
 @Api(Audience.ADAPTERS)
 public final class SecretBytes implements AutoCloseable {
   public static final int LENGTH = 32;

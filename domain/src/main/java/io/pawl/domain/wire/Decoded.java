@@ -16,6 +16,8 @@ public sealed interface Decoded<T> {
 
   /// Runs a parser and checks that it consumed the whole input. An [IllegalArgumentException] from
   /// a constructor also marks the input as malformed.
+  ///
+  /// @param malformed the error to report, unless the parser throws a more specific one
   static <T> Decoded<T> parse(Bytes bytes, Sentinel malformed, Function<ByteReader, T> parser) {
     ByteReader in = new ByteReader(bytes, malformed);
     try {

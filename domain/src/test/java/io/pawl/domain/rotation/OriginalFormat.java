@@ -75,8 +75,8 @@ public final class OriginalFormat {
   }
 
   private static void translateBootstrap(ByteReader in, ByteWriter out) {
-    KeyChangeCodec.write(out, KeyChangeCodec.readKey(in));
-    KeyChangeCodec.write(out, KeyChangeCodec.readKey(in));
+    KeyChangeCodec.writeKey(out, KeyChangeCodec.readKey(in));
+    KeyChangeCodec.writeKey(out, KeyChangeCodec.readKey(in));
     long count = in.u32("count");
     out.u32(count);
     for (long i = 0; i < count; i++) {

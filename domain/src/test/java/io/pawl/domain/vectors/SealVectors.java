@@ -18,7 +18,6 @@ import io.pawl.domain.seal.SealFixtures;
 import io.pawl.domain.seal.SecretAccess;
 import io.pawl.domain.seal.SecretBytes;
 import io.pawl.domain.wire.Bytes;
-import io.pawl.domain.wire.Decoded;
 import java.util.HexFormat;
 
 /// Checks the vectors for nonces, wrapped keys and envelopes.
@@ -38,7 +37,6 @@ final class SealVectors {
             vector.number("write_count"));
 
     assertThat(nonce.bytes()).isEqualTo(vector.bytes("nonce"));
-    assertThat(Nonce.decode(vector.bytes("nonce"))).isEqualTo(new Decoded.Value<>(nonce));
   }
 
   static void wrappedDek(Vector vector) {
