@@ -60,7 +60,7 @@ public final class ApplicationRows {
   }
 
   public static long revisionOf(Bytes row) {
-    return Rows.number(row.prefix(Long.BYTES));
+    return Rows.parseU64(row.prefix(Long.BYTES));
   }
 
   public static Bytes valueOf(Bytes row) {

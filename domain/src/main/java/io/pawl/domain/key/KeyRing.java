@@ -18,8 +18,9 @@ import java.util.Optional;
 /// keeps its id and purpose until it is retired. Only replacing the KEK changes its wrapped bytes.
 ///
 /// @param keys in id order
-/// @param kek the KEK that wraps the keys, and its predecessors
-public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys, KekHistory kek) {
+/// @param kekHistory the KEK that wraps the keys, and its predecessors
+public record KeyRing(
+    DekId activeStorage, DekId activeRaft, List<RingKey> keys, KekHistory kekHistory) {
   public static final int MAX_KEYS = 4096;
 
   public KeyRing {
@@ -45,8 +46,8 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys,
   }
 
   /// The ring that a bootstrap creates.
-  public static KeyRing initial(RingKey storage, RingKey raft, KekHistory kek) {
-    return new KeyRing(storage.id(), raft.id(), sorted(List.of(storage, raft)), kek);
+  public static KeyRing initial(RingKey storage, RingKey raft, KekHistory kekHistory) {
+    return new KeyRing(storage.id(), raft.id(), sorted(List.of(storage, raft)), kekHistory);
   }
 
   private static List<RingKey> sorted(List<RingKey> keys) {
@@ -54,16 +55,16 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys,
   }
 
   private KeyRing withKeys(List<RingKey> newKeys) {
-    return new KeyRing(activeStorage, activeRaft, newKeys, kek);
+    return new KeyRing(activeStorage, activeRaft, newKeys, kekHistory);
   }
 
-  public KeyRing withKek(KekHistory history) {
+  public KeyRing withKekHistory(KekHistory history) {
     return new KeyRing(activeStorage, activeRaft, keys, history);
   }
 
   /// The KEK that wraps every key.
   public KekId currentKek() {
-    return kek.current();
+    return kekHistory.current();
   }
 
   public Optional<RingKey> find(DekId id) {
@@ -103,7 +104,7 @@ public record KeyRing(DekId activeStorage, DekId activeRaft, List<RingKey> keys,
         forStorage ? added.id() : activeStorage,
         forStorage ? activeRaft : added.id(),
         sorted(extended),
-        kek);
+        kekHistory);
   }
 
   /// Returns this ring without a key, which must not be active.

@@ -29,7 +29,7 @@ public final class KeyRingCodec {
     ByteWriter out = new ByteWriter().u8(VERSION);
     out.u32(ring.activeStorage().value()).u32(ring.activeRaft().value()).u32(ring.keys().size());
     ring.keys().forEach(key -> writeKey(out, key));
-    writeHistory(out, ring.kek());
+    writeHistory(out, ring.kekHistory());
     return out.toBytes();
   }
 

@@ -106,6 +106,6 @@ public sealed class State implements OrderedBytes permits CommandTransaction {
 
   /// Reads a row that holds one number. A missing row counts as 0.
   public long counter(Bytes key) {
-    return get(key).map(Rows::number).orElse(0L);
+    return get(key).map(Rows::parseU64).orElse(0L);
   }
 }

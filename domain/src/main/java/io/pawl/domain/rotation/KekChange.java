@@ -55,7 +55,7 @@ public sealed interface KekChange extends Command {
         return Refusal.of(RefusalCode.NOT_BOOTSTRAPPED);
       }
       KeyRing existing = ring.get();
-      KekHistory history = existing.kek();
+      KekHistory history = existing.kekHistory();
       if (history.former().contains(to)) {
         return Refusal.of(RefusalCode.KEK_CHANGED);
       }
@@ -76,7 +76,7 @@ public sealed interface KekChange extends Command {
       // If `from` is not the recorded id, the history keeps both as ids of the old KEK.
       KekHistory next =
           history.current().equals(to) ? history : history.replacedBy(from).replacedBy(to);
-      KeyTable.put(tx, existing.rewrapped(wrapped).withKek(next));
+      KeyTable.put(tx, existing.rewrapped(wrapped).withKekHistory(next));
       return tx.done();
     }
 
@@ -107,7 +107,7 @@ public sealed interface KekChange extends Command {
       if (ring.isEmpty()) {
         return Refusal.of(RefusalCode.KEK_CHANGED);
       }
-      KeyTable.put(tx, ring.get().withKek(ring.get().kek().withAllReleased()));
+      KeyTable.put(tx, ring.get().withKekHistory(ring.get().kekHistory().withAllReleased()));
       return tx.done();
     }
 

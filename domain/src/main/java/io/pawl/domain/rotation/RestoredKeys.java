@@ -23,6 +23,6 @@ public final class RestoredKeys {
         KeyRing.initial(
             new RingKey(newKeys.storage(), Purpose.STORAGE, newKeys.createdAt(), tx.newRevision()),
             new RingKey(newKeys.raft(), Purpose.RAFT, newKeys.createdAt(), tx.newRevision()),
-            inherited.kek().withAllReleased()));
+            inherited.kekHistory().withAllReleased()));
   }
 }

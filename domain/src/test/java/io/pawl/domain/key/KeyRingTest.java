@@ -111,7 +111,7 @@ class KeyRingTest {
     RingKey timestamped =
         new RingKey(
             new WrappedKey(new DekId(DekId.MAX), wrapped(1)), Purpose.RAFT, new CreatedAt(-1), 5);
-    KeyRing ring = INITIAL.withKek(KEK.replacedBy(new KekId(2))).rotatedTo(timestamped);
+    KeyRing ring = INITIAL.withKekHistory(KEK.replacedBy(new KekId(2))).rotatedTo(timestamped);
 
     Bytes encoded = KeyRingCodec.encode(ring);
 

@@ -85,6 +85,6 @@ class KekChangeTest {
   }
 
   private KekHistory history() {
-    return KeyRing.storedIn(machine.view()).orElseThrow().kek();
+    return KeyRing.storedIn(machine.view()).orElseThrow().kekHistory();
   }
 }

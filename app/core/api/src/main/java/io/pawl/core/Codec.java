@@ -39,7 +39,7 @@ public sealed class Codec<T> permits PairCodec, RecordKeyCodec, ComponentCodec {
   public static final Codec<Long> LONG =
       of(
           number -> Longs.toByteArray(number ^ Long.MIN_VALUE),
-          bytes -> Rows.number(Bytes.wrap(bytes)) ^ Long.MIN_VALUE);
+          bytes -> Rows.parseU64(Bytes.wrap(bytes)) ^ Long.MIN_VALUE);
 
   /// Stored like [#LONG], so that a later release can widen the type.
   public static final Codec<Integer> INTEGER = LONG.map(Integer::longValue, Math::toIntExact);

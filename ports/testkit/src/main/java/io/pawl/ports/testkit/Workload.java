@@ -36,7 +36,7 @@ record Workload(int rows, int period, int rowBytes) {
   }
 
   private static long numberIn(Optional<Bytes> row) {
-    return row.map(present -> Rows.number(present.prefix(Long.BYTES))).orElse(0L);
+    return row.map(present -> Rows.parseU64(present.prefix(Long.BYTES))).orElse(0L);
   }
 
   /// Makes the commits from `first` to `last`. They are numbered from 1.

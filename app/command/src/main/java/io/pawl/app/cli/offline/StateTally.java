@@ -78,12 +78,12 @@ final class StateTally {
     addToTable(tableOf(key), (long) key.length() + row.length());
     switch (StateTable.of(key)) {
       case APPLIED -> lastApplied = Optional.of(State.readLastApplied(row));
-      case REVISION -> revision = Rows.number(row);
+      case REVISION -> revision = Rows.parseU64(row);
       case KEY_RING -> ring = Optional.of(KeyRingCodec.decode(row).orElseThrow());
       case WRITERS -> writers.add(StoredRowCodec.decode(key, row).orElseThrow());
       case RETIRED_KEYS -> {
         DekId id = Rows.parse(key.suffix(KeyTable.RETIRED.length()), DekId::read);
-        retired.add(new Retirement(id.value(), Rows.number(row)));
+        retired.add(new Retirement(id.value(), Rows.parseU64(row)));
       }
       default -> {}
     }
@@ -144,7 +144,10 @@ final class StateTally {
         appliedIndex(),
         revision,
         ring.map(it -> it.currentKek().toString()),
-        ring.stream().flatMap(it -> it.kek().former().stream()).map(KekId::toString).toList(),
+        ring.stream()
+            .flatMap(it -> it.kekHistory().former().stream())
+            .map(KekId::toString)
+            .toList(),
         Bounded.of(keys, MAX_KEYS),
         retired.toBounded().map(Retirement::key),
         writers.toBounded().map(row -> writerOf(row, names)),

@@ -169,7 +169,7 @@ record WarningRules(Instant startedAt) {
 
   private static Optional<Warning> ofKekReplacement(KeyRing ring, List<String> kekIds) {
     List<String> configured = kekIds.stream().distinct().toList();
-    boolean isOldKekNeeded = !ring.kek().stillNeeded().isEmpty();
+    boolean isOldKekNeeded = !ring.kekHistory().stillNeeded().isEmpty();
     if (configured.size() == 1 && !isOldKekNeeded) {
       return Optional.empty();
     }

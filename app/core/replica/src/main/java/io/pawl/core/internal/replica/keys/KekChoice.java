@@ -106,7 +106,7 @@ public final class KekChoice {
     if (!isReplacing()) {
       return;
     }
-    List<KekId> former = ring.kek().former();
+    List<KekId> former = ring.kekHistory().former();
     if (former.contains(idOf(newKek()))) {
       throw KekError.KEKS_SWAPPED.fault(
           "KEK %s is configured as the new one, but has been replaced already. The cluster needs KEK %s.",

@@ -60,7 +60,7 @@ public final class KekReplacer implements KeyProcedure {
   @Override
   public Rekey.Progress step(long since, OperationContext context) {
     // Read this first, so that the release is refused if the KEK changes during the erasure.
-    KekHistory history = UnwrappedKeys.ringOf(context.state()).kek();
+    KekHistory history = UnwrappedKeys.ringOf(context.state()).kekHistory();
     Rekey.Progress progress = rekey.step(since, context);
     if (progress.stage() == Rekey.Stage.DONE && history.unreleasedCount() > 0) {
       // The release needs a request ID of its own. An earlier attempt of this step may have used up
@@ -85,7 +85,7 @@ public final class KekReplacer implements KeyProcedure {
   private boolean needsRewrap(KeyRing ring) {
     KekChoice keks = generator.kekChoice();
     keks.requireOrder(ring);
-    boolean isUnfinished = ring.kek().unreleasedCount() > 0;
+    boolean isUnfinished = ring.kekHistory().unreleasedCount() > 0;
     // One KEK is enough only to finish an earlier replacement. Otherwise, nothing would be
     // replaced, and a success would invite the caller to destroy the KEK that is in use.
     if (!keks.isReplacing() && !isUnfinished) {

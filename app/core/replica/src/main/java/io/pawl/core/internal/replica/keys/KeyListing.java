@@ -30,7 +30,7 @@ public record KeyListing(
         cluster,
         ring.map(it -> usagesOf(it, state)).orElse(List.of()),
         Duration.ofMillis(KeyTable.rotationPeriod(state)),
-        ring.map(KeyRing::kek));
+        ring.map(KeyRing::kekHistory));
   }
 
   private static List<KeyUsage> usagesOf(KeyRing ring, State state) {

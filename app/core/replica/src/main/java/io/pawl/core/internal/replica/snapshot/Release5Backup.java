@@ -100,7 +100,7 @@ final class Release5Backup implements Backup {
       if (key.startsWith(VALUE_PREFIX)) {
         valueCount++;
       } else if (key.equals(State.REVISION)) {
-        revision = Rows.number(row);
+        revision = Rows.parseU64(row);
       } else if (key.equals(State.CLUSTER_VERSION)) {
         encodedVersion = row;
       } else if (key.equals(KeyRingCodec.KEY)) {

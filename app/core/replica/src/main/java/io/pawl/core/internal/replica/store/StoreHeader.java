@@ -49,7 +49,7 @@ record StoreHeader(DekId key, WrappedDek wrapped, Bytes ringHash, Bytes id) {
 
   /// Ignores which former KEKs are released, because releasing one leaves nothing to erase.
   private static Bytes hashOf(KeyRing ring) {
-    Bytes keys = KeyRingCodec.encode(ring.withKek(ring.kek().withAllReleased()));
+    Bytes keys = KeyRingCodec.encode(ring.withKekHistory(ring.kekHistory().withAllReleased()));
     return Bytes.wrap(Hashing.sha256().hashBytes(keys.toArray()).asBytes());
   }
 

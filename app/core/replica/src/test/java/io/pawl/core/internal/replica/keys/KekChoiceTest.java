@@ -21,7 +21,7 @@ final class KekChoiceTest {
 
   /// `KEK` wraps this ring, but under another id, as when a key service has a new URL.
   private final KeyRing ring =
-      TestStates.newRing(KEK, 1).withKek(KekHistory.startingWith(new KekId(7)));
+      TestStates.newRing(KEK, 1).withKekHistory(KekHistory.startingWith(new KekId(7)));
 
   @Test
   void without_a_matching_id_the_kek_that_unwraps_the_ring_is_chosen_in_either_order() {

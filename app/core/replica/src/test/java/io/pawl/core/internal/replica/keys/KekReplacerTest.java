@@ -92,7 +92,7 @@ final class KekReplacerTest {
 
     assertThat(member.log.script).isEmpty();
     assertThat(keyIds()).hasSize(2).doesNotContainAnyElementsOf(old);
-    assertThat(member.ring().kek().released()).containsExactly(KekChoice.idOf(OLD));
+    assertThat(member.ring().kekHistory().released()).containsExactly(KekChoice.idOf(OLD));
   }
 
   /// A member of Pawl 6.0 releases the old KEK after it has only rewrapped the keys.
@@ -119,7 +119,7 @@ final class KekReplacerTest {
           }
         }));
 
-    assertThat(member.ring().kek().stillNeeded()).containsExactly(KekChoice.idOf(OLD));
+    assertThat(member.ring().kekHistory().stillNeeded()).containsExactly(KekChoice.idOf(OLD));
   }
 
   @Test
@@ -164,7 +164,7 @@ final class KekReplacerTest {
     member.peers.n3.isUp = true;
 
     member.await(replacement);
-    assertThat(member.ring().kek().released()).containsExactly(KekChoice.idOf(OLD));
+    assertThat(member.ring().kekHistory().released()).containsExactly(KekChoice.idOf(OLD));
   }
 
   @Test
@@ -188,13 +188,13 @@ final class KekReplacerTest {
 
     assertThatThrownBy(this::replaceKek)
         .hasMessageContainingAll("COMPACTION_INCOMPLETE", "n3", "No room.");
-    assertThat(member.ring().kek().stillNeeded()).containsExactly(KekChoice.idOf(OLD));
+    assertThat(member.ring().kekHistory().stillNeeded()).containsExactly(KekChoice.idOf(OLD));
 
     // The operator may already have removed the old KEK from a member that no longer needs it.
     member.restart(NEW);
     member.peers.n3.onErasure = () -> {};
     replaceKek();
-    assertThat(member.ring().kek().released()).containsExactly(KekChoice.idOf(OLD));
+    assertThat(member.ring().kekHistory().released()).containsExactly(KekChoice.idOf(OLD));
   }
 
   /// The error itself says that its request had no effect, which would invite a rollback.
@@ -240,7 +240,7 @@ final class KekReplacerTest {
     replaceKek();
     replaceKek();
 
-    assertThat(member.ring().kek().released())
+    assertThat(member.ring().kekHistory().released())
         .containsExactly(KekChoice.idOf(moved), KekChoice.idOf(OLD));
   }
 

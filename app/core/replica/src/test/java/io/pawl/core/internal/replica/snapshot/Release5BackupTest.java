@@ -112,7 +112,7 @@ final class Release5BackupTest {
 
     assertThat(backup.ring().keys()).map(RingKey::id).map(DekId::value).containsExactly(1L, 2L, 3L);
     assertThat(backup.ring().activeStorage()).isEqualTo(storage.binding().id());
-    assertThat(backup.ring().kek()).isEqualTo(HISTORY);
+    assertThat(backup.ring().kekHistory()).isEqualTo(HISTORY);
     assertThat(backup.neededKeks(new KekReplacement(OTHER_KEK, KEK))).containsExactly(KEK);
   }
 
