@@ -8,8 +8,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// Detects corruption of an open file. It keeps a checksum of each block in memory, about 1 MiB per
-/// GiB, and verifies it on every read. The content at construction is trusted. Not thread-safe.
+/// Detects corruption of an open file, which MVStore itself does not. It keeps a checksum of each
+/// block in memory, about 1 MiB per GiB, and verifies it on every read. The content at construction
+/// is trusted. Not thread-safe.
 final class ChecksummedFile {
   private static final int BLOCK_SIZE = 4096;
   private static final int CRC_OF_ZEROS = crc(new byte[BLOCK_SIZE]);
@@ -18,7 +19,8 @@ final class ChecksummedFile {
   private int[] checksums = new int[0];
   private long length;
 
-  /// After a failed write, a mismatch is only its consequence.
+  /// A failed write leaves blocks that differ from their new checksums. That is not corruption, so
+  /// a later mismatch is reported as this failure.
   private Optional<IOException> failedWrite = Optional.empty();
 
   /// A block differs from what was written to it.
@@ -53,7 +55,8 @@ final class ChecksummedFile {
     return count;
   }
 
-  /// Writes all of a heap buffer. Verifies the blocks that it overwrites only in part.
+  /// Writes all of a heap buffer. A block that is overwritten only in part is verified first,
+  /// because its new checksum also covers the bytes that remain.
   void write(ByteBuffer source, long position) throws IOException {
     ByteBuffer data = source.slice();
     long end = position + data.limit();
@@ -77,8 +80,9 @@ final class ChecksummedFile {
 
   void truncate(long size) throws IOException {
     if (size < length) {
-      // Zeroing the rest of the last block gives it the checksum that it has once truncated.
-      write(ByteBuffer.allocate(Math.floorMod(-size, BLOCK_SIZE)), size);
+      // The checksum of a partial block is that of the block padded with zeros.
+      int restOfLastBlock = Math.floorMod(-size, BLOCK_SIZE);
+      write(ByteBuffer.allocate(restOfLastBlock), size);
       file.setLength(size);
       resize(size);
     }
@@ -116,7 +120,7 @@ final class ChecksummedFile {
 
   private void resize(long size) {
     if (size != length) {
-      checksums = Arrays.copyOf(checksums, blockAt(size + BLOCK_SIZE - 1));
+      checksums = Arrays.copyOf(checksums, Math.toIntExact(Math.ceilDiv(size, BLOCK_SIZE)));
       length = size;
     }
   }
@@ -139,6 +143,7 @@ final class ChecksummedFile {
     return (long) block * BLOCK_SIZE;
   }
 
+  /// The offset at which a block ends, or `limit` if that is smaller.
   private static long endOf(int block, long limit) {
     return Math.min(offsetOf(block + 1), limit);
   }

@@ -9,6 +9,8 @@ import org.h2.mvstore.type.ByteArrayDataType;
 
 /// MVStore's type for byte arrays, without its estimates of their size. MVStore would assume that a
 /// row is about as large as the earlier ones, and so buffer many large rows as if they were small.
+///
+/// It also rejects an implausible length in the file, which MVStore would trust.
 final class ExactBytesType extends BasicDataType<byte[]> {
   static final ExactBytesType INSTANCE = new ExactBytesType();
 

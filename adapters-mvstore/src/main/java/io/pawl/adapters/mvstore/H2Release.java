@@ -9,8 +9,9 @@ import java.util.Collections;
 import java.util.List;
 import org.h2.engine.Constants;
 
-/// The one release of MVStore that this engine runs on. The H2 database contains MVStore's classes
-/// too, so an application that uses H2 can replace them without any conflict in its build.
+/// Checks that MVStore is the one release that this engine supports. The H2 database contains
+/// MVStore's classes too, so an application that uses H2 can replace them without any conflict in
+/// its build.
 final class H2Release {
   /// Raise this only after the store's contract has passed. Releases 2.3 and 2.5 fail it.
   private static final String VERSION = "2.6.260";

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.mvstore;
 
-import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.ports.store.WriterRegistryStore;
 import io.pawl.ports.support.DirectoryLock;
@@ -9,22 +8,22 @@ import io.pawl.ports.support.GuardedStore;
 import io.pawl.ports.support.ResourceStack;
 import io.pawl.ports.support.ShutdownMarker;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 
-/// The `mvstore` storage engine, backed by H2's MVStore.
+/// The `mvstore` storage engine, backed by H2's MVStore. It locks a directory, checks that the file
+/// in it was closed cleanly, and opens that file as an [MvStore].
 public final class MvEngine implements WriterRegistryStore.Engine {
-  private static final String LOCK = "pawl.lock";
-  private static final String FILE = "rows.mv";
+  private static final String LOCK_FILE = "pawl.lock";
+  private static final String ROWS_FILE = "rows.mv";
 
   /// Small, because this cache is on the heap, and a member has two stores open while it rewrites
   /// one. The operating system caches the file as well.
   private static final int CACHE_MEGABYTES = 16;
 
-  /// A quarter of MVStore's default. Changing a row rewrites one of MVStore's pages, and each row
-  /// that the library stores is itself an encrypted page of about 4 KiB.
+  /// A quarter of MVStore's default, because changing a row rewrites all rows in its page, and
+  /// Pawl's rows are large: about 4 KiB each.
   private static final int KEYS_PER_PAGE = 12;
 
   @Override
@@ -37,18 +36,16 @@ public final class MvEngine implements WriterRegistryStore.Engine {
     return ResourceStack.ownedBy(resources -> {
       try {
         H2Release.check();
-        DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, LOCK));
-        ShutdownMarker marker = new ShutdownMarker(directory, FILE);
-        requireCleanShutdown(marker, directory.resolve(FILE));
-        MVStore store = open(directory.resolve(FILE).toString());
+        DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, LOCK_FILE));
+        ShutdownMarker marker = new ShutdownMarker(directory, ROWS_FILE);
+        MvFaults.requireCleanShutdown(marker, directory.resolve(ROWS_FILE));
+        MVStore store = openFile(directory.resolve(ROWS_FILE));
         resources.add(() -> abandon(store));
         return new GuardedStore(new MvStore(store, lock, marker, resources));
       } catch (MVStoreException e) {
-
-        throw MvStore.fault("open " + directory, e);
+        throw MvFaults.fault("open " + directory, e);
       } catch (IOException e) {
-
-        throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
+        throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot open %s.", directory);
       }
     });
   }
@@ -58,28 +55,17 @@ public final class MvEngine implements WriterRegistryStore.Engine {
     try {
       H2Release.check();
     } catch (IOException e) {
-      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
+      throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot open %s.", directory);
     }
-    return new ReadOnlyMvStore(directory.resolve(FILE), new ShutdownMarker(directory, FILE));
-  }
-
-  static void requireCleanShutdown(ShutdownMarker marker, Path file) throws IOException {
-    ShutdownMarker.Verdict verdict = marker.verify();
-    boolean isNew = verdict == ShutdownMarker.Verdict.NOT_CLOSED && Files.notExists(file);
-    if (verdict != ShutdownMarker.Verdict.UNCHANGED && !isNew) {
-      throw StoreError.STORE_CORRUPTED.fault(
-          file
-              + (verdict == ShutdownMarker.Verdict.CHANGED
-                  ? " was modified or corrupted after it was last closed."
-                  : " was not closed cleanly."));
-    }
+    return new ReadOnlyMvStore(
+        directory.resolve(ROWS_FILE), new ShutdownMarker(directory, ROWS_FILE));
   }
 
   /// Disables auto-commit, so that MVStore starts no threads and writes only when told to.
-  private static MVStore open(String file) {
+  private static MVStore openFile(Path file) {
     MVStore store =
         new MVStore.Builder()
-            .fileName(MvFilePath.of(file))
+            .fileName(ChecksummedFilePath.of(file.toString()))
             .cacheSize(CACHE_MEGABYTES)
             .keysPerPage(KEYS_PER_PAGE)
             .autoCommitDisabled()

@@ -3,9 +3,7 @@ package io.pawl.adapters.mvstore;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.google.common.base.Throwables;
 import io.pawl.domain.fault.Fault;
-import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.StoreError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
@@ -17,16 +15,11 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 import java.util.function.IntConsumer;
-import org.h2.mvstore.Cursor;
-import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
-import org.h2.mvstore.RootReference;
 import org.h2.mvstore.SingleFileStore;
 
 /// A pure-Java store that keeps its rows in one MVStore map, in a single file.
@@ -34,18 +27,19 @@ import org.h2.mvstore.SingleFileStore;
 /// MVStore does not detect corrupted data, and a crash may lose more than the most recent commits.
 /// A file is therefore reopened only if it was closed cleanly and its checksum still matches.
 /// Otherwise, the member rebuilds the store from its snapshot and log. While the file is open, a
-/// [ChecksummedFile] verifies every read. Reading does not change the file, so it counts as closed
-/// until the first commit.
+/// [ChecksummedFile] verifies every read. Reading does not change the file, so its [ShutdownMarker]
+/// stays until the first commit.
 ///
 /// Changing a row copies its page, which may hold a large neighbor, so a small commit can produce
 /// more modified pages than fit in memory. Modified pages are therefore written even in the middle
-/// of a commit. The commit is still atomic. Readers see only the [Snapshot] of a complete commit,
+/// of a commit. The commit is still atomic. Readers see only the [MvSnapshot] of a complete commit,
 /// and a file that ends with a partial commit is never marked as closed cleanly.
 final class MvStore implements WriterRegistryStore {
   /// Modified pages are buffered in memory up to this size, and then written together.
   private static final int MAX_BUFFERED_BYTES = 4 << 20;
 
-  /// While less of the file than this is live data, each write also compacts part of it.
+  /// While less of the file than this is live data, a commit that writes to the file also compacts
+  /// part of it.
   private static final int TARGET_FILL_PERCENT = 50;
 
   private static final int MAX_COMPACTION_BYTES = 1 << 20;
@@ -58,7 +52,7 @@ final class MvStore implements WriterRegistryStore {
   private final MVMap<byte[], byte[]> rows;
 
   /// The state after the last complete commit, which is all that readers see.
-  private volatile Snapshot committed;
+  private volatile MvSnapshot committed;
 
   /// True during a commit, and after one has failed midway.
   private boolean inCommit;
@@ -75,7 +69,7 @@ final class MvStore implements WriterRegistryStore {
     this.marker = marker;
     this.resources = resources;
     this.rows = openRows(store);
-    this.committed = new Snapshot(store, rows);
+    this.committed = new MvSnapshot(store, rows);
   }
 
   static MVMap<byte[], byte[]> openRows(MVStore store) {
@@ -86,61 +80,37 @@ final class MvStore implements WriterRegistryStore {
             .valueType(ExactBytesType.INSTANCE));
   }
 
-  /// The map as of one commit. MVStore does not reuse its pages until every user has released it.
-  private static final class Snapshot {
-    private final MVStore store;
-    private final MVStore.TxCounter version;
-    private final RootReference<byte[], byte[]> root;
-    private final AtomicInteger users = new AtomicInteger(1);
-
-    /// Captures the current state. The caller must [#release] it.
-    Snapshot(MVStore store, MVMap<byte[], byte[]> rows) {
-      this.store = store;
-      this.version = store.registerVersionUsage();
-      this.root = rows.flushAndGetRoot();
-    }
-
-    /// Adds a user, unless the last one has already left.
-    boolean tryRetain() {
-      return users.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
-    }
-
-    void release() {
-      if (users.decrementAndGet() == 0) {
-        store.deregisterVersionUsage(version);
-      }
-    }
-  }
-
   @Override
   public Optional<Bytes> get(Bytes key) {
-    return read(root -> Optional.ofNullable(rows.get(root.root, key.toArray())).map(Bytes::wrap));
-  }
-
-  @Override
-  public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-    read(root -> {
-      Cursor<byte[], byte[]> in = rows.cursor(root, from.toArray(), null, false);
-      boolean more = true;
-      while (more && in.hasNext()) {
-        more = visitor.test(Bytes.wrap(in.next()), Bytes.wrap(in.getValue()));
-      }
-      return root;
-    });
-  }
-
-  private <R> R read(Function<RootReference<byte[], byte[]>, R> reader) {
-    Snapshot snapshot = committed;
-    while (!snapshot.tryRetain()) {
-      snapshot = committed;
-    }
+    MvSnapshot snapshot = retainCommitted();
     try {
-      return reader.apply(snapshot.root);
+      return snapshot.get(key);
     } catch (MVStoreException e) {
       throw failure("read", e);
     } finally {
       snapshot.release();
     }
+  }
+
+  @Override
+  public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
+    MvSnapshot snapshot = retainCommitted();
+    try {
+      snapshot.scan(from, visitor);
+    } catch (MVStoreException e) {
+      throw failure("read", e);
+    } finally {
+      snapshot.release();
+    }
+  }
+
+  /// Retries if a commit replaces the snapshot and releases it in the meantime.
+  private MvSnapshot retainCommitted() {
+    MvSnapshot snapshot = committed;
+    while (!snapshot.tryRetain()) {
+      snapshot = committed;
+    }
+    return snapshot;
   }
 
   @Override
@@ -151,12 +121,13 @@ final class MvStore implements WriterRegistryStore {
       long versionBefore = store.getCurrentVersion();
       // In key order, a page that has been written is rarely modified again.
       new TreeMap<>(changes).forEach(this::change);
+      boolean hasWrittenToFile = store.getCurrentVersion() != versionBefore;
       // Compaction would fail on an interrupted thread, and can wait for the next write.
-      if (store.getCurrentVersion() != versionBefore && !Thread.currentThread().isInterrupted()) {
+      if (hasWrittenToFile && !Thread.currentThread().isInterrupted()) {
         store.compact(TARGET_FILL_PERCENT, MAX_COMPACTION_BYTES);
       }
-      Snapshot previous = committed;
-      committed = new Snapshot(store, rows);
+      MvSnapshot previous = committed;
+      committed = new MvSnapshot(store, rows);
       previous.release();
     } catch (MVStoreException e) {
       throw failure("write", e);
@@ -164,6 +135,8 @@ final class MvStore implements WriterRegistryStore {
     inCommit = false;
   }
 
+  /// Deletes the shutdown marker once, so that the next open rejects the file unless it is closed
+  /// cleanly.
   private void markOpen() {
     if (!isMarkedOpen) {
       try {
@@ -182,7 +155,7 @@ final class MvStore implements WriterRegistryStore {
     row.ifPresentOrElse(
         present -> rows.put(key.toArray(), present.toArray()), () -> rows.remove(key.toArray()));
     if (store.getUnsavedMemory() > MAX_BUFFERED_BYTES) {
-      store.commit();
+      store.commit(); // Only writes the modified pages. Readers do not see them yet.
     }
   }
 
@@ -216,7 +189,7 @@ final class MvStore implements WriterRegistryStore {
         return; // The marker would be written to another directory.
       }
       if (corrupted) {
-        markOpen();
+        markOpen(); // Without a commit, the marker of the last shutdown would still be there.
       } else if (!inCommit) {
         committed.release();
         store.close();
@@ -229,36 +202,13 @@ final class MvStore implements WriterRegistryStore {
     }
   }
 
-  /// Translates an exception. Once MVStore has closed itself, the failure that made it do so is the
-  /// cause of every later one. Corruption prevents a clean shutdown, so that the next open reports
-  /// it too.
+  /// Translates an exception, and remembers corruption for [#close].
   private Fault failure(String action, MVStoreException e) {
-    Fault failure = fault(action, requireNonNullElse(store.getPanicException(), e));
+    // After a fatal failure, MVStore closes itself. Report that failure, and not its consequences.
+    Fault failure = MvFaults.fault(action, requireNonNullElse(store.getPanicException(), e));
     if (failure.sentinel() == StoreError.STORE_CORRUPTED) {
       corrupted = true;
     }
     return failure;
-  }
-
-  /// Translates an exception. `action` completes the sentence "MVStore could not ...".
-  static Fault fault(String action, MVStoreException e) {
-    Throwable root = Throwables.getRootCause(e);
-    if (root instanceof ChecksummedFile.MismatchException mismatch) {
-      return StoreError.STORE_CORRUPTED.fault(
-          e, "MVStore could not %s: %s", action, mismatch.getMessage());
-    }
-    Sentinel sentinel =
-        switch (e.getErrorCode()) {
-          // MVStore closes itself after a failure.
-          case DataUtils.ERROR_READING_FAILED,
-              DataUtils.ERROR_WRITING_FAILED,
-              DataUtils.ERROR_CLOSED ->
-              StoreError.STORE_UNAVAILABLE;
-          case DataUtils.ERROR_UNSUPPORTED_FORMAT -> StoreError.STORE_UNSUPPORTED;
-          default -> StoreError.STORE_CORRUPTED;
-        };
-    // MVStore's own message lacks the operating system's reason, such as a full disk.
-    String reason = root instanceof IOException ? ": " + root : "";
-    return sentinel.fault(e, "MVStore could not %s: %s%s", action, e.getMessage(), reason);
   }
 }

@@ -19,7 +19,8 @@ import org.h2.store.fs.FilePathWrapper;
 public final class ReadOnlyFilePath extends FilePathWrapper {
   private static final String SCHEME = "evidence";
 
-  /// H2 creates the channels, so no limit can be passed to their constructor.
+  /// The reads that the current operation has left. It is a scoped value because MVStore cannot
+  /// pass a limit on to its channel.
   private static final ScopedValue<AtomicLong> READS_LEFT = ScopedValue.newInstance();
 
   static {
@@ -31,7 +32,8 @@ public final class ReadOnlyFilePath extends FilePathWrapper {
     return SCHEME + ":" + file;
   }
 
-  /// Runs an operation of MVStore, which fails once it has read this many times.
+  /// Runs an operation of MVStore, and fails it if it reads more than `limit` times. Every
+  /// operation on such a file must run this way.
   static <T> T limitReads(long limit, Supplier<T> operation) {
     return ScopedValue.where(READS_LEFT, new AtomicLong(limit)).call(operation::get);
   }

@@ -21,10 +21,12 @@ import org.h2.mvstore.MVStoreException;
 /// MVStore does not expect: it trusts every length and every pointer. So each operation has a limit
 /// on its reads, and any way in which it fails counts as corruption.
 final class ReadOnlyMvStore implements WriterRegistryStore.ReadOnly {
-  /// A lookup reads one page on each level of the tree, and so does a step of a scan.
+  /// A lookup reads one page on each level of the tree, and so does a step of a scan. No intact
+  /// tree is nearly this deep.
   private static final long MAX_READS_PER_ROW = 256;
 
-  /// To find the last complete version, MVStore may read each block of 4 KiB a few times.
+  /// To find the last complete version, MVStore may read each block of 4 KiB a few times. Opening
+  /// may therefore take one read for this many bytes of the file.
   private static final long BYTES_PER_READ_TO_OPEN = 1024;
 
   private final Path file;
@@ -36,41 +38,43 @@ final class ReadOnlyMvStore implements WriterRegistryStore.ReadOnly {
     this.file = file;
     this.marker = marker;
     long maxReads = MAX_READS_PER_ROW + file.toFile().length() / BYTES_PER_READ_TO_OPEN;
-    // Without a cache, MVStore cannot follow a pointer without a read.
+    // Disable the cache. MVStore could follow a cycle of cached pages without reaching the limit.
     MVStore.Builder builder =
         new MVStore.Builder()
             .fileName(ReadOnlyFilePath.of(file.toString()))
             .readOnly()
             .cacheSize(0)
             .autoCommitDisabled();
-    this.store = attempt(file, maxReads, builder::open);
+    this.store = guarded(file, maxReads, builder::open);
     try {
-      this.rows = attempt(file, maxReads, () -> MvStore.openRows(store));
+      this.rows = guarded(file, maxReads, () -> MvStore.openRows(store));
     } catch (RuntimeException e) {
       store.closeImmediately();
       throw e;
     }
   }
 
-  /// A corrupt length can make MVStore ask for one huge array. Nothing else lacks memory then.
-  private static <T> T attempt(Path file, long maxReads, Supplier<T> operation) {
+  /// Runs an operation with a limit on its reads, and reports an unexpected failure as corruption.
+  /// That includes [OutOfMemoryError], because a corrupt length can make MVStore ask for one huge
+  /// array.
+  private static <T> T guarded(Path file, long maxReads, Supplier<T> operation) {
     try {
       return ReadOnlyFilePath.limitReads(maxReads, operation);
     } catch (MVStoreException e) {
-      throw MvStore.fault("read " + file, e);
+      throw MvFaults.fault("read " + file, e);
     } catch (RuntimeException | AssertionError | OutOfMemoryError e) {
       throw StoreError.STORE_CORRUPTED.fault(e, "MVStore could not read %s: %s.", file, e);
     }
   }
 
-  private <T> T attempt(Supplier<T> operation) {
-    return attempt(file, MAX_READS_PER_ROW, operation);
+  private <T> T guarded(Supplier<T> operation) {
+    return guarded(file, MAX_READS_PER_ROW, operation);
   }
 
   @Override
   public void verify() {
     try {
-      MvEngine.requireCleanShutdown(marker, file);
+      MvFaults.requireCleanShutdown(marker, file);
     } catch (IOException e) {
       throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot read %s: %s.", file, e);
     }
@@ -78,21 +82,21 @@ final class ReadOnlyMvStore implements WriterRegistryStore.ReadOnly {
 
   @Override
   public Optional<Bytes> get(Bytes key) {
-    return attempt(() -> Optional.ofNullable(rows.get(key.toArray())).map(Bytes::wrap));
+    return guarded(() -> Optional.ofNullable(rows.get(key.toArray())).map(Bytes::wrap));
   }
 
   /// Requires ascending keys, because a scan that could revisit a page might never end.
   @Override
   public void scan(Bytes from, BiPredicate<Bytes, Bytes> visitor) {
-    Cursor<byte[], byte[]> cursor = attempt(() -> rows.cursor(from.toArray()));
-    Bytes previous = Bytes.EMPTY;
+    Cursor<byte[], byte[]> cursor = guarded(() -> rows.cursor(from.toArray()));
+    Bytes previousKey = Bytes.EMPTY;
     boolean wantsMore = true;
-    while (wantsMore && attempt(cursor::hasNext)) {
+    while (wantsMore && guarded(cursor::hasNext)) {
       Bytes key = Bytes.wrap(cursor.next());
-      if (key.compareTo(previous) <= 0 || key.compareTo(from) < 0) {
+      if (key.compareTo(previousKey) <= 0 || key.compareTo(from) < 0) {
         throw StoreError.STORE_CORRUPTED.fault("The keys in %s are out of order.", file);
       }
-      previous = key;
+      previousKey = key;
       wantsMore = visitor.test(key, Bytes.wrap(cursor.getValue()));
     }
   }

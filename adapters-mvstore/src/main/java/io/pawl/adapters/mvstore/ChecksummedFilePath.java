@@ -16,11 +16,11 @@ import org.h2.store.fs.FilePathWrapper;
 /// An H2 file system whose I/O is [checksummed][ChecksummedFile] and immune to interrupts. By
 /// default, MVStore uses a [FileChannel], which one interrupted reader would close for all threads.
 /// This class is public because H2 instantiates it reflectively.
-public final class MvFilePath extends FilePathWrapper {
+public final class ChecksummedFilePath extends FilePathWrapper {
   private static final String SCHEME = "checksummed";
 
   static {
-    FilePath.register(new MvFilePath());
+    FilePath.register(new ChecksummedFilePath());
   }
 
   /// Returns the file name that makes MVStore open `file` through this file system.
