@@ -9,9 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Finds the damage to a manifest that RocksDB does not report as corruption. RocksDB reports a
-/// missing manifest as an I/O error, and it loops forever on a record whose type belongs in a
-/// recycled log.
+/// Checks RocksDB's manifest, the list of a database's files, for damage that RocksDB does not
+/// report as corruption. RocksDB reports a missing manifest as an I/O error. It loops forever on a
+/// record whose type is meant for recycled write-ahead logs.
 ///
 /// A manifest consists of 32 KiB blocks of records. Integers are little-endian:
 ///
@@ -29,7 +29,8 @@ final class Manifest {
 
   private Manifest() {}
 
-  /// Returns whether the manifest that `CURRENT` names is damaged. A torn tail is not.
+  /// Returns whether the manifest that `CURRENT` names is damaged. An incomplete last record, as a
+  /// crash leaves it, does not count.
   static boolean isDamaged(Path directory) throws IOException {
     Path current = directory.resolve("CURRENT");
     if (Files.notExists(current)) {

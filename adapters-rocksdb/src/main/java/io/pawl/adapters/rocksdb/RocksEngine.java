@@ -22,16 +22,18 @@ import java.util.regex.Pattern;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/// The `rocksdb` storage engine.
+/// The `rocksdb` storage engine. It loads the native library, locks a directory, checks the
+/// manifest in it, and opens the database as a [RocksStore].
 public final class RocksEngine implements WriterRegistryStore.Engine {
-  private static final String LOCK = "pawl.lock";
+  private static final String LOCK_FILE = "pawl.lock";
   private static final String LIBRARY_DIRECTORY_VARIABLE = "ROCKSDB_SHAREDLIB_DIR";
 
   /// The files that list the SSTs. They need a checksum of their own: RocksDB mistakes a corrupted
   /// manifest tail for a torn write and silently reverts to an older state.
-  private static final String MANIFEST = "{CURRENT,MANIFEST-*}";
+  private static final String MANIFEST_FILES = "{CURRENT,MANIFEST-*}";
 
-  private static final Pattern VERSION = Pattern.compile("rocksdb_version=(\\d+\\.\\d+\\.\\d+)\n");
+  private static final Pattern RECORDED_VERSION =
+      Pattern.compile("rocksdb_version=(\\d+\\.\\d+\\.\\d+)\n");
 
   @Override
   public String name() {
@@ -43,15 +45,15 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
     check();
     return ResourceStack.ownedBy(resources -> {
       try {
-        DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, LOCK));
-        ShutdownMarker marker = new ShutdownMarker(directory, MANIFEST);
+        DirectoryLock lock = resources.add(DirectoryLock.acquire(directory, LOCK_FILE));
+        ShutdownMarker marker = new ShutdownMarker(directory, MANIFEST_FILES);
         RocksFaults.requireUnchanged(marker);
         RocksOptions options = resources.add(new RocksOptions());
         marker.markOpen();
         RocksDB db = resources.add(openDatabase(options, directory));
         return new GuardedStore(new RocksStore(db, options, lock, marker, resources));
       } catch (IOException e) {
-        throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
+        throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot open %s.", directory);
       }
     });
   }
@@ -64,9 +66,9 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
         throw damagedManifest(directory);
       }
     } catch (IOException e) {
-      throw new Fault(StoreError.STORE_UNAVAILABLE, "Cannot open " + directory + ".", e);
+      throw StoreError.STORE_UNAVAILABLE.fault(e, "Cannot open %s.", directory);
     }
-    return ReadOnlyRocksStore.open(new ShutdownMarker(directory, MANIFEST));
+    return ReadOnlyRocksStore.open(new ShutdownMarker(directory, MANIFEST_FILES));
   }
 
   private static Fault damagedManifest(Path directory) {
@@ -92,28 +94,30 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
   }
 
   private static RocksDB openDatabase(RocksOptions options, Path directory) throws IOException {
-    Fault failure;
     if (Manifest.isDamaged(directory)) {
-      failure = damagedManifest(directory);
-    } else {
-      try {
-        return RocksDB.open(options.database, directory.toString());
-      } catch (RocksDBException e) {
-        failure = RocksFaults.fault("open " + directory, e);
-      }
+      throw diagnose(damagedManifest(directory), directory);
     }
+    try {
+      return RocksDB.open(options.database, directory.toString());
+    } catch (RocksDBException e) {
+      throw diagnose(RocksFaults.fault("open " + directory, e), directory);
+    }
+  }
+
+  /// A newer file format looks like corruption. Returns `STORE_UNSUPPORTED` if that may be the
+  /// cause of a failure to open, and otherwise the failure itself.
+  private static Fault diagnose(Fault failure, Path directory) throws IOException {
     if (failure.sentinel() == StoreError.STORE_CORRUPTED && wasWrittenByAnotherVersion(directory)) {
-      throw new Fault(
+      return new Fault(
           StoreError.STORE_UNSUPPORTED,
           directory + " was written by a different version of RocksDB.",
           failure);
     }
-    throw failure;
+    return failure;
   }
 
-  /// RocksDB reports a newer file format as corruption. To tell the two apart, this checks the
-  /// version that each successful open records in a new OPTIONS file. A file that names no version
-  /// is itself damaged.
+  /// Each successful open records RocksDB's version in a new OPTIONS file. Returns false if the
+  /// latest file names no version, because it is then damaged too.
   private static boolean wasWrittenByAnotherVersion(Path directory) throws IOException {
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory, "OPTIONS-*")) {
       SortedSet<Path> files = Sets.newTreeSet(stream);
@@ -121,7 +125,7 @@ public final class RocksEngine implements WriterRegistryStore.Engine {
         return false;
       }
       Matcher version =
-          VERSION.matcher(Files.readString(files.getLast(), StandardCharsets.ISO_8859_1));
+          RECORDED_VERSION.matcher(Files.readString(files.getLast(), StandardCharsets.ISO_8859_1));
       return version.find() && !version.group(1).equals(RocksDB.rocksdbVersion().toString());
     }
   }

@@ -30,6 +30,9 @@ import org.rocksdb.WriteBatch;
 ///
 /// RocksDB flushes memtables oldest first and never splits a write batch between them. Even with
 /// its write-ahead log disabled, a crash therefore loses only the most recent commits.
+///
+/// Any corruption that an operation finds is recorded in the [ShutdownMarker], so that a restart
+/// cannot hide it.
 final class RocksStore implements WriterRegistryStore {
   private final RocksDB db;
   private final RocksOptions options;
@@ -72,6 +75,7 @@ final class RocksStore implements WriterRegistryStore {
     }
   }
 
+  /// The scan of both this class and [ReadOnlyRocksStore], which report failures differently.
   static void scan(RocksDB db, RocksOptions options, Bytes from, BiPredicate<Bytes, Bytes> visitor)
       throws RocksDBException {
     try (RocksIterator iterator = db.newIterator(options.scanOptions)) {
@@ -81,7 +85,7 @@ final class RocksStore implements WriterRegistryStore {
           && visitor.test(Bytes.wrap(iterator.key()), Bytes.wrap(iterator.value()))) {
         iterator.next();
       }
-      iterator.status();
+      iterator.status(); // Throws if an error has ended the iteration.
     }
   }
 
@@ -112,7 +116,8 @@ final class RocksStore implements WriterRegistryStore {
     }
   }
 
-  /// Opens each table file anew, which bypasses the block cache.
+  /// Verifies the checksums in each table file (SST). Opening the file anew bypasses the block
+  /// cache.
   @Override
   public void verifyFiles(IntConsumer pace) {
     for (LiveFileMetaData table : db.getLiveFilesMetaData()) {
@@ -126,7 +131,8 @@ final class RocksStore implements WriterRegistryStore {
           continue;
         }
         throw Files.notExists(pathOf(table))
-            ? record(new Fault(StoreError.STORE_CORRUPTED, pathOf(table) + " is missing.", e))
+            ? recordIfCorrupted(
+                new Fault(StoreError.STORE_CORRUPTED, pathOf(table) + " is missing.", e))
             : failure("verify " + pathOf(table), e);
       }
       pace.accept(Ints.saturatedCast(table.size()));
@@ -157,6 +163,7 @@ final class RocksStore implements WriterRegistryStore {
     }
   }
 
+  /// Whether the path is known to still lead to the directory that was locked.
   private boolean isInPlace() {
     try {
       return lock.isInPlace();
@@ -175,9 +182,12 @@ final class RocksStore implements WriterRegistryStore {
     }
   }
 
-  /// Stops using a store whose path now leads elsewhere. The log has the commits that were not
-  /// flushed. If another store is at that path, closing would rewrite its manifest and delete its
-  /// files, so the database then stays open and locked, but idle, until the process exits.
+  /// Stops using a store whose directory was moved, deleted or replaced. Unflushed commits are
+  /// lost, but the Raft log still has them.
+  ///
+  /// If another directory is now at the path, closing the database would rewrite that one's
+  /// manifest and delete its files. The database then stays open and locked, but idle, until the
+  /// process exits.
   private void abandon() throws RocksDBException {
     if (Files.notExists(marker.directory())) {
       resources.close();
@@ -188,11 +198,11 @@ final class RocksStore implements WriterRegistryStore {
   }
 
   private Fault failure(String action, RocksDBException e) {
-    return record(RocksFaults.fault(action, e));
+    return recordIfCorrupted(RocksFaults.fault(action, e));
   }
 
   /// Records corruption on disk, so that the next open reports it and the store is rebuilt.
-  private Fault record(Fault failure) {
+  private Fault recordIfCorrupted(Fault failure) {
     if (failure.sentinel() == StoreError.STORE_CORRUPTED) {
       corrupted = true;
       try {
