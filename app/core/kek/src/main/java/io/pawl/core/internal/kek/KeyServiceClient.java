@@ -3,7 +3,6 @@ package io.pawl.core.internal.kek;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.pawl.core.internal.protocol.CloseableHttpClient;
 import io.pawl.core.internal.protocol.json.Json;
@@ -31,16 +30,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
-/// Sends requests to a key service, and keeps its token alive. Every failure is `KEK_UNAVAILABLE`,
-/// so that a member waits and retries. Thread-safe.
+/// Sends requests to a key service such as Vault, with a token that it reads from a file. A
+/// [TokenRenewal] keeps that token alive. Every failure is `KEK_UNAVAILABLE`, so that a member
+/// waits and retries. Thread-safe.
 final class KeyServiceClient implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(KeyServiceClient.class.getName());
   private static final int MAX_TOKEN_BYTES = 8192;
   private static final int MAX_RESPONSE_BYTES = 64 << 10;
-
-  /// The TTL to assume for a token that the service refuses to renew, so that renewal is tried
-  /// again.
-  private static final long UNKNOWN_TTL_SECONDS = 180;
+  private static final String VISIBLE_ASCII = "[!-~]+";
 
   /// The only parts of a response that an error may quote, because the rest could echo a secret.
   private static final List<String> KNOWN_ERRORS =
@@ -53,17 +49,6 @@ final class KeyServiceClient implements AutoCloseable {
   private final ThreadOwner threads = new ThreadOwner();
 
   private volatile boolean isClosed;
-
-  // Only renewals use these, and they never overlap.
-  private String renewedToken = "";
-  private boolean wasRenewable;
-  private long renewalDueNanos;
-  private String lastFailure = "";
-
-  // The response to a renewal, in the service's JSON.
-  private record Renewal(Lease auth) {}
-
-  private record Lease(long leaseDuration) {}
 
   KeyServiceClient(String keyUrl, Path tokenFile, Optional<Path> caFile, Duration timeout) {
     this.timeout = timeout;
@@ -79,7 +64,8 @@ final class KeyServiceClient implements AutoCloseable {
   /// Starts to renew the token in the background, until this client is closed.
   void startRenewing() {
     Executor renewer = threads.pool(ThreadRole.KEK_RENEWAL, 1);
-    threads.repeat(renewer, Duration.ZERO, Duration.ofSeconds(1), this::renewIfDue);
+    TokenRenewal renewal = new TokenRenewal(this, keyUrl);
+    threads.repeat(renewer, Duration.ZERO, Duration.ofSeconds(1), renewal::renewIfDue);
   }
 
   /// Returns the response, whatever its status. Redirects are not followed.
@@ -118,8 +104,8 @@ final class KeyServiceClient implements AutoCloseable {
         _ -> body.toString(UTF_8));
   }
 
-  /// Returns the body of a successful response.
-  static <T extends Record> T read(HttpResponse<String> response, Class<T> type) {
+  /// Parses the body of a successful response, and throws for any other.
+  static <T extends Record> T bodyOf(HttpResponse<String> response, Class<T> type) {
     if (response.statusCode() != 200) {
       String reason =
           KNOWN_ERRORS.stream().filter(response.body()::contains).findFirst().orElse("");
@@ -133,12 +119,13 @@ final class KeyServiceClient implements AutoCloseable {
     }
   }
 
-  static Fault unavailable(Object subject, String problem) {
+  private static Fault unavailable(Object subject, String problem) {
     return KekError.KEK_UNAVAILABLE.fault("%s %s.", subject, problem);
   }
 
-  /// Reads the token. Every failure is transient, because an agent may soon replace the file.
-  private String readToken() {
+  /// Reads the token. Even an insecure file is only `KEK_UNAVAILABLE`, because an agent may soon
+  /// replace the file.
+  String readToken() {
     String token;
     try {
       PrivateFile file = new PrivateFile(tokenFile);
@@ -146,40 +133,14 @@ final class KeyServiceClient implements AutoCloseable {
     } catch (Fault e) {
       throw new Fault(KekError.KEK_UNAVAILABLE, e.detail(), e);
     }
-    if (!token.matches("[!-~]+")) {
+    if (!token.matches(VISIBLE_ASCII)) {
       throw unavailable(tokenFile, "does not contain a token");
     }
     return token;
   }
 
-  /// Renews each new token at once, and again whenever a third of its TTL has passed.
-  private void renewIfDue() {
-    try {
-      String token = readToken();
-      wasRenewable &= token.equals(renewedToken);
-      if (!token.equals(renewedToken) || System.nanoTime() - renewalDueNanos >= 0) {
-        renewalDueNanos = System.nanoTime() + SECONDS.toNanos(renew()) / 3;
-        renewedToken = token;
-      }
-      lastFailure = "";
-    } catch (Fault e) {
-      if (!e.detail().equals(lastFailure) && !isClosed) {
-        LOG.log(System.Logger.Level.WARNING, "Cannot renew the KEK's token. " + e.detail());
-      }
-      lastFailure = e.detail();
-    }
-  }
-
-  /// Returns the new TTL in seconds. Some tokens, such as a root token, cannot be renewed.
-  private long renew() {
-    HttpResponse<String> response =
-        post(URI.create(keyUrl).resolve("/v1/auth/token/renew-self"), Map.of());
-    if (response.statusCode() == 400 && !wasRenewable) {
-      return UNKNOWN_TTL_SECONDS;
-    }
-    long ttl = read(response, Renewal.class).auth().leaseDuration();
-    wasRenewable = true;
-    return ttl;
+  boolean isClosed() {
+    return isClosed;
   }
 
   @Override

@@ -23,13 +23,18 @@ import java.util.stream.Stream;
 /// A KEK that never leaves a key service with Vault's transit API. A wrapped key is the service's
 /// ciphertext, in ASCII.
 ///
-/// Only an explicit rejection of a ciphertext means a wrong KEK, because a member discards data
-/// that appears to be corrupted. Every other failure counts as an outage.
+/// [#unwrap] returns empty only for a ciphertext that is malformed, or that the service explicitly
+/// rejects. Every other failure is thrown as an outage, because a member discards data that appears
+/// to be corrupted.
 final class TransitKek implements Kek {
   static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(3);
 
-  /// Matches only canonical ciphertexts. Services also accept version 0 and stray base64 bits.
-  private static final Pattern CIPHERTEXT =
+  private static final int ID_HEX_DIGITS = 8;
+
+  /// `vault:v`, the key's version, a colon, and base64 whose unused last bits are zero. A service
+  /// also accepts version 0 and other values of those bits, so it would not notice every change to
+  /// a wrapped key.
+  private static final Pattern CANONICAL_CIPHERTEXT =
       Pattern.compile(
           "vault:v[1-9]\\d{0,8}:(%1$s{4})+(%1$s[AQgw]==|%1$s{2}[AEIMQUYcgkosw048]=)?"
               .formatted("[A-Za-z0-9+/]"));
@@ -71,14 +76,18 @@ final class TransitKek implements Kek {
     Map<String, ?> fields =
         Map.of("plaintext", plaintext, "associated_data", binding.associatedData());
     String ciphertext =
-        KeyServiceClient.read(post("encrypt", fields), Encrypted.class).data().ciphertext();
-    // Check once that decryption fails with the wrong associated data. An older service ignores it,
-    // which would let an attacker substitute one wrapped key for another.
+        KeyServiceClient.bodyOf(post("encrypt", fields), Encrypted.class).data().ciphertext();
+    requireAssociatedDataIsChecked(ciphertext);
+    return new WrappedDek(Bytes.utf8(ciphertext));
+  }
+
+  /// Tests once that decryption fails with the wrong associated data. An older service ignores it,
+  /// which would let an attacker substitute one wrapped key for another.
+  private void requireAssociatedDataIsChecked(String ciphertext) {
     if (!checksAssociatedData && decrypt(ciphertext, PROBE).isPresent()) {
       throw KekError.KEK_INSECURE.fault("%s ignores associated data.", keyUrl);
     }
     checksAssociatedData = true;
-    return new WrappedDek(Bytes.utf8(ciphertext));
   }
 
   @Override
@@ -87,7 +96,7 @@ final class TransitKek implements Kek {
     return wrapped
         .bytes()
         .decodeUtf8()
-        .filter(CIPHERTEXT.asMatchPredicate())
+        .filter(CANONICAL_CIPHERTEXT.asMatchPredicate())
         .flatMap(ciphertext -> decrypt(ciphertext, binding.associatedData()))
         .filter(dek -> dek.length() == SecretBytes.LENGTH)
         .map(dek -> SecretBytes.copyOf(dek.toArray(), SecretAccess.granted()));
@@ -103,9 +112,10 @@ final class TransitKek implements Kek {
                 .anyMatch(response.body()::contains);
     return isRejected
         ? Optional.empty()
-        : Optional.of(KeyServiceClient.read(response, Decrypted.class).data().plaintext());
+        : Optional.of(KeyServiceClient.bodyOf(response, Decrypted.class).data().plaintext());
   }
 
+  /// The key `.../keys/NAME` has its operations at `.../OPERATION/NAME`.
   private HttpResponse<String> post(String operation, Map<String, ?> fields) {
     String url = keyUrl.replaceFirst("/keys(/[^/]+)$", "/" + operation + "$1");
     return service.post(URI.create(url), fields);
@@ -115,7 +125,7 @@ final class TransitKek implements Kek {
   @Override
   public String id() {
     requireOpen();
-    return Hashing.sha256().hashString(keyUrl, UTF_8).toString().substring(0, 8);
+    return Hashing.sha256().hashString(keyUrl, UTF_8).toString().substring(0, ID_HEX_DIGITS);
   }
 
   private void requireOpen() {
