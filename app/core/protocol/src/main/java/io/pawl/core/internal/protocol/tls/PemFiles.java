@@ -4,7 +4,6 @@ package io.pawl.core.internal.protocol.tls;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import com.google.common.primitives.Bytes;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import java.io.ByteArrayInputStream;
@@ -21,7 +20,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
@@ -31,15 +29,10 @@ import java.util.regex.Pattern;
 /// Reads certificates and private keys from PEM files. Every failure is `CERTIFICATE_UNUSABLE`, and
 /// names the file.
 final class PemFiles {
-  /// The first group is present unless the key is in PKCS#8. Encrypted keys do not match, because
-  /// they have PEM headers or a different label.
+  /// The first group names the algorithm, which the label of a key in PKCS#8 does not. The second
+  /// is the key. Encrypted keys do not match, because they have PEM headers or a different label.
   private static final Pattern KEY =
       Pattern.compile("-----BEGIN (RSA |EC )?PRIVATE KEY-----([\\w+/=\\s]+)-----END");
-
-  // The DER tags that a PKCS#8 key uses.
-  private static final int INTEGER = 0x02;
-  private static final int OCTET_STRING = 0x04;
-  private static final int SEQUENCE = 0x30;
 
   private PemFiles() {}
 
@@ -65,9 +58,9 @@ final class PemFiles {
     }
     try {
       byte[] key = Base64.getMimeDecoder().decode(pem.group(2));
+      boolean isPkcs8 = pem.group(1) == null;
       return KeyFactory.getInstance(publicKey.getAlgorithm())
-          .generatePrivate(
-              new PKCS8EncodedKeySpec(pem.group(1) == null ? key : pkcs8(key, publicKey)));
+          .generatePrivate(new PKCS8EncodedKeySpec(isPkcs8 ? key : Pkcs8.convert(key, publicKey)));
     } catch (IllegalArgumentException | GeneralSecurityException _) {
       // Drop the cause, whose message could contain key material.
       throw unusable(
@@ -97,36 +90,5 @@ final class PemFiles {
 
   static Fault unusable(Path file, String reason) {
     return RequestError.CERTIFICATE_UNUSABLE.fault("%s %s.", file, reason);
-  }
-
-  /// Converts a PKCS#1 or SEC 1 key, as written by OpenSSL, cert-manager and Vault, to PKCS#8,
-  /// which is the only format that the JDK reads. Those formats have no algorithm identifier, so it
-  /// is copied from the certificate's public key.
-  ///
-  /// ```
-  /// public key    SEQUENCE { algorithm SEQUENCE, key BIT STRING }
-  /// PKCS#8        SEQUENCE { version INTEGER = 0, algorithm SEQUENCE, key OCTET STRING }
-  /// ```
-  private static byte[] pkcs8(byte[] key, PublicKey publicKey) {
-    byte[] info = publicKey.getEncoded();
-    // Skip the outer header. The algorithm is under 128 bytes long, so its own header has two
-    // bytes.
-    int from = info[1] >= 0 ? 2 : 2 + (info[1] & 0x7f);
-    byte[] algorithm = Arrays.copyOfRange(info, from, from + 2 + info[from + 1]);
-    byte[] version = der(INTEGER, new byte[] {0});
-    return der(SEQUENCE, Bytes.concat(version, algorithm, der(OCTET_STRING, key)));
-  }
-
-  /// Encodes a DER value: its tag, its length and its content. A length below 128 takes one byte. A
-  /// larger one follows a byte that is 0x80 plus the number of bytes in the length.
-  static byte[] der(int tag, byte[] content) {
-    int length = content.length;
-    byte[] header =
-        length < 0x80
-            ? new byte[] {(byte) tag, (byte) length}
-            : length < 0x100
-                ? new byte[] {(byte) tag, (byte) 0x81, (byte) length}
-                : new byte[] {(byte) tag, (byte) 0x82, (byte) (length >> 8), (byte) length};
-    return Bytes.concat(header, content);
   }
 }

@@ -230,7 +230,7 @@ public final class TestCa {
   }
 
   private static byte[] der(int tag, byte[]... parts) {
-    return PemFiles.der(tag, Bytes.concat(parts));
+    return Pkcs8.der(tag, Bytes.concat(parts));
   }
 
   private static byte[] hex(String der) {
