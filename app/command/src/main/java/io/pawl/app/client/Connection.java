@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.core.internal.protocol.tls.LoopbackHosts;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.RequestError;
 import java.net.URI;
@@ -95,7 +96,7 @@ public record Connection(
   /// Returns whether the client may use an address that the cluster advertises. Without TLS, it
   /// never leaves this machine.
   boolean allows(URI member) {
-    return tls.isPresent() || Credentials.isLoopback(member.getHost());
+    return tls.isPresent() || LoopbackHosts.contains(member.getHost());
   }
 
   HttpClient.Builder httpClientBuilder() {

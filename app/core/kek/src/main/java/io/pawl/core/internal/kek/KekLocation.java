@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
-import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.core.internal.protocol.tls.LoopbackHosts;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.ports.kek.Kek;
@@ -16,8 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
-/// The location of a KEK. Nothing is read until [#open] is called.
+/// The location of a key encryption key (KEK), with one record for each kind of location. Users
+/// write it as a string, the *locator*, which [#parse] converts. Nothing is read until [#open] is
+/// called.
 public sealed interface KekLocation {
   /// The schemes that [#parse] recognizes. Any other locator is treated as a path.
   ImmutableList<String> SCHEMES = ImmutableList.of("arn", "http", "https", "pkcs11");
@@ -86,7 +89,8 @@ public sealed interface KekLocation {
   ///
   /// @param library the path of the PKCS#11 library
   record InToken(Path library, long slot, String label, Pin pin) implements KekLocation {
-    /// Characters with a special meaning in the provider's configuration.
+    /// Characters with a special meaning in the configuration of the JDK's PKCS#11 provider, into
+    /// which [Pkcs11Token] inserts the library's path.
     private static final CharMatcher NOT_QUOTABLE =
         CharMatcher.anyOf("\"\\$").or(CharMatcher.javaIsoControl());
 
@@ -121,12 +125,15 @@ public sealed interface KekLocation {
   /// @param tokenFile a private file, which is read for each request
   /// @param caFile the CAs to trust, in place of the JDK's
   record InService(String key, Path tokenFile, Optional<Path> caFile) implements KekLocation {
+    private static final Pattern KEY_URL =
+        Pattern.compile("https?://[^/@?#]+/v1(/[\\w.-]+)+/keys/[\\w.-]+");
+
     public InService {
       checkArgument(
-          key.matches("https?://[^/@?#]+/v1(/[\\w.-]+)+/keys/[\\w.-]+") && Locator.hasHost(key),
+          KEY_URL.matcher(key).matches() && Locator.hasHost(key),
           "The URL of a transit key must have the form https://HOST:PORT/v1/MOUNT/keys/NAME.");
       checkArgument(
-          key.startsWith("https:") || Credentials.isLoopback(URI.create(key).getHost()),
+          key.startsWith("https:") || LoopbackHosts.contains(URI.create(key).getHost()),
           "%s is not on a loopback address, so it requires HTTPS.",
           key);
     }
@@ -187,7 +194,7 @@ public sealed interface KekLocation {
       return openBoth(current::open, old::open);
     }
 
-    /// Opens both KEKs, or neither.
+    /// Opens both KEKs, or neither: if the old one fails to open, this closes the current one.
     public static Kek openBoth(Supplier<Kek> current, Supplier<Kek> old) {
       return ResourceStack.ownedBy(
           opened -> new KekReplacement(opened.add(current.get()), old.get()));

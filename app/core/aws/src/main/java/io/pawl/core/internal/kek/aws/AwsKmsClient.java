@@ -6,18 +6,13 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import com.google.common.base.Splitter;
 import com.google.common.base.Throwables;
 import com.google.common.io.ByteStreams;
-import com.google.common.primitives.Ints;
-import io.pawl.core.internal.protocol.tls.Credentials;
+import io.pawl.core.internal.protocol.tls.LoopbackHosts;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.KekError;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.support.ThreadOwner;
 import io.pawl.ports.support.ThreadRole;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -35,11 +30,7 @@ import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
-import software.amazon.awssdk.http.ExecutableHttpRequest;
-import software.amazon.awssdk.http.HttpExecuteRequest;
-import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.kms.KmsClient;
 import software.amazon.awssdk.services.kms.KmsClientBuilder;
@@ -50,7 +41,6 @@ import software.amazon.awssdk.services.kms.model.EncryptResponse;
 import software.amazon.awssdk.services.kms.model.IncorrectKeyException;
 import software.amazon.awssdk.services.kms.model.InvalidCiphertextException;
 import software.amazon.awssdk.services.kms.model.KmsException;
-import software.amazon.awssdk.utils.AttributeMap;
 
 /// Encrypts and decrypts with one key in AWS KMS. Every failure is `KEK_UNAVAILABLE`, so that a
 /// member waits and retries. Errors omit the SDK's messages, which can quote a request or a
@@ -63,8 +53,9 @@ final class AwsKmsClient implements AutoCloseable {
   private final Duration timeout;
   private final KmsClient kms;
 
-  /// Tries the whole credential chain every time. If it reused the last provider, one STS failure
-  /// would leave a pod with its host's role until it restarts.
+  /// Tries the whole credential chain every time. If it reused the provider that last succeeded, a
+  /// Kubernetes pod that once failed to assume its own role would keep its host's role until it
+  /// restarts.
   private final DefaultCredentialsProvider credentials =
       DefaultCredentialsProvider.builder().reuseLastProviderEnabled(false).build();
 
@@ -76,10 +67,10 @@ final class AwsKmsClient implements AutoCloseable {
     this.timeout = timeout;
     KmsClientBuilder builder =
         KmsClient.builder()
-            .region(Region.of(Splitter.on(':').splitToList(arn).get(3)))
+            .region(regionOf(arn))
             .defaultsMode(DefaultsMode.STANDARD)
             .credentialsProvider(this::resolveCredentials)
-            .httpClientBuilder(defaults -> new Transport(timeout, defaults))
+            .httpClientBuilder(defaults -> new KmsTransport(timeout, defaults))
             .overrideConfiguration(
                 config -> config.apiCallTimeout(timeout).addExecutionInterceptor(new Safeguards()));
     endpoint.ifPresent(builder::endpointOverride);
@@ -90,6 +81,11 @@ final class AwsKmsClient implements AutoCloseable {
     }
   }
 
+  /// An ARN has the form `arn:aws:kms:REGION:ACCOUNT:key/ID`.
+  private static Region regionOf(String arn) {
+    return Region.of(Splitter.on(':').splitToList(arn).get(3));
+  }
+
   Bytes encrypt(byte[] plaintext, Map<String, String> context) {
     EncryptRequest request =
         EncryptRequest.builder()
@@ -98,7 +94,7 @@ final class AwsKmsClient implements AutoCloseable {
             .encryptionContext(context)
             .build();
     EncryptResponse response = call(() -> kms.encrypt(request));
-    return Bytes.wrap(payload(response.keyId(), response.ciphertextBlob()));
+    return Bytes.wrap(checkedPayload(response.keyId(), response.ciphertextBlob()));
   }
 
   /// Returns empty only if KMS has examined the ciphertext and rejected it.
@@ -111,7 +107,7 @@ final class AwsKmsClient implements AutoCloseable {
             .encryptionContext(context)
             .build();
     return call(() -> tryDecrypt(request))
-        .map(response -> payload(response.keyId(), response.plaintext()));
+        .map(response -> checkedPayload(response.keyId(), response.plaintext()));
   }
 
   private Optional<DecryptResponse> tryDecrypt(DecryptRequest request) {
@@ -125,14 +121,16 @@ final class AwsKmsClient implements AutoCloseable {
     }
   }
 
-  private byte[] payload(@Nullable String usedKey, @Nullable SdkBytes payload) {
+  /// Rejects a response that has no payload, or for which KMS used another key.
+  private byte[] checkedPayload(@Nullable String usedKey, @Nullable SdkBytes payload) {
     if (!arn.equals(usedKey) || payload == null) {
       throw unavailable("KMS sent an unexpected response");
     }
     return payload.asByteArray();
   }
 
-  /// Uses another thread, because the SDK's own timeout cannot abort a credential lookup.
+  /// Makes a request within the timeout. It runs on another thread, because the SDK's own timeout
+  /// cannot abort a credential lookup.
   private <T> T call(Callable<T> request) {
     FutureTask<T> response = new FutureTask<>(request);
     executor.execute(response);
@@ -161,6 +159,8 @@ final class AwsKmsClient implements AutoCloseable {
     }
   }
 
+  /// Quotes at most the status and the error code of a response, and the code only if it is one
+  /// word.
   private Fault toFault(Throwable cause) {
     if (cause instanceof Fault fault) {
       return fault;
@@ -187,49 +187,13 @@ final class AwsKmsClient implements AutoCloseable {
     }
   }
 
-  /// Uses a configured proxy only for HTTPS. The SDK would also proxy plain HTTP requests to a
-  /// loopback address, which would expose the keys in them.
-  private static final class Transport implements SdkHttpClient {
-    private final SdkHttpClient proxied;
-    private final SdkHttpClient direct;
-
-    Transport(Duration timeout, AttributeMap defaults) {
-      proxied =
-          UrlConnectionHttpClient.builder().socketTimeout(timeout).buildWithDefaults(defaults);
-      direct = UrlConnectionHttpClient.create(uri -> connectDirectly(uri, timeout));
-    }
-
-    private static HttpURLConnection connectDirectly(URI uri, Duration timeout) {
-      try {
-        HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
-        http.setConnectTimeout(Ints.saturatedCast(timeout.toMillis()));
-        http.setReadTimeout(Ints.saturatedCast(timeout.toMillis()));
-        return http;
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-
-    @Override
-    public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
-      boolean isEncrypted = request.httpRequest().protocol().equals("https");
-      return (isEncrypted ? proxied : direct).prepareRequest(request);
-    }
-
-    @Override
-    public void close() {
-      proxied.close();
-      direct.close();
-    }
-  }
-
   /// Requires HTTPS except on loopback, and limits response sizes, however the endpoint was set.
   private final class Safeguards implements ExecutionInterceptor {
     @Override
     public void beforeTransmission(
         Context.BeforeTransmission context, ExecutionAttributes attributes) {
       SdkHttpRequest request = context.httpRequest();
-      if (!request.protocol().equals("https") && !Credentials.isLoopback(request.host())) {
+      if (!request.protocol().equals("https") && !LoopbackHosts.contains(request.host())) {
         throw unavailable(request.host() + " is not a loopback address, so it requires HTTPS");
       }
     }

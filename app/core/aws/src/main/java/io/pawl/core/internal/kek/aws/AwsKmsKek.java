@@ -21,16 +21,17 @@ import java.util.Optional;
 /// first 8 bytes of SHA-256(key_id | ciphertext) | ciphertext
 /// ```
 ///
-/// A KMS ciphertext names its own key, so KMS may deny access to a foreign or damaged one, which
-/// looks like an outage. The checksum detects those without a request. It does not authenticate the
-/// ciphertext: KMS does.
+/// A KMS ciphertext names the key that encrypted it. If the ciphertext is damaged or from another
+/// key, KMS may therefore deny access, which looks like an outage. The checksum detects such a
+/// ciphertext without a request. It does not authenticate the ciphertext: KMS does.
 ///
 /// This class zeroes its own copies of a DEK. It cannot reach the copies that the AWS SDK makes.
 final class AwsKmsKek implements Kek {
   private static final int CHECKSUM_BYTES = 8;
   private static final int ID_HEX_DIGITS = 8;
 
-  /// Unlike the ARN, this is the same for all replicas of a multi-Region key.
+  /// The ID at the end of the ARN. Unlike the whole ARN, it is the same for all replicas of a
+  /// multi-Region key.
   private final String keyId;
 
   private final AwsKmsClient kms;

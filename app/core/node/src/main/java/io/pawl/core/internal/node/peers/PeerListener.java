@@ -11,6 +11,7 @@ import io.pawl.core.internal.protocol.Problem;
 import io.pawl.core.internal.protocol.json.Json;
 import io.pawl.core.internal.protocol.tls.Credentials;
 import io.pawl.core.internal.protocol.tls.Handshakes;
+import io.pawl.core.internal.protocol.tls.LoopbackHosts;
 import io.pawl.core.internal.replica.jobs.Failures;
 import io.pawl.domain.fault.Fault;
 import io.pawl.domain.fault.LogError;
@@ -226,7 +227,7 @@ final class PeerListener implements AutoCloseable {
     if (tls.isEmpty()) {
       String host = HostAndPort.fromString(message.headers().get("Host", "")).getHost();
       boolean isOwnHost =
-          Credentials.isLoopback(host) || host.equals(address.advertised().getHost());
+          LoopbackHosts.contains(host) || host.equals(address.advertised().getHost());
       checkArgument(isOwnHost, "Request from a web page.");
       return Optional.empty();
     }

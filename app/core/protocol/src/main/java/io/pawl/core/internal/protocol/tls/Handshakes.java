@@ -15,9 +15,10 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 
-/// Finds out why TLS handshakes fail.
+/// Finds out why a TLS handshake has failed, or why one would fail with a given certificate.
 public final class Handshakes {
-  /// Holds a whole flight of messages, each of which the JDK limits to 32 KiB.
+  /// Holds all messages that one end sends before it waits for the other, each of which the JDK
+  /// limits to 32 KiB.
   private static final int BUFFER_BYTES = 128 << 10;
 
   private Handshakes() {}
@@ -53,7 +54,9 @@ public final class Handshakes {
     try {
       client.beginHandshake();
       server.beginHandshake();
-      while (advance(client, toClient, toServer) || advance(server, toServer, toClient)) {}
+      while (advance(client, toClient, toServer) || advance(server, toServer, toClient)) {
+        // Continue until neither end can make progress.
+      }
       // Throws unless the handshake is complete.
       server.getSession().getPeerCertificates();
       return Optional.empty();

@@ -40,7 +40,8 @@ final class KeyFilePermissions {
     }
   }
 
-  /// Returns the result of the latest check. It names no file, so anyone may see it.
+  /// Returns a warning if the latest check found the key readable. Unlike the log, it names no
+  /// file, so anyone may see it.
   Optional<String> warning() {
     return problem.map(_ -> WARNING);
   }

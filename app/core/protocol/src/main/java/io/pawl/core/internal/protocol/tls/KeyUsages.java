@@ -5,8 +5,10 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/// Tells an operator's certificate from a member's, which has the same CA.
+/// Tells an operator's certificate from a member's. Both come from the same CA, but only a member's
+/// allows server authentication.
 public final class KeyUsages {
+  // The object identifiers of extended key usages, from RFC 5280.
   private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
   private static final String ANY_USAGE = "2.5.29.37.0";
 

@@ -19,27 +19,30 @@ final class PeerTrust {
   /// The JDK's name for the key exchange of TLS 1.3, which needs only a signature.
   private static final String ANY_KEY_EXCHANGE = "UNKNOWN";
 
-  private final Supplier<TlsIdentity> loaded;
-  private volatile TlsIdentity verifier;
+  private final Supplier<TlsIdentity> lastLoaded;
 
-  PeerTrust(Supplier<TlsIdentity> loaded) {
-    this.loaded = loaded;
-    this.verifier = loaded.get();
+  /// The identity whose CAs last accepted the peer, or will be asked in the handshake.
+  private volatile TlsIdentity verifiedWith;
+
+  PeerTrust(Supplier<TlsIdentity> lastLoaded) {
+    this.lastLoaded = lastLoaded;
+    this.verifiedWith = lastLoaded.get();
   }
 
   /// Verifies the peer's certificate again if the CAs have changed. It reads no file, so it is
-  /// cheap enough for every record.
+  /// cheap enough for every TLS record. A peer that has yet to send its certificate is verified at
+  /// a later call.
   void check(SSLEngine engine) throws SSLException {
-    TlsIdentity latest = loaded.get();
-    if (latest.trust().equals(verifier.trust())) {
+    TlsIdentity latest = lastLoaded.get();
+    if (latest.trust().equals(verifiedWith.trust())) {
       return;
     }
     Optional<X509Certificate[]> chain = chainOf(engine.getSession());
     if (chain.isPresent()) {
-      if (!isIssuedBy(latest, chain.get(), engine.getUseClientMode())) {
+      if (!isTrustedBy(latest, chain.get(), engine.getUseClientMode())) {
         throw new SSLException("The CAs have changed, and the peer is no longer trusted.");
       }
-      verifier = latest;
+      verifiedWith = latest;
     }
   }
 
@@ -53,9 +56,13 @@ final class PeerTrust {
     }
   }
 
-  static boolean isIssuedBy(TlsIdentity identity, X509Certificate[] chain, boolean isServer) {
+  /// Returns whether an identity's CAs accept a peer's chain. It does not check a host name.
+  ///
+  /// @param isServer whether the peer is the server of its connection
+  static boolean isTrustedBy(TlsIdentity identity, X509Certificate[] chain, boolean isServer) {
     try {
-      X509TrustManager validator = StrictTrustManager.pathValidator(identity.trust(), chain[0]);
+      X509TrustManager validator =
+          StrictTrustManager.admitAndGetValidator(identity.trust(), chain[0]);
       if (isServer) {
         validator.checkServerTrusted(chain, ANY_KEY_EXCHANGE);
       } else {

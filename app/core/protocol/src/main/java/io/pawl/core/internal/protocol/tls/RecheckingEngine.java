@@ -11,8 +11,11 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 
-/// An engine that neither sends nor receives once its peer [is no longer trusted][PeerTrust]. Ratis
-/// and the JDK's HTTP client do not expose their connections, so only the engine can end them.
+/// An [SSLEngine] that neither sends nor receives once its peer [is no longer trusted][PeerTrust].
+/// Ratis and the JDK's HTTP client do not expose their connections, so only the engine can end
+/// them.
+///
+/// Only `wrap` and `unwrap` add anything. All other methods forward to the JDK's engine.
 final class RecheckingEngine extends SSLEngine {
   private final SSLEngine delegate;
   private final PeerTrust trust;
@@ -41,7 +44,8 @@ final class RecheckingEngine extends SSLEngine {
     return delegate.unwrap(source, targets, offset, length);
   }
 
-  /// After a failure, the engine sends nothing but its closing alert.
+  /// Closes the outbound side on a failure, so that later calls of `wrap` send nothing but the
+  /// closing alert.
   private void checkTrust() throws SSLException {
     try {
       trust.check(delegate);

@@ -16,12 +16,17 @@ final class Reloader<T> {
 
   private final TlsFiles files;
   private final Function<Optional<T>, T> reader;
-  private HashCode fingerprint;
   private volatile T content;
-  private String rejection = "";
   private long lastCheckNanos = System.nanoTime();
 
-  /// @param reader reads the files, given the content in use. It rejects them with a [Fault]
+  /// The hash of the files from which `content` was read.
+  private HashCode fingerprint;
+
+  /// Why the latest check rejected the files, or an empty string if it did not.
+  private String rejection = "";
+
+  /// @param reader reads the files, given the content in use, which is empty at first. It throws a
+  ///   [Fault] to reject them
   Reloader(TlsFiles files, Function<Optional<T>, T> reader) {
     this.files = files;
     this.reader = reader;
@@ -44,11 +49,12 @@ final class Reloader<T> {
   }
 
   /// Whether the latest check rejected the files.
-  synchronized boolean isStale() {
+  synchronized boolean hasRejectedFiles() {
     return !rejection.isEmpty();
   }
 
-  /// Also retries rejected files, because their validity depends on the time.
+  /// Rejected files are read again at every check, because a certificate can become valid with
+  /// time.
   private void reload() {
     try {
       HashCode latest = PemFiles.fingerprint(files);

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// An [SSLContext] that uses the latest [Credentials] for each new connection. A reload discards
 /// the session cache, so that no session is resumed with the old certificates.
 ///
-/// Allows TLS 1.3, and TLS 1.2 with forward secrecy.
+/// It allows TLS 1.3, and TLS 1.2 with forward secrecy. A client that has no certificate has
+/// nothing to reload, and gets a plain context from [#trusting].
 final class ReloadingContext extends SSLContextSpi {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
@@ -31,8 +32,10 @@ final class ReloadingContext extends SSLContextSpi {
   private static final int SESSION_TIMEOUT_SECONDS = 300;
 
   private final Credentials credentials;
-  private @Nullable TlsIdentity identity;
-  private @Nullable SSLContext context;
+
+  // The JDK's context that is in use, and the identity from which it was created.
+  private @Nullable SSLContext delegate;
+  private @Nullable TlsIdentity delegateIdentity;
 
   private ReloadingContext(Credentials credentials) {
     this.credentials = credentials;
@@ -41,18 +44,18 @@ final class ReloadingContext extends SSLContextSpi {
   static SSLContext of(Credentials credentials) {
     ReloadingContext reloading = new ReloadingContext(credentials);
     SSLContext first = reloading.current();
+    // The constructor is protected, so it takes a subclass to call it.
     return new SSLContext(reloading, first.getProvider(), first.getProtocol()) {};
   }
 
+  /// Returns the JDK's context for the latest identity, and creates it if the identity has changed.
   private synchronized SSLContext current() {
     TlsIdentity latest = credentials.current();
-    SSLContext last = context;
-    if (last == null || !latest.equals(identity)) {
-      last = createContext(latest, latest.trust());
-      context = last;
-      identity = latest;
+    if (delegate == null || !latest.equals(delegateIdentity)) {
+      delegate = createContext(latest, latest.trust());
+      delegateIdentity = latest;
     }
-    return last;
+    return delegate;
   }
 
   /// Returns a context without a client certificate.
@@ -97,6 +100,7 @@ final class ReloadingContext extends SSLContextSpi {
   }
 
   private SSLEngine newEngine(Function<SSLContext, SSLEngine> factory) {
+    // Comes first, so that a reload between these two lines is noticed as a change of the CAs.
     PeerTrust trust = credentials.newPeerTrust();
     SSLEngine engine = factory.apply(current());
     engine.setSSLParameters(restricted(engine.getSSLParameters()));

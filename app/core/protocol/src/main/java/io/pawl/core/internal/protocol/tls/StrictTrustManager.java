@@ -18,14 +18,16 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// A trust manager that verifies hostnames strictly. A server's certificate must be valid for
-/// server authentication and list the host as a subject alternative name, which keeps clients from
-/// impersonating servers. The common name identifies a member or an operator, and is never matched
-/// against the host.
+/// A trust manager that is stricter than the JDK's. A peer's certificate must be of a kind that the
+/// [TrustedCas] admit, and a client's must have exactly one common name.
+///
+/// A server's certificate must be valid for server authentication and list the host as a subject
+/// alternative name, which keeps clients from impersonating servers. The common name identifies a
+/// member or an operator, and is never matched against the host.
 final class StrictTrustManager extends X509ExtendedTrustManager {
   private static final String ENGINES_ONLY = "Only SSLEngine connections are supported.";
 
-  /// See [X509Certificate#getSubjectAlternativeNames].
+  /// The type of a DNS name in [X509Certificate#getSubjectAlternativeNames].
   private static final Integer DNS_NAME = 2;
 
   private final TrustedCas trust;
@@ -34,13 +36,14 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
     this.trust = trust;
   }
 
-  /// Returns a trust manager that checks only the path from a peer's certificate to its CA.
-  static X509ExtendedTrustManager pathValidator(TrustedCas trust, X509Certificate leaf)
+  /// Checks that a peer's certificate is of an admitted kind. Then returns the JDK's trust manager,
+  /// with which the caller must validate the path to a CA.
+  static X509ExtendedTrustManager admitAndGetValidator(TrustedCas trust, X509Certificate leaf)
       throws CertificateException {
     trust.checkAdmitted(leaf);
     try {
       KeyStore trusted = emptyStore();
-      for (X509Certificate anchor : trust.all()) {
+      for (X509Certificate anchor : trust.certificates()) {
         trusted.setCertificateEntry("ca-" + trusted.size(), anchor);
       }
       TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
@@ -51,7 +54,8 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
     }
   }
 
-  /// Uses JKS because PKCS#12 encryption is slow, and pointless for an in-memory store.
+  /// Returns an empty key store. It uses JKS because PKCS#12 encryption is slow, and pointless for
+  /// an in-memory store.
   static KeyStore emptyStore() throws GeneralSecurityException {
     try {
       KeyStore store = KeyStore.getInstance("JKS");
@@ -65,7 +69,7 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
       throws CertificateException {
-    X509ExtendedTrustManager delegate = pathValidator(trust, chain[0]);
+    X509ExtendedTrustManager delegate = admitAndGetValidator(trust, chain[0]);
     checkPath(() -> delegate.checkClientTrusted(chain, authType));
     if (TlsIdentity.commonName(chain[0]).isEmpty()) {
       throw new CertificateException("The certificate must have exactly one common name (CN).");
@@ -75,13 +79,14 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
       throws CertificateException {
-    X509ExtendedTrustManager delegate = pathValidator(trust, chain[0]);
+    X509ExtendedTrustManager delegate = admitAndGetValidator(trust, chain[0]);
     checkPath(() -> delegate.checkServerTrusted(chain, authType));
     if (!isIpAddress(engine.getPeerHost()) && !hasDnsName(chain[0])) {
       // The JDK would fall back to the common name.
       throw new CertificateException("The certificate has no DNS subject alternative name.");
     }
-    // Verifies the hostname if the engine enables endpoint identification, as HTTP clients do.
+    // Unlike the call above, this also verifies the hostname if the engine enables endpoint
+    // identification, as HTTP clients do.
     delegate.checkServerTrusted(chain, authType, engine);
   }
 
@@ -135,6 +140,6 @@ final class StrictTrustManager extends X509ExtendedTrustManager {
 
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return trust.all().stream().distinct().toArray(X509Certificate[]::new);
+    return trust.certificates().stream().distinct().toArray(X509Certificate[]::new);
   }
 }

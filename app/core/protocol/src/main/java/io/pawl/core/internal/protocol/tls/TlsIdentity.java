@@ -46,9 +46,9 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
     return commonName(chain.getFirst()).orElseThrow();
   }
 
-  /// Returns a copy that admits other peers of the same CAs.
+  /// Returns a copy with the same CAs, which trusts other kinds of peers.
   TlsIdentity admitting(TrustedCas.Admitted peers) {
-    return new TlsIdentity(chain, key, new TrustedCas(trust.all(), peers));
+    return new TlsIdentity(chain, key, new TrustedCas(trust.certificates(), peers));
   }
 
   /// Returns the certificate's common name, or empty unless it has exactly one.
@@ -70,7 +70,8 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
     }
   }
 
-  /// Returns the earliest expiry time among the chain and the CA that issued it.
+  /// Returns the earliest expiry time among the chain and the CA that issued it. If that CA has
+  /// several certificates, the one that expires last counts.
   Instant expiry() {
     Optional<Instant> ca = issuers().map(TlsIdentity::notAfter).max(Comparator.naturalOrder());
     return Stream.concat(chain.stream().map(TlsIdentity::notAfter), ca.stream())
@@ -81,26 +82,28 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
   /// Returns why the chain or the CA that issued it is not valid at a time. One valid certificate
   /// of that CA is enough.
   Optional<String> problemAt(Instant now) {
-    Optional<String> own = whyFirstIsInvalid(chain.stream(), now);
-    if (own.isPresent() || issuers().anyMatch(ca -> whyInvalid(ca, now).isEmpty())) {
-      return own.map(reason -> "This member's certificate " + reason);
+    Optional<String> chainProblem = firstProblem(chain.stream(), now);
+    if (chainProblem.isPresent()) {
+      return Optional.of("This member's certificate " + chainProblem.get());
     }
-    return whyFirstIsInvalid(issuers(), now)
+    if (issuers().anyMatch(ca -> problemOf(ca, now).isEmpty())) {
+      return Optional.empty();
+    }
+    return firstProblem(issuers(), now)
         .map(reason -> "The certificate of this member's CA " + reason);
   }
 
   /// The issuing CA's certificates. During a renewal, there may be both an old and a new one.
   private Stream<X509Certificate> issuers() {
     X500Principal issuer = chain.getLast().getIssuerX500Principal();
-    return trust.all().stream().filter(ca -> ca.getSubjectX500Principal().equals(issuer));
+    return trust.certificates().stream().filter(ca -> ca.getSubjectX500Principal().equals(issuer));
   }
 
-  private static Optional<String> whyFirstIsInvalid(
-      Stream<X509Certificate> certificates, Instant now) {
-    return certificates.flatMap(certificate -> whyInvalid(certificate, now).stream()).findFirst();
+  private static Optional<String> firstProblem(Stream<X509Certificate> certificates, Instant now) {
+    return certificates.flatMap(certificate -> problemOf(certificate, now).stream()).findFirst();
   }
 
-  private static Optional<String> whyInvalid(X509Certificate certificate, Instant now) {
+  private static Optional<String> problemOf(X509Certificate certificate, Instant now) {
     Instant notBefore = certificate.getNotBefore().toInstant();
     if (now.isBefore(notBefore)) {
       return Optional.of("is not valid until %s. Check this machine's clock.".formatted(notBefore));
@@ -114,6 +117,7 @@ record TlsIdentity(List<X509Certificate> chain, PrivateKey key, TrustedCas trust
     return certificate.getNotAfter().toInstant();
   }
 
+  /// Omits the private key.
   @Override
   public String toString() {
     return "TLS identity of " + chain.getFirst().getSubjectX500Principal();

@@ -16,7 +16,7 @@ import java.util.List;
 ///
 /// A member's certificate must also allow server authentication. A client-only certificate from the
 /// same CA identifies an operator.
-record TrustedCas(List<X509Certificate> all, Admitted admitted) {
+record TrustedCas(List<X509Certificate> certificates, Admitted admitted) {
   /// Whose certificates are trusted.
   enum Admitted {
     /// Anyone with a path to one of the CAs. This is how a client verifies a server.
@@ -32,9 +32,11 @@ record TrustedCas(List<X509Certificate> all, Admitted admitted) {
     if (admitted == Admitted.ANY_PATH) {
       return;
     }
-    if (!all.contains(leaf)) {
+    // A certificate that is itself listed, such as a self-signed one, needs no issuer.
+    if (!certificates.contains(leaf)) {
       // The certificate of a subordinate CA must not make the owner of its key a member.
-      if (leaf.getBasicConstraints() >= 0) {
+      boolean isCa = leaf.getBasicConstraints() >= 0;
+      if (isCa) {
         throw new CertificateException(
             "The certificate is that of a CA, but a member's must have CA:FALSE.");
       }
@@ -57,12 +59,13 @@ record TrustedCas(List<X509Certificate> all, Admitted admitted) {
   }
 
   private boolean isSignedDirectly(X509Certificate leaf) {
-    return all.stream()
+    return certificates.stream()
         .filter(ca -> ca.getSubjectX500Principal().equals(leaf.getIssuerX500Principal()))
         .anyMatch(ca -> isSignedBy(leaf, ca.getPublicKey()));
   }
 
-  /// Unlike path validation, this also recognizes an expired certificate.
+  /// Checks only the signature. An expired certificate passes, so that path validation reports it
+  /// as expired.
   private static boolean isSignedBy(X509Certificate certificate, PublicKey key) {
     try {
       certificate.verify(key);

@@ -176,7 +176,7 @@ class CredentialsTest {
       assertThat(server.authenticate(client, "127.0.0.1")).isEqualTo("beta");
 
       Files.copy(new TestCa(directory, "other").file(), trusted, REPLACE_EXISTING);
-      while (alpha.current().trust().all().equals(beta.current().trust().all())) {
+      while (alpha.current().trust().certificates().equals(beta.current().trust().certificates())) {
         LockSupport.parkNanos(10_000_000);
       }
 
