@@ -17,7 +17,8 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// A KEK read from a file. The key stays in memory until [#close] zeroes it.
+/// A KEK in a [PrivateFile] of exactly 32 raw bytes. The key stays in memory until [#close] zeroes
+/// it.
 final class FileKek implements Kek {
   private final SecretBytes kek;
 
@@ -28,10 +29,10 @@ final class FileKek implements Kek {
   static FileKek open(Path file) {
     // Read one extra byte to detect a file that is too long.
     return new FileKek(
-        new PrivateFile(file).read(SecretBytes.LENGTH + 1, bytes -> secret(file, bytes)));
+        new PrivateFile(file).read(SecretBytes.LENGTH + 1, bytes -> parse(file, bytes)));
   }
 
-  private static SecretBytes secret(Path file, byte[] bytes) {
+  private static SecretBytes parse(Path file, byte[] bytes) {
     if (bytes.length < SecretBytes.LENGTH) {
       throw KekError.KEK_MALFORMED.fault("%s has %s bytes.", file, bytes.length);
     }

@@ -33,24 +33,11 @@ final class Locator {
   private static final Pattern ENCODED_KEY =
       Pattern.compile("(\\w+:|0x)?(\\p{XDigit}{64}|(?=.*[A-Z])[\\w+/-]{43,44}=?)");
 
-  /// The decoded attributes of one URI.
-  private final Map<String, String> attributes = new HashMap<>();
-
-  /// Reads the attributes that follow the first occurrence of `start`.
-  private Locator(String locator, char start, List<String> names) {
-    String list = locator.substring(locator.indexOf(start) + 1);
-    for (String attribute : Splitter.onPattern("[;?&]").split(list)) {
-      List<String> pair = Splitter.on('=').limit(2).splitToList(attribute);
-      checkArgument(
-          pair.size() == 2 && names.contains(pair.get(0)) && !attributes.containsKey(pair.get(0)),
-          "The KEK's URI has an unknown, repeated or malformed attribute. Supported: %s.",
-          String.join(", ", names));
-      attributes.put(pair.get(0), percentDecode(pair.get(1)));
-    }
-  }
+  private Locator() {}
 
   static KekLocation parse(String locator) {
-    return switch (locator.substring(0, locator.indexOf(':') + 1)) {
+    String schemeAndColon = locator.substring(0, locator.indexOf(':') + 1);
+    return switch (schemeAndColon) {
       case "pkcs11:" -> parsePkcs11(locator);
       case "https:", "http:" -> parseService(locator);
       case "arn:" -> parseArn(locator);
@@ -60,7 +47,8 @@ final class Locator {
 
   /// Refuses a key that was passed in place of a path, because errors and logs quote paths.
   ///
-  /// @param locator the path as it was written, with any doubled slashes
+  /// @param locator the path as it was written. A [Path] drops doubled slashes, which Base64 can
+  ///   have
   static KekLocation ofFile(Path file, String locator) {
     checkArgument(
         !ENCODED_KEY.matcher(locator.strip()).matches() || Files.exists(file),
@@ -70,22 +58,25 @@ final class Locator {
   }
 
   private static KekLocation parsePkcs11(String locator) {
-    var uri = new Locator(locator, ':', List.of("slot-id", "object", "module-path", "pin-source"));
-    Path library = Path.of(uri.required("module-path"));
-    String slot = uri.required("slot-id");
+    var attributes =
+        new Attributes(locator, ':', List.of("slot-id", "object", "module-path", "pin-source"));
+    Path library = Path.of(attributes.required("module-path"));
+    String slot = attributes.required("slot-id");
     return new KekLocation.InToken(
         library,
         withoutQuoting(() -> Long.parseLong(slot), "The KEK's slot-id must be a decimal number."),
-        uri.required("object"),
-        uri.file("pin-source").map(Pin::inFile).orElseGet(Locator::pinFromEnvironment));
+        attributes.required("object"),
+        attributes.file("pin-source").map(Pin::inFile).orElseGet(Locator::pinFromEnvironment));
   }
 
   private static KekLocation parseService(String locator) {
     int query = locator.indexOf('?');
     checkArgument(query >= 0, "The KEK's URI requires ?token-file=FILE.");
-    var uri = new Locator(locator, '?', List.of("token-file", "ca-file"));
+    var attributes = new Attributes(locator, '?', List.of("token-file", "ca-file"));
     return new KekLocation.InService(
-        locator.substring(0, query), Path.of(uri.required("token-file")), uri.file("ca-file"));
+        locator.substring(0, query),
+        Path.of(attributes.required("token-file")),
+        attributes.file("ca-file"));
   }
 
   private static KekLocation parseArn(String locator) {
@@ -93,7 +84,7 @@ final class Locator {
     if (query < 0) {
       return new KekLocation.InAwsKms(locator, Optional.empty());
     }
-    String endpoint = new Locator(locator, '?', List.of("endpoint")).required("endpoint");
+    String endpoint = new Attributes(locator, '?', List.of("endpoint")).required("endpoint");
     checkArgument(
         endpoint.matches("https?://[^@?#]+") && hasHost(endpoint),
         "The KMS endpoint must have the form https://HOST:PORT.");
@@ -106,13 +97,6 @@ final class Locator {
     return withoutQuoting(() -> URI.create(url), error).getHost() != null;
   }
 
-  /// [URLDecoder] is for HTML forms, in which `+` means a space. In a URI it means itself, so it is
-  /// escaped first.
-  private static String percentDecode(String value) {
-    String error = "The KEK's URI has a malformed escape. Write a percent sign as %25.";
-    return withoutQuoting(() -> URLDecoder.decode(value.replace("+", "%2B"), UTF_8), error);
-  }
-
   /// Runs one of the JDK's parsers, and replaces its exception, which would quote the input.
   private static <T> T withoutQuoting(Supplier<T> parser, String error) {
     try {
@@ -122,19 +106,45 @@ final class Locator {
     }
   }
 
-  private String required(String name) {
-    String value = attributes.get(name);
-    checkArgument(value != null, "The KEK's URI requires %s.", name);
-    return value;
-  }
-
-  private Optional<Path> file(String name) {
-    return Optional.ofNullable(attributes.get(name)).map(Path::of);
-  }
-
   private static Pin pinFromEnvironment() {
     String pin = System.getenv("PAWL_PKCS11_PIN");
     checkArgument(pin != null, "No PKCS#11 PIN. Add pin-source=FILE or set PAWL_PKCS11_PIN.");
     return Pin.of(pin);
+  }
+
+  /// The decoded `NAME=VALUE` pairs of one URI.
+  private static final class Attributes {
+    private final Map<String, String> values = new HashMap<>();
+
+    /// Reads the attributes that follow the first occurrence of `start`, and rejects any but
+    /// `names`.
+    Attributes(String locator, char start, List<String> names) {
+      String list = locator.substring(locator.indexOf(start) + 1);
+      for (String attribute : Splitter.onPattern("[;?&]").split(list)) {
+        List<String> pair = Splitter.on('=').limit(2).splitToList(attribute);
+        checkArgument(
+            pair.size() == 2 && names.contains(pair.get(0)) && !values.containsKey(pair.get(0)),
+            "The KEK's URI has an unknown, repeated or malformed attribute. Supported: %s.",
+            String.join(", ", names));
+        values.put(pair.get(0), percentDecode(pair.get(1)));
+      }
+    }
+
+    String required(String name) {
+      String value = values.get(name);
+      checkArgument(value != null, "The KEK's URI requires %s.", name);
+      return value;
+    }
+
+    Optional<Path> file(String name) {
+      return Optional.ofNullable(values.get(name)).map(Path::of);
+    }
+
+    /// [URLDecoder] is for HTML forms, in which `+` means a space. In a URI it means itself, so it
+    /// is escaped first.
+    private static String percentDecode(String value) {
+      String error = "The KEK's URI has a malformed escape. Write a percent sign as %25.";
+      return withoutQuoting(() -> URLDecoder.decode(value.replace("+", "%2B"), UTF_8), error);
+    }
   }
 }

@@ -27,6 +27,7 @@ interface Pin {
     return () -> new PrivateFile(file).read(MAX_LENGTH + 1, bytes -> parse(file, bytes));
   }
 
+  /// Drops a final newline, and avoids a `String`, which could not be zeroed.
   private static char[] parse(Path file, byte[] bytes) {
     CharBuffer chars = StandardCharsets.UTF_8.decode(ByteBuffer.wrap(bytes));
     int length = chars.remaining();

@@ -20,12 +20,12 @@ final class Pkcs11Kek implements Kek {
   private final String id;
   private volatile boolean closed;
 
-  /// Exercises both ciphers once, to fail fast if the token does not support one of them.
+  /// Uses AES-ECB for the id and AES-GCM for a trial wrap, to fail fast if the token lacks either.
   Pkcs11Kek(Pkcs11Token token) {
     this.token = token;
     this.id = computeId();
-    try (SecretBytes probe = SecretBytes.filledBy(zeros -> {})) {
-      wrap(KeyBinding.PROBE, probe);
+    try (SecretBytes zeros = SecretBytes.filledBy(_ -> {})) {
+      wrap(KeyBinding.PROBE, zeros);
     }
   }
 
@@ -43,7 +43,7 @@ final class Pkcs11Kek implements Kek {
   public Optional<SecretBytes> unwrap(OpaqueBinding binding, WrappedDek wrapped) {
     Optional<SecretBytes> dek = execute(key -> KeyWrap.unwrap(gcm(), key, binding, wrapped));
     if (dek.isEmpty()) {
-      // A token failure looks like a bad tag, so probe the token. This throws if it has failed.
+      // A failed token can look like a wrong key, so use it again. That throws if it has failed.
       computeId();
     }
     return dek;
@@ -72,6 +72,7 @@ final class Pkcs11Kek implements Kek {
     checkState(!closed, "The KEK is closed.");
   }
 
+  /// Does not log out, because the whole process shares the login.
   @Override
   public void close() {
     closed = true;

@@ -27,6 +27,7 @@ final class Pkcs11Token {
   /// the token, it prints the size in bytes but labels it bits.
   private static final Pattern HAS_256_BITS = Pattern.compile(" key, (32|256) bits");
 
+  /// Matches the `toString` of a key whose attributes allow it to leave the token.
   private static final Pattern EXPORTABLE = Pattern.compile(", (not sensitive|extractable)\\b");
 
   private final Location location;
@@ -41,8 +42,8 @@ final class Pkcs11Token {
 
   /// Logs in and looks up the key, which must be a sensitive, non-extractable AES-256 key.
   static Pkcs11Token open(Location location, Pin pin) {
-    Provider provider = provider(location);
-    Key key = key(location, pin, provider);
+    Provider provider = loadProvider(location);
+    Key key = logInAndFindKey(location, pin, provider);
     if (key == null) {
       throw KekError.KEK_UNAVAILABLE.fault("Key not found: %s.", location);
     }
@@ -70,7 +71,7 @@ final class Pkcs11Token {
     }
   }
 
-  private static Provider provider(Location location) {
+  private static Provider loadProvider(Location location) {
     if (!Files.isRegularFile(location.library())) {
       throw KekError.KEK_UNAVAILABLE.fault("PKCS#11 library not found: %s.", location.library());
     }
@@ -91,8 +92,8 @@ final class Pkcs11Token {
     return "--name=pawl\nlibrary=\"%s\"\nslot=%s\n".formatted(location.library(), location.slot());
   }
 
-  private static @Nullable Key key(Location location, Pin secret, Provider provider) {
-    char[] pin = secret.read();
+  private static @Nullable Key logInAndFindKey(Location location, Pin source, Provider provider) {
+    char[] pin = source.read();
     try {
       KeyStore keys = KeyStore.getInstance("PKCS11", provider);
       keys.load(null, pin);

@@ -38,6 +38,10 @@ final class PrivateFile {
   private final Path path;
   private final ChannelOpener opener;
 
+  PrivateFile(Path path) {
+    this(path, file -> FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
+  }
+
   PrivateFile(Path path, ChannelOpener opener) {
     this.path = path;
     this.opener = opener;
@@ -49,10 +53,6 @@ final class PrivateFile {
     FileChannel open(Path file) throws IOException;
   }
 
-  PrivateFile(Path path) {
-    this(path, file -> FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
-  }
-
   /// Passes the start of the file, up to the given size, to `reader`. The bytes are zeroed
   /// afterwards.
   ///
@@ -62,10 +62,10 @@ final class PrivateFile {
     byte[] bytes = new byte[0];
     try {
       Path target = path.toRealPath();
-      Map<String, Object> attributes = attributes(target);
-      requirePrivate(attributes);
+      Map<String, Object> before = attributes(target);
+      requirePrivate(before);
       bytes = readPrefix(target, maxBytes);
-      if (!attributes(target).equals(attributes)) {
+      if (!attributes(target).equals(before)) {
         throw insecure("changed while it was being read");
       }
       return reader.apply(bytes);
@@ -93,8 +93,8 @@ final class PrivateFile {
   }
 
   /// Returns whether only the owner can access a file. A file that root owns may also be readable
-  /// by its group, which is how Kubernetes and systemd pass secrets to a service. An unprivileged
-  /// process therefore never uses a file that belongs to another unprivileged user.
+  /// by its group, which is how Kubernetes and systemd pass secrets to a service. The owner needs
+  /// no other check, because an unprivileged process cannot read another user's private file.
   static boolean isPrivate(int mode, int owner) {
     int allowed = owner == ROOT_UID ? GROUP_READ : 0;
     return (mode & GROUP_AND_OTHER_MASK & ~allowed) == 0;
@@ -104,7 +104,8 @@ final class PrivateFile {
     return KekError.KEK_INSECURE.fault("%s %s.", path, problem);
   }
 
-  /// Uses a direct buffer, because the JDK would leave a copy of a heap buffer in its own cache.
+  /// Uses a direct buffer, which it zeroes. The JDK would fill a heap buffer through a cached one
+  /// of its own, and leave the secret there.
   private byte[] readPrefix(Path file, int maxBytes) throws IOException {
     ByteBuffer buffer = ByteBuffer.allocateDirect(maxBytes);
     try (FileChannel channel = opener.open(file)) {
@@ -120,6 +121,7 @@ final class PrivateFile {
     }
   }
 
+  /// Describes a failure without the path, which is all that some exceptions have as their message.
   static String reason(IOException e) {
     String reason =
         switch (e) {

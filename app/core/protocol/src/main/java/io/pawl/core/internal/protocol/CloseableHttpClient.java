@@ -16,8 +16,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 
-/// An [HttpClient] that responds on the given threads, and closes without waiting for its requests.
-/// Thread-safe.
+/// An [HttpClient] that completes its futures on the given threads, and whose [#close] fails the
+/// pending requests instead of waiting for them. Thread-safe.
 public final class CloseableHttpClient implements AutoCloseable {
   private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
   private final Executor threads;
@@ -45,16 +45,18 @@ public final class CloseableHttpClient implements AutoCloseable {
       pending.remove(response);
       exchange.cancel(/* mayInterruptIfRunning= */ true);
     });
+    // Checked after the future is pending, so that a concurrent close() cannot miss it.
     if (isClosed) {
       response.completeExceptionally(closedException());
     } else {
-      threads.execute(() -> complete(exchange, response));
+      threads.execute(() -> runAndComplete(exchange, response));
     }
     return response;
   }
 
-  /// Completes the future outside the task, so that its callbacks cannot be interrupted.
-  private static <T> void complete(FutureTask<T> exchange, CompletableFuture<T> response) {
+  /// Runs the exchange, and then completes the future. Canceling the exchange interrupts its
+  /// thread, so the future's callbacks must run only after the exchange has ended.
+  private static <T> void runAndComplete(FutureTask<T> exchange, CompletableFuture<T> response) {
     exchange.run();
     if (exchange.isCancelled()) {
       return;
@@ -62,7 +64,7 @@ public final class CloseableHttpClient implements AutoCloseable {
     try {
       response.complete(Futures.getDone(exchange));
     } catch (ExecutionException e) {
-      // The client wraps a failure in an exception with the stack trace of the calling thread.
+      // HttpClient.send wraps the original failure, only to add this thread's stack trace.
       Throwable thrown = requireNonNull(e.getCause());
       response.completeExceptionally(requireNonNullElse(thrown.getCause(), thrown));
     }

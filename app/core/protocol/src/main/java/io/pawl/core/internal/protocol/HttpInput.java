@@ -7,19 +7,22 @@ import com.google.common.primitives.Longs;
 import java.util.List;
 import java.util.Optional;
 
-/// The query and the body of an HTTP request. The accessors throw if that part is malformed.
+/// The path, query and body of an HTTP request, as a route sees them. Each accessor throws if the
+/// part that it reads is malformed.
 public interface HttpInput {
   /// Every value of a query parameter.
   List<String> parameters(String name);
 
+  /// Parses the body.
   <T extends Record> T json(Class<T> type);
 
-  /// The part of the path that the route's wildcard has matched, decoded.
+  /// The part of the path that the route's wildcard has matched, decoded. By default, a request has
+  /// no such part.
   default String wildcard() {
     return "";
   }
 
-  /// A query parameter. One that is present but empty is not the same as a missing one.
+  /// The first value of a query parameter, which may be an empty string.
   default Optional<String> parameter(String name) {
     return parameters(name).stream().findFirst();
   }

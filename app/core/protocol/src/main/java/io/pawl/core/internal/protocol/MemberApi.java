@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The JSON bodies of the requests between members, and of the reports on members that the `pawl`
-/// command reads. See [Api].
+/// command reads. See [Api] for the conventions.
 ///
 /// Different releases exchange these during an upgrade, so a field keeps its name even where the
 /// code has since found a better one.
@@ -67,11 +67,15 @@ public final class MemberApi {
   /// @param role `leader`, `follower` or `candidate`, or `joining` if the node is not a member yet.
   ///   A suspended member is `copied`, `damaged`, `rejoining` or `fenced`
   /// @param leader the name of the leader; an empty string if the member knows of none
+  /// @param applied the index of the last log entry that it has applied
+  /// @param committed the index of the last log entry that it knows to be committed
+  /// @param last the position of the last entry in its log
   /// @param version the release of Pawl that it runs
   /// @param supportedVersion the highest cluster version that its release supports
   /// @param clusterVersion the cluster version that it has applied
   /// @param waiting why the member is not ready; an empty string if it is
-  /// @param writesRefused present while any member is known to be short of disk space
+  /// @param writesRefused why writes are refused. It is present while any member is known to be
+  ///   short of disk space
   public record MemberReport(
       String name,
       String id,
@@ -102,14 +106,15 @@ public final class MemberApi {
       Optional<MemberStatus.Backups> backups,
       Optional<Long> nextSnapshotBytes) {
 
+    /// The report of a member that is up.
     public static MemberReport of(MemberStatus status) {
       return new MemberReport(
           status.member().node(),
           status.member().id(),
           status.member().httpAddress(),
           status.member().address(),
-          "up",
-          Optional.empty(),
+          /* state= */ "up",
+          /* detail= */ Optional.empty(),
           Optional.of(Json.name(status.log().role())),
           Optional.of(status.leader().orElse("")),
           Optional.of(status.log().term()),
@@ -135,7 +140,7 @@ public final class MemberApi {
     }
 
     static MemberReport down(RaftMember member) {
-      // Parsing leaves every field that is missing from the JSON empty.
+      // Converting a shorter record through JSON saves listing over twenty empty optionals.
       record Down(
           String name, String id, String address, String listen, String state, String detail) {}
       var down =
@@ -226,7 +231,7 @@ public final class MemberApi {
   /// The names of the members that have compacted their logs.
   public record Compacted(List<String> members) {}
 
-  /// What a node checks before it joins.
+  /// The cluster's key ring, against which a node checks its KEK before it joins.
   ///
   /// @param ring the encoded key ring with its wrapped keys; empty if the cluster has no keys yet
   public record Ring(Optional<Bytes> ring) {}

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol;
 
-/// The JSON bodies for upgrades, recoveries and backups. See [Api].
+/// The JSON bodies for upgrades, recoveries and backups, and the header that identifies a node. See
+/// [Api] for the conventions.
 public final class OperatorApi {
   /// Every response of a node has this header. The `pawl` command refuses any other server.
   public static final String NODE_HEADER = "Pawl-Application";

@@ -8,7 +8,10 @@ import io.pawl.domain.fault.Sentinel;
 import io.pawl.domain.fault.Sentinels;
 import java.net.http.HttpResponse;
 
-/// An error response in the format of RFC 9457.
+/// A [Fault] as an HTTP error response, in the format of RFC 9457.
+///
+/// @param sentinel the name of the error, by which a client recognizes it
+/// @param remedy what the user should do next
 public record Problem(String title, int status, String detail, String sentinel, String remedy) {
   public static final String MEDIA_TYPE = "application/problem+json";
 
@@ -43,7 +46,7 @@ public record Problem(String title, int status, String detail, String sentinel, 
     }
   }
 
-  /// The inverse of [#of]. An error that is not known becomes `SENTINEL_UNKNOWN`.
+  /// The inverse of [#of]. An error that this release does not know becomes `SENTINEL_UNKNOWN`.
   public Fault toFault() {
     String reason = detail.isEmpty() ? title : detail;
     return Sentinels.named(sentinel)

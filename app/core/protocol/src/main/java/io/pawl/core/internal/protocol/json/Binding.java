@@ -17,7 +17,7 @@ interface Binding {
 
   Object fromJson(@Nullable Object json);
 
-  /// Like a cast, but rejects null, and fails as a binding must.
+  /// Like a cast, but throws [IllegalArgumentException] for null or another type.
   static <T> T expect(Class<T> type, @Nullable Object value) {
     checkArgument(value != null && type.isInstance(value), "Type mismatch.");
     return type.cast(value);

@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Builds the binding of a record, and of every type that the record can contain.
+/// Builds the [Binding] of a record, and of every type that the record can contain. The bindings of
+/// lists, sets and maps are at the end of this file.
 final class Bindings {
   private final Dialect dialect;
 
@@ -65,6 +66,9 @@ final class Bindings {
     return binding;
   }
 
+  /// Returns the binding of a component's type, or of a type argument within it.
+  ///
+  /// @param owner the component, which errors name
   private Binding ofType(Type type, Component owner) {
     if (isGeneric(type, List.class)) {
       return new ListBinding(ofType(argumentOf(type, 0), owner));
@@ -73,7 +77,8 @@ final class Bindings {
       return new SetBinding(new ListBinding(ofType(argumentOf(type, 0), owner)));
     }
     if (isGeneric(type, Map.class)) {
-      return new MapBinding(ofKey(argumentOf(type, 0), owner), ofType(argumentOf(type, 1), owner));
+      return new MapBinding(
+          ofMapKey(argumentOf(type, 0), owner), ofType(argumentOf(type, 1), owner));
     }
     if (!(type instanceof Class<?> plain)) {
       throw unsupported(type, owner);
@@ -84,8 +89,9 @@ final class Bindings {
         : ScalarBinding.of(plain).orElseThrow(() -> unsupported(type, owner));
   }
 
-  /// Refuses arrays, because a map compares them by identity.
-  private ScalarBinding ofKey(Type type, Component owner) {
+  /// Returns the binding of a map's keys, which must be scalars to serve as the names of fields.
+  /// Refuses `byte[]`, because a map compares arrays by identity.
+  private ScalarBinding ofMapKey(Type type, Component owner) {
     if (type != byte[].class && ofType(type, owner) instanceof ScalarBinding scalar) {
       return scalar;
     }
@@ -137,7 +143,8 @@ final class Bindings {
     }
   }
 
-  /// The builders keep the order of the entries, and reject duplicate keys.
+  /// Binds a map to an object. Guava's builders keep the order of the entries, and reject duplicate
+  /// keys.
   private record MapBinding(ScalarBinding keys, Binding values) implements Binding {
     @Override
     public Object toJson(@Nullable Object value, int depth) {

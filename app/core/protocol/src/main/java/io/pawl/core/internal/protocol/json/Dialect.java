@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol.json;
 
-/// How a binding reacts to JSON that does not fit its record. There are two dialects: that of
-/// messages, whose errors address the sender of a request, and that of stored rows, whose errors
-/// address the application's programmer.
+/// How a binding reacts to JSON that does not fit its record. The errors of [MessageDialect]
+/// address the sender of a request. Those of [RecordFormat], for stored rows, address the
+/// application's programmer.
 ///
 /// No method may return or throw an [IllegalArgumentException]. An enclosing record would take it
 /// for a mismatch of its own component, and replace it with a less precise error.
@@ -19,6 +19,7 @@ interface Dialect {
 
   RuntimeException rejectedByConstructor(JsonRecord target, Throwable thrown);
 
-  /// Throws, unless the field may be ignored. Its name is input, and may be secret.
+  /// Throws, unless unknown fields may be ignored. It is not given the field's name, which is part
+  /// of the input and may be secret.
   void onUnknownField(JsonRecord target);
 }

@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the instances of one record class apart, and puts them together, using reflection.
+/// Takes the instances of one record class apart, and puts them together, using reflection. It also
+/// derives each component's name in JSON, which is in snake case.
 public final class JsonRecord {
   private static final ClassValue<JsonRecord> CACHE =
       new ClassValue<>() {
@@ -35,23 +36,29 @@ public final class JsonRecord {
 
   /// A component of the record.
   ///
-  /// @param field its name in JSON
+  /// @param jsonName its name in JSON
   /// @param storage the private field that holds its value
-  public record Component(String field, Type type, Method accessor, Field storage) {
+  public record Component(String jsonName, Type type, Method accessor, Field storage) {
     private static Component of(RecordComponent component) {
       component.getAccessor().setAccessible(true);
-      String name = CharMatcher.is('_').trimTrailingFrom(component.getName());
       return new Component(
-          Ascii.toLowerCase(WORD_START.matcher(name).replaceAll("_")),
+          jsonNameOf(component),
           component.getGenericType(),
           component.getAccessor(),
           storageOf(component));
     }
 
+    /// Drops trailing underscores, so that a field can be named like a Java keyword.
+    private static String jsonNameOf(RecordComponent component) {
+      String name = CharMatcher.is('_').trimTrailingFrom(component.getName());
+      return Ascii.toLowerCase(WORD_START.matcher(name).replaceAll("_"));
+    }
+
     private static Field storageOf(RecordComponent component) {
       try {
         Field storage = component.getDeclaringRecord().getDeclaredField(component.getName());
-        // A record in a package that is exported but not open can still be read from a row.
+        // This fails if the record's package is exported but not open. Only heldBy needs the
+        // access, so such a record can still be decoded.
         storage.trySetAccessible();
         return storage;
       } catch (NoSuchFieldException e) {
@@ -59,6 +66,7 @@ public final class JsonRecord {
       }
     }
 
+    /// Returns what the component's accessor returns.
     @Nullable Object valueIn(Object instance) {
       try {
         return accessor.invoke(instance);
@@ -106,7 +114,7 @@ public final class JsonRecord {
   }
 
   List<String> fieldNames() {
-    return components.stream().map(Component::field).toList();
+    return components.stream().map(Component::jsonName).toList();
   }
 
   /// Returns the values of an instance by their names in JSON, without the empty optionals.
@@ -115,12 +123,15 @@ public final class JsonRecord {
     for (Component component : components) {
       Object value = component.valueIn(instance);
       if (!Optional.empty().equals(value)) {
-        values.put(component.field(), value);
+        values.put(component.jsonName(), value);
       }
     }
     return values;
   }
 
+  /// Calls the canonical constructor.
+  ///
+  /// @throws InvocationTargetException with whatever the constructor threw
   public Object create(Object[] values) throws InvocationTargetException {
     try {
       return constructor.newInstance(values);

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.internal.protocol.json;
 
-/// Reports mismatches to the other side of a connection, which knows only the names in JSON.
+/// The dialects of HTTP messages. Their errors name a field as it appears in JSON, because the
+/// other side of a connection does not know the Java names.
 enum MessageDialect implements Dialect {
   /// Rejects unknown fields, so that a misspelled field is not ignored.
   REQUEST,
   /// Ignores unknown fields, which a newer server may add.
   RESPONSE;
 
-  /// [Json#write] sees only a message's values, so it would not name their cases.
+  /// Messages are written by [Json#write], without a binding. It would omit the field by which
+  /// [SealedBinding] tells the records apart.
   @Override
   public boolean allowsSealedInterfaces() {
     return false;
@@ -26,7 +28,8 @@ enum MessageDialect implements Dialect {
 
   @Override
   public RuntimeException invalid(JsonRecord.Component component) {
-    return JsonReader.malformed("Field '%s' is missing or malformed.".formatted(component.field()));
+    return JsonReader.malformed(
+        "Field '%s' is missing or malformed.".formatted(component.jsonName()));
   }
 
   @Override

@@ -14,7 +14,8 @@ public final class MismatchException extends RuntimeException {
     super(format.formatted(arguments));
   }
 
-  /// Withholds the constructor's message, in which the application may have quoted a value.
+  /// Reports that a record's constructor threw. It keeps the stack trace but not the message, in
+  /// which the application may have quoted a value. An error of the JVM is rethrown instead.
   public static MismatchException rejectedByConstructor(JsonRecord target, Throwable thrown) {
     Throwables.throwIfInstanceOf(thrown, VirtualMachineError.class);
     MismatchException mismatch =

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Binds a record to an object, with a field for each component that is not an empty optional.
+/// Binds a record to a JSON object, with a field for each component that is not an empty optional.
 final class RecordBinding implements DocumentBinding {
   private final JsonRecord type;
   private final Dialect dialect;
   private final Map<String, Field> fields = new LinkedHashMap<>();
 
-  /// For an optional component, the binding is that of its content.
+  /// A component and its binding. For an `Optional<T>`, the binding is that of `T`.
   private record Field(Component component, Binding binding, boolean isOptional) {}
 
   RecordBinding(JsonRecord type, Dialect dialect) {
@@ -24,18 +24,19 @@ final class RecordBinding implements DocumentBinding {
     this.dialect = dialect;
   }
 
-  /// Adds the next component, before this binding is used. The constructor cannot do that, because
-  /// a record may contain its own type.
+  /// Adds the next component, before this binding is used. The components cannot be passed to the
+  /// constructor, because a record may contain its own type, and then needs this very binding.
   void add(Component component, Binding binding, boolean isOptional) {
     checkArgument(
-        fields.put(component.field(), new Field(component, binding, isOptional)) == null,
+        fields.put(component.jsonName(), new Field(component, binding, isOptional)) == null,
         "%s has the same name in JSON as another component. Rename one of them.",
         component);
   }
 
   @Override
   public Map<String, Object> toJson(@Nullable Object instance, int depth) {
-    // The reader enforces the exact limit, but a recursive value would overflow the stack first.
+    // JsonReader enforces the exact limit when it reads. This check only keeps a deeply nested
+    // value from overflowing the stack.
     if (depth >= JsonReader.MAX_DEPTH) {
       throw new MismatchException(
           "%s is nested more than %s levels deep. Flatten the value, for example into a List.",
@@ -86,7 +87,8 @@ final class RecordBinding implements DocumentBinding {
     Optional<Object> value;
     try {
       value =
-          Optional.ofNullable(object.get(field.component().field())).map(field.binding()::fromJson);
+          Optional.ofNullable(object.get(field.component().jsonName()))
+              .map(field.binding()::fromJson);
     } catch (IllegalArgumentException _) {
       throw dialect.invalid(field.component());
     }

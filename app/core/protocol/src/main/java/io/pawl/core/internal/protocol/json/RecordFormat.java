@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Stores an application's records as JSON. Rows outlive releases, so nothing in them is ever
 /// ignored. An old release that ignored an unknown field could overlook a revocation, and would
-/// drop the field at its next write. Thread-safe.
+/// drop the field at its next write.
+///
+/// Encoding and decoding throw [MismatchException] if a value or a row does not fit the type.
+/// Thread-safe.
 public final class RecordFormat<T> {
   private final Class<T> type;
   private final DocumentBinding binding;
@@ -22,7 +25,8 @@ public final class RecordFormat<T> {
   /// Refuses a value that would be read back as another one.
   public byte[] encode(T value) {
     Object json = binding.toJson(value, /* depth= */ 0);
-    RoundTrip.requireFaithful((Record) value, (Record) binding.fromDocument(json));
+    Record readBack = (Record) binding.fromDocument(json);
+    RoundTrip.requireFaithful((Record) value, readBack);
     return Json.write(json).getBytes(StandardCharsets.UTF_8);
   }
 
@@ -34,10 +38,12 @@ public final class RecordFormat<T> {
     try {
       return JsonReader.read(JsonReader.decodeUtf8(bytes));
     } catch (Fault fault) {
+      // The reader's detail starts with "JSON: ", which completes this sentence.
       throw new MismatchException("%s is not readable as %s", type.getSimpleName(), fault.detail());
     }
   }
 
+  /// Names components as in Java, and tells the programmer what to change.
   private static final class RowDialect implements Dialect {
     @Override
     public boolean allowsSealedInterfaces() {

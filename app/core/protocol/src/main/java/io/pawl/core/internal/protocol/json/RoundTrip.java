@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Checks that a record is read back as it was put.
+/// Checks that a record is read back as it was written.
 ///
 /// A record is stored through its accessors, and read through its constructor. Both are application
 /// code, and can change a value: an accessor may mask a card number, and a constructor may hash a
@@ -24,23 +24,24 @@ final class RoundTrip {
   private RoundTrip() {}
 
   /// @throws MismatchException with the name of a component that differs
-  static void requireFaithful(Record put, Record readBack) {
-    for (Component component : JsonRecord.of(put.getClass()).components()) {
-      requireSame(stateOf(component, put), stateOf(component, readBack), component);
+  static void requireFaithful(Record original, Record readBack) {
+    for (Component component : JsonRecord.of(original.getClass()).components()) {
+      requireSame(stateOf(component, original), stateOf(component, readBack), component);
     }
   }
 
   /// Descends into the branch that differs, so that the error names the innermost component. If no
   /// branch differs, the difference lies in this component itself.
   private static void requireSame(
-      @Nullable Object put, @Nullable Object readBack, Component component) {
-    if (Objects.equals(put, readBack)) {
+      @Nullable Object original, @Nullable Object readBack, Component component) {
+    if (Objects.equals(original, readBack)) {
       return;
     }
-    if (put instanceof Map<?, ?> branches && readBack instanceof Map<?, ?> others) {
-      branches.forEach((label, branch) ->
-          requireSame(
-              branch, others.get(label), label instanceof Component inner ? inner : component));
+    if (original instanceof Map<?, ?> branches && readBack instanceof Map<?, ?> others) {
+      branches.forEach((label, branch) -> {
+        Component innermost = label instanceof Component inner ? inner : component;
+        requireSame(branch, others.get(label), innermost);
+      });
     }
     throw new MismatchException(
         "%s would be read back as another value, because an accessor or a constructor changes it. Mask a value in a method with another name, and hash it before you create the record.",
@@ -53,8 +54,9 @@ final class RoundTrip {
     return stateOf(held == null ? component.valueIn(instance) : held);
   }
 
-  /// Returns a leaf, or a map from labels to the states of a value's parts. A set is a leaf,
-  /// because its elements have no labels.
+  /// Returns a leaf, or a map from the labels of a value's parts to their states. A label is a
+  /// list's index, a map's key or a record's component. A set is a leaf, because its elements have
+  /// no labels.
   private static @Nullable Object stateOf(@Nullable Object value) {
     return switch (value) {
       case null -> null;

@@ -31,16 +31,21 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Binds a type whose values have a text form, and can therefore also be the keys of a map.
+/// Binds a type whose values have a text form, and can therefore also be the keys of a map. [#of]
+/// has one for each supported type.
+///
+/// @param token how the text appears in JSON
+/// @param printer converts a value to its text
+/// @param parser converts the text back
 record ScalarBinding(Token token, Function<Object, String> printer, Function<String, ?> parser)
     implements Binding {
-  /// JSON has no number for the first three, and many parsers drop the sign of a zero.
+  /// Numbers that are written as strings. JSON has no number for the first three, and many parsers
+  /// drop the sign of a zero.
   private static final Set<String> SPECIAL_FLOATS = Set.of("NaN", "Infinity", "-Infinity", "-0.0");
 
   /// The time to parse a number grows with the square of its length.
   private static final int MAX_NUMBER_LENGTH = 10_000;
 
-  /// How the text appears in JSON.
   enum Token {
     STRING,
     BOOLEAN,
@@ -50,11 +55,12 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
   /// Returns empty if the type is not a supported scalar.
   static Optional<ScalarBinding> of(Class<?> type) {
     return Optional.ofNullable(
-        type.isEnum() ? ofEnum(type) : named(Primitives.unwrap(type).getTypeName()));
+        type.isEnum() ? ofEnum(type) : ofTypeNamed(Primitives.unwrap(type).getTypeName()));
   }
 
-  /// A switch, because a map would make every run of `pawl` load all of these classes.
-  private static @Nullable ScalarBinding named(String type) {
+  /// Switches on the name, because a map of classes would make every run of the `pawl` command load
+  /// all of them.
+  private static @Nullable ScalarBinding ofTypeNamed(String type) {
     return switch (type) {
       case "boolean" ->
           new ScalarBinding(Token.BOOLEAN, Object::toString, ScalarBinding::parseBoolean);
@@ -66,8 +72,8 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
       case "double" -> floatingPoint(Double::valueOf);
       case "char" -> string(ScalarBinding::parseCharacter);
       case "java.lang.String" -> string(text -> text);
-      case "java.math.BigDecimal" -> longNumber(BigDecimal::new);
-      case "java.math.BigInteger" -> longNumber(BigInteger::new);
+      case "java.math.BigDecimal" -> bigNumber(BigDecimal::new);
+      case "java.math.BigInteger" -> bigNumber(BigInteger::new);
       case "java.net.URI" -> string(URI::create);
       case "java.util.UUID" -> string(UUID::fromString);
       case "java.time.Duration" -> string(Duration::parse);
@@ -91,7 +97,8 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
     return new ScalarBinding(Token.NUMBER, Object::toString, parser);
   }
 
-  /// Rejects a number that the type would round, because the next write would make that final.
+  /// Rejects a number that the type would round, because the next write would store the rounded
+  /// one.
   private static ScalarBinding floatingPoint(Function<String, ?> parser) {
     return number(text -> {
       Object number = parser.apply(text);
@@ -103,8 +110,8 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
     });
   }
 
-  /// Binds a number to a string, because many parsers would round it.
-  private static ScalarBinding longNumber(Function<String, ?> parser) {
+  /// Binds a number of unlimited precision to a string, because many parsers would round it.
+  private static ScalarBinding bigNumber(Function<String, ?> parser) {
     return string(text -> {
       checkArgument(text.length() <= MAX_NUMBER_LENGTH, "Number too long.");
       return parser.apply(text);
@@ -151,9 +158,10 @@ record ScalarBinding(Token token, Function<Object, String> printer, Function<Str
     return text.charAt(0);
   }
 
-  /// Rejects an unpaired surrogate, which UTF-8 would turn into a question mark.
+  /// Returns the text of a value.
   String print(@Nullable Object value) {
     String text = printer.apply(Binding.expect(Object.class, value));
+    // Throws for an unpaired surrogate, which UTF-8 would turn into a question mark.
     var _ = Utf8.encodedLength(text);
     return text;
   }

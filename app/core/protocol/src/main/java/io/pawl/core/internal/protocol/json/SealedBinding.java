@@ -51,7 +51,7 @@ final class SealedBinding implements DocumentBinding {
     }
   }
 
-  /// A record that implements several of the nested interfaces is added once for each of them.
+  /// Accepts the same record twice, because it may implement several of the nested interfaces.
   private static void addCase(Class<?> sealed, Class<?> permitted, Map<String, Class<?>> records) {
     checkArgument(
         permitted.isRecord(),
@@ -94,7 +94,7 @@ final class SealedBinding implements DocumentBinding {
     return caseNamed(name).fromJson(Maps.filterKeys(object, field -> !TYPE_FIELD.equals(field)));
   }
 
-  /// Does not quote an unknown name, which is part of a row.
+  /// The error does not quote an unknown name, which comes from a row and may be secret.
   private RecordBinding caseNamed(String name) {
     RecordBinding binding = cases.get(name);
     if (binding == null) {
