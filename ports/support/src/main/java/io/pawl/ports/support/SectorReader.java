@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.support;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import com.google.common.io.MoreFiles;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.FileNotFoundException;
@@ -14,27 +8,23 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.lang.System.Logger.Level;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.UUID;
 
 /// Reads a file, and returns filler in place of each bad sector. The caller **must verify what it
 /// reads**, and so treats a bad sector like any other corruption.
 ///
-/// A sector is *bad* if it keeps failing while the disk works otherwise. A read that succeeds on a
-/// retry returns its data. Any other failure is thrown, and says nothing about the file's content.
-/// Not thread-safe.
+/// A sector is *bad* if it keeps failing while the rest of the disk [works][DiskProbe]. A read that
+/// succeeds on a retry returns its data. Any other failure is thrown, and says nothing about the
+/// file's content. Not thread-safe.
 public final class SectorReader extends InputStream {
   static final int SECTOR_BYTES = 4096;
   static final int RETRIES = 4;
@@ -45,7 +35,7 @@ public final class SectorReader extends InputStream {
   private static final Duration RETRY_DELAY = Duration.ofMillis(250);
   private static final System.Logger LOG = System.getLogger(SectorReader.class.getName());
 
-  /// Bound while the directories that are read must not change.
+  /// Bound within [#withoutWriting].
   private static final ScopedValue<Boolean> READ_ONLY = ScopedValue.newInstance();
 
   private final Path path;
@@ -70,13 +60,13 @@ public final class SectorReader extends InputStream {
     try {
       return new SectorReader(path, new RandomAccessFile(path.toFile(), "r"), RETRY_DELAY);
     } catch (FileNotFoundException unspecific) {
-      requireAccess(path);
+      requireAccess(path); // Throws a more specific exception, if one applies.
       throw unspecific;
     }
   }
 
-  /// Runs a task whose readers write nothing. Otherwise, a reader tests the disk with a temporary
-  /// file when a read fails. In the task, every sector that keeps failing counts as bad.
+  /// Runs a task that must not change the directories that it reads. Its readers skip the
+  /// [DiskProbe], which writes a file, so every sector that keeps failing counts as bad.
   public static <T, X extends Throwable> T withoutWriting(ScopedValue.CallableOp<T, X> task)
       throws X {
     return ScopedValue.where(READ_ONLY, true).call(task);
@@ -117,7 +107,7 @@ public final class SectorReader extends InputStream {
     }
   }
 
-  /// Returns whether any byte that was read between an offset and the position is filler.
+  /// Returns whether any byte that was read from an offset up to the current position is filler.
   public boolean hasBadSectorSince(long offset) {
     return offset < position && !badSectors.subSet(sectorAt(offset), position).isEmpty();
   }
@@ -149,6 +139,8 @@ public final class SectorReader extends InputStream {
     return file.read(target, from, length);
   }
 
+  /// Reads no further than the end of the current sector, and retries until that succeeds or the
+  /// sector counts as bad.
   private int readWithinSector(byte[] target, int from, int length) throws IOException {
     long sector = sectorAt(position);
     long end = Math.min(sector + SECTOR_BYTES, file.length());
@@ -160,7 +152,7 @@ public final class SectorReader extends InputStream {
       try {
         return readOnce(target, from, count);
       } catch (IOException failure) {
-        onFailure(sector, retries, failure);
+        pauseOrMarkBad(sector, retries, failure);
       }
     }
     Arrays.fill(target, from, from + count, FILLER);
@@ -168,8 +160,8 @@ public final class SectorReader extends InputStream {
   }
 
   /// Waits for the next retry, or records the sector as bad. A sector that directly follows a bad
-  /// one is not retried.
-  private void onFailure(long sector, int retries, IOException failure) throws IOException {
+  /// one is not retried, so that a long run of them is read quickly.
+  private void pauseOrMarkBad(long sector, int retries, IOException failure) throws IOException {
     requireAccess(path);
     if (!READ_ONLY.isBound()) {
       requireWorkingDisk(failure);
@@ -191,39 +183,17 @@ public final class SectorReader extends InputStream {
     path.getFileSystem().provider().checkAccess(path, AccessMode.READ);
   }
 
-  /// Writes, syncs and reads a temporary file.
+  /// Throws the failure of a read if the whole disk has failed, and not just one sector.
   private void requireWorkingDisk(IOException failure) throws IOException {
-    Path probe = path.resolveSibling("." + UUID.randomUUID() + DurableFile.TEMP_SUFFIX);
-    try (FileChannel channel = createUncached(probe)) {
-      int size = Math.toIntExact(Files.getFileStore(path).getBlockSize());
-      ByteBuffer block = ByteBuffer.allocateDirect(2 * size).alignedSlice(size).limit(size);
-      channel.write(block);
-      channel.force(true);
-      channel.read(block.rewind(), 0);
+    try {
+      DiskProbe.requireWorking(path);
     } catch (IOException probeFailure) {
       failure.addSuppressed(probeFailure);
       throw failure;
     }
   }
 
-  /// Bypasses the page cache if possible, because it would serve a read that the disk cannot.
-  private static FileChannel createUncached(Path probe) throws IOException {
-    try {
-      return FileChannel.open(probe, CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE, directIo());
-    } catch (IOException
-        | ReflectiveOperationException
-        | UnsupportedOperationException noDirectIo) {
-      // Linux creates the file before it refuses direct I/O.
-      return FileChannel.open(probe, CREATE, READ, WRITE, DELETE_ON_CLOSE);
-    }
-  }
-
-  /// Uses reflection, because the compiler's warning about this API cannot be suppressed.
-  private static OpenOption directIo() throws ReflectiveOperationException {
-    return (OpenOption)
-        Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
-  }
-
+  /// The offset of the sector that contains an offset.
   private static long sectorAt(long offset) {
     return offset - offset % SECTOR_BYTES;
   }
