@@ -44,20 +44,44 @@ public final class DirectoryLock implements AutoCloseable {
   public static DirectoryLock acquire(Path directory, String fileName) throws IOException {
     Path realPath = directory.toRealPath();
     if (!LOCKED_BY_THIS_PROCESS.add(realPath)) {
-      throw locked(realPath, "this process");
+      throw alreadyLocked(realPath, "this process");
     }
     try {
-      return lock(realPath, fileName);
+      return lockFile(realPath, fileName);
     } catch (IOException | RuntimeException | Error e) {
       LOCKED_BY_THIS_PROCESS.remove(realPath);
       throw e;
     }
   }
 
+  private static DirectoryLock lockFile(Path directory, String fileName) throws IOException {
+    FileChannel channel =
+        FileChannel.open(
+            directory.resolve(fileName),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE,
+            LinkOption.NOFOLLOW_LINKS);
+    try {
+      if (Uninterrupted.<@Nullable FileLock>call(channel::tryLock) == null) {
+        throw alreadyLocked(directory, "another process");
+      }
+      return new DirectoryLock(directory, fileName, channel);
+    } catch (OverlappingFileLockException e) {
+      ResourceStack.closeAfter(e, channel);
+      throw alreadyLocked(directory, "another part of this process");
+    } catch (IOException | RuntimeException | Error e) {
+      ResourceStack.closeAfter(e, channel);
+      throw e;
+    }
+  }
+
   /// Returns whether any process has locked a directory. This creates no file, and needs no
-  /// permission to write. It holds a shared lock for a moment, which can make [#acquire] fail.
+  /// permission to write. It takes the lock itself for a moment, in shared mode, which can make a
+  /// concurrent [#acquire] fail.
   public static synchronized boolean isHeld(Path directory, String fileName) throws IOException {
     Path realPath = directory.toRealPath();
+    // Reserve the directory, because closing the file below would release a lock that another
+    // thread took in the meantime.
     if (!LOCKED_BY_THIS_PROCESS.add(realPath)) {
       return true;
     }
@@ -73,28 +97,7 @@ public final class DirectoryLock implements AutoCloseable {
     }
   }
 
-  private static DirectoryLock lock(Path directory, String fileName) throws IOException {
-    FileChannel channel =
-        FileChannel.open(
-            directory.resolve(fileName),
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            LinkOption.NOFOLLOW_LINKS);
-    try {
-      if (Uninterrupted.<@Nullable FileLock>run(channel::tryLock) == null) {
-        throw locked(directory, "another process");
-      }
-      return new DirectoryLock(directory, fileName, channel);
-    } catch (OverlappingFileLockException e) {
-      ResourceStack.closeAfter(e, channel);
-      throw locked(directory, "another part of this process");
-    } catch (IOException | RuntimeException | Error e) {
-      ResourceStack.closeAfter(e, channel);
-      throw e;
-    }
-  }
-
-  private static Fault locked(Path directory, String holder) {
+  private static Fault alreadyLocked(Path directory, String holder) {
     return StoreError.STORE_LOCKED.fault("%s is locked by %s.", directory, holder);
   }
 

@@ -40,18 +40,18 @@ public final class DurableFile {
   public static void replace(Path file, Bytes content) throws IOException {
     Path temp = file.resolveSibling(file.getFileName() + TEMP_SUFFIX);
     Files.deleteIfExists(temp);
-    replace(file, temp, content);
+    replaceThrough(temp, file, content);
   }
 
   /// Replaces a file atomically with one that only its owner can read. The temporary file has an
   /// unpredictable name, so an attacker cannot plant a file or symlink there first.
   public static void replacePrivately(Path file, Bytes content) throws IOException {
     Path temp = file.resolveSibling("." + UUID.randomUUID() + TEMP_SUFFIX);
-    replace(file, temp, content, OWNER_ONLY);
+    replaceThrough(temp, file, content, OWNER_ONLY);
   }
 
-  private static void replace(Path file, Path temp, Bytes content, FileAttribute<?>... permissions)
-      throws IOException {
+  private static void replaceThrough(
+      Path temp, Path file, Bytes content, FileAttribute<?>... permissions) throws IOException {
     FileChannel channel = FileChannel.open(temp, CREATE_OPTIONS, permissions);
     try {
       writeAndClose(channel, content);
@@ -79,7 +79,8 @@ public final class DurableFile {
     }
   }
 
-  /// Writes through the channel that created the file, so that it cannot be swapped in between.
+  /// Writes and syncs through the channel that created the file. Reopening the path could reach a
+  /// file that someone has put there in the meantime.
   private static void writeAndClose(FileChannel channel, Bytes content) throws IOException {
     Uninterrupted.run(() -> {
       ByteBuffer buffer = ByteBuffer.wrap(content.toArray());
@@ -91,7 +92,6 @@ public final class DurableFile {
       } finally {
         Arrays.fill(buffer.array(), (byte) 0); // The content may be a key.
       }
-      return channel;
     });
   }
 
@@ -112,7 +112,6 @@ public final class DurableFile {
       try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
         channel.force(true);
       }
-      return path;
     });
   }
 

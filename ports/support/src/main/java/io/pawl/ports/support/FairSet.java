@@ -6,11 +6,17 @@ import com.google.common.collect.SetMultimap;
 import java.util.Optional;
 
 /// A bounded set whose elements have owners. When it overflows, it evicts the oldest element of the
-/// owner that has the most. Every operation takes constant time. Thread-safe.
+/// owner that has the most, so an owner that floods the set soon displaces only its own elements.
+/// Every operation takes constant time. Thread-safe.
 public final class FairSet<K, E> {
   private final int capacity;
+
+  /// Each owner's elements, oldest first.
   private final SetMultimap<K, E> elements = LinkedHashMultimap.create();
+
+  /// The owners, by how many elements they have.
   private final SetMultimap<Integer, K> ownersByCount = LinkedHashMultimap.create();
+
   private int highestCount;
 
   public FairSet(int capacity) {
@@ -25,9 +31,9 @@ public final class FairSet<K, E> {
     if (elements.size() <= capacity) {
       return Optional.empty();
     }
-    K largest = ownersByCount.get(highestCount).iterator().next();
-    E oldest = elements.get(largest).iterator().next();
-    remove(largest, oldest);
+    K largestOwner = ownersByCount.get(highestCount).iterator().next();
+    E oldest = elements.get(largestOwner).iterator().next();
+    remove(largestOwner, oldest);
     return Optional.of(oldest);
   }
 
@@ -37,7 +43,8 @@ public final class FairSet<K, E> {
     }
   }
 
-  /// A count changes by one at a time, so the highest count is found without a search.
+  /// Files an owner under its new count, which has changed by 1 or -1. If that leaves no owner with
+  /// the highest count, this owner has the new highest one, so no search is needed.
   private void recount(K owner, int change) {
     int count = elements.get(owner).size();
     ownersByCount.remove(count - change, owner);

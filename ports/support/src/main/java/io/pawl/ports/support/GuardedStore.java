@@ -17,7 +17,9 @@ import java.util.function.Supplier;
 /// for calls in progress. Later calls throw `STORE_CLOSED`.
 @Api(Audience.ADAPTERS)
 public final class GuardedStore extends InterceptedStore {
+  /// Every operation holds the read lock, even a commit. Only [#close] takes the write lock.
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
+
   private volatile boolean closed;
 
   public GuardedStore(WriterRegistryStore delegate) {
@@ -51,8 +53,8 @@ public final class GuardedStore extends InterceptedStore {
   @Override
   protected <T> T intercept(Supplier<T> operation) {
     requireOpen();
-    // Do not wait for the lock, which could deadlock: close() waits for running scans, and a scan
-    // may be waiting for this caller.
+    // The lock is unavailable only while the store closes. Waiting for it could deadlock: close()
+    // waits for running scans, and a scan may be waiting for this caller.
     if (!lock.readLock().tryLock()) {
       throw closedFault();
     }

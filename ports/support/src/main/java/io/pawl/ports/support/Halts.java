@@ -8,7 +8,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Reports the failures after which a node cannot continue.
+/// Reports a *halt*: a failure after which a node cannot continue. The thread that fails converts
+/// its exception with [#faultOf], and completes a future on which a [listener][#listen] waits.
 public final class Halts {
   private Halts() {}
 

@@ -11,7 +11,8 @@ import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
-/// Base class for decorators that treat all operations alike, apart from [#close].
+/// Base class for decorators of a store. It passes every operation but [#close] through
+/// [#intercept(Supplier)], so that a subclass handles all of them in one place.
 @Api(Audience.ADAPTERS)
 public abstract class InterceptedStore implements WriterRegistryStore {
   private final WriterRegistryStore delegate;

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// rest:
 ///
 /// 1. A new task gets a worker at once, while the pool has fewer than it [wants][#wantedWorkers].
-/// 2. Otherwise, a timer checks the queue every 5 ms. Each task that two consecutive checks find is
-///    *overdue*, and gets a worker, up to a total of [#GROWTH].
+/// 2. Otherwise, a timer checks the queue every 5 ms. A task that is in the queue at two
+///    consecutive checks is *overdue*, and gets a worker, until there are [#GROWTH] workers.
 /// 3. If a task waits for a whole *round* of 20 checks, the workers are probably blocked. The pool
 ///    then adds up to [#GROWTH] more in each round, until it reaches its limit.
 final class Pool implements Executor {
@@ -49,6 +49,8 @@ final class Pool implements Executor {
   private final int parallelism;
   private final int limit;
   private final Duration keepAlive;
+
+  /// Whether the last attempt to start a thread failed, so that a shortage is logged only once.
   private final AtomicBoolean isShortOfThreads = new AtomicBoolean();
 
   @GuardedBy("this")
@@ -152,10 +154,12 @@ final class Pool implements Executor {
       queuedSinceLastRound = queue.size();
       checksInRound = 0;
     }
-    return reserveWorkers(overdue, Math.min(areWorkersBlocked ? workers + GROWTH : GROWTH, limit));
+    int ceiling = areWorkersBlocked ? workers + GROWTH : GROWTH;
+    return reserveWorkers(overdue, Math.min(ceiling, limit));
   }
 
-  /// Reserves up to `needed` new workers within a ceiling, and returns how many to start.
+  /// Counts up to `needed` more workers, as long as their total stays within `ceiling`. Returns how
+  /// many it added, which the caller must [start][#startWorkers] outside the lock.
   @GuardedBy("this")
   private int reserveWorkers(int needed, int ceiling) {
     int reserved = Math.max(0, Math.min(needed, ceiling - workers));
@@ -178,6 +182,7 @@ final class Pool implements Executor {
     scheduleCheck();
   }
 
+  /// Provides a thread for each reserved worker, by waking an idle one or starting a new one.
   private void startWorkers(int count) {
     for (int left = count; left > 0; left--) {
       PoolThread sleeper = takeIdle();
@@ -232,18 +237,19 @@ final class Pool implements Executor {
   }
 
   private void run(Runnable task) {
-    Thread.interrupted(); // An interrupt was meant for the previous task.
+    Thread.interrupted(); // Clear an interrupt that was meant for the previous task.
     if (interruptsTasks) {
       Thread.currentThread().interrupt();
     }
     try {
       task.run();
     } catch (RuntimeException | Error e) {
-      loseWorkers(1);
+      loseWorkers(1); // The exception ends this thread.
       throw e;
     }
   }
 
+  /// Returns the oldest task. If there is none, it makes the thread idle and returns null.
   private synchronized @Nullable Runnable takeOrRetire(PoolThread self) {
     Runnable task = queue.poll();
     if (task == null) {
@@ -265,7 +271,7 @@ final class Pool implements Executor {
       if ((left <= 0 || !keepsIdleThreads) && tryExit(self)) {
         return false;
       }
-      Thread.interrupted(); // Parking would return at once.
+      Thread.interrupted(); // Clear the flag, or parking would return at once.
       LockSupport.parkNanos(this, left > 0 ? left : keepAlive.toNanos());
     }
     return true;
@@ -274,7 +280,10 @@ final class Pool implements Executor {
   /// An open pool keeps its last thread, so that it works even if no other can be started.
   private synchronized boolean tryExit(PoolThread self) {
     boolean isLast = workers + idle.size() == 1;
-    return !(keepsIdleThreads && isLast) && idle.removeLastOccurrence(self);
+    if (keepsIdleThreads && isLast) {
+      return false;
+    }
+    return idle.removeLastOccurrence(self); // Fails if the thread has just been woken.
   }
 
   // Shutting down.
@@ -282,7 +291,7 @@ final class Pool implements Executor {
   /// Sets whether idle threads stay for later tasks, or exit at once.
   synchronized void keepIdleThreads(boolean keep) {
     keepsIdleThreads = keep;
-    idle.forEach(worker -> LockSupport.unpark(worker.thread));
+    idle.forEach(sleeper -> LockSupport.unpark(sleeper.thread));
   }
 
   /// Refuses later tasks. The queued ones still run, so that nobody waits for them forever.

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class ResourceStack implements AutoCloseable {
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
-  /// Creates an object that owns a new stack. If that fails, closes what it has added so far.
+  /// Passes a new stack to `constructor`, whose result becomes responsible for closing the
+  /// resources. If `constructor` throws, this closes the resources that it has added so far.
   public static <T> T ownedBy(Function<ResourceStack, T> constructor) {
     ResourceStack stack = new ResourceStack();
     try {

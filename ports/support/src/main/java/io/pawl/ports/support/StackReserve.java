@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.ports.support;
 
-/// Makes an application's thread that recurses too deeply overflow its stack before it enters code
-/// that other threads share. An overflow there can leave a lock held in spite of `finally`, and so
-/// block the applier for good. Java cannot ask how much stack is left, so this class probes the
-/// stack with a recursion of its own. A probe costs in proportion to its depth.
+/// An amount of stack that a thread must have left before it enters code that other threads share.
+///
+/// An application may call Pawl from deep within a recursion. A stack overflow in shared code can
+/// leave a lock held in spite of `finally`, and so block the applier for good. [#require] makes the
+/// overflow happen earlier, where it is harmless. Java cannot ask how much stack is left, so it
+/// probes the stack with a recursion of its own. A probe costs in proportion to its depth.
 public enum StackReserve {
   /// Enough for data structures in memory, and for a cipher.
   SMALL(8 << 10),
@@ -12,7 +14,7 @@ public enum StackReserve {
   /// Enough for a storage engine, or for the network.
   LARGE(32 << 10);
 
-  /// Even a compiled frame holds six longs and a return address.
+  /// The smallest frame of [#descend]. Even once compiled, it holds six longs and a return address.
   private static final int MIN_FRAME_BYTES = 56;
 
   private final int frames;

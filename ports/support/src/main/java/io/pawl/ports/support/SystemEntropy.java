@@ -5,8 +5,9 @@ import io.pawl.ports.system.Entropy;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 
-/// Reads keys and incarnations directly from the operating system. The state of an in-process
-/// generator would be cloned along with the process, and the clones would produce the same values.
+/// Reads random bytes, such as those of a key, directly from the operating system. If a virtual
+/// machine is cloned, a generator within the process would be cloned with it, and both copies would
+/// produce the same values.
 public final class SystemEntropy implements Entropy {
   private final SecureRandom random;
 

@@ -13,11 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// The timed methods of [CompletableFuture], on Pawl's own threads. The JDK's timer thread and
-/// common pool also run an application's callbacks, which may block. All nodes in the JVM share the
-/// threads, which stay for as long as any node [retains][#retain] them.
+/// Pawl's own timer thread and worker pool, with the timed methods of [CompletableFuture]. They
+/// replace the JDK's timer thread and common pool, which an application's callbacks may block.
+///
+/// All nodes in the JVM share the threads, which stay for as long as any node [retains][#retain]
+/// them.
 public final class Timers {
-  /// Applies while no node is open. It is short, so that a closed node leaves no thread behind.
+  /// How long the idle timer thread stays while no node is open. It is short, so that a closed node
+  /// leaves no thread behind.
   private static final Duration UNUSED_KEEP_ALIVE = Duration.ofMillis(50);
 
   private static final ThreadFactory WORKER_THREADS = threadsOf(ThreadRole.WORKER);
@@ -25,8 +28,8 @@ public final class Timers {
   private static final Pool POOL =
       new Pool(
           task -> WORKER_THREADS.newThread(task).start(),
-          Integer.MAX_VALUE,
-          Integer.MAX_VALUE,
+          /* parallelism= */ Integer.MAX_VALUE,
+          /* limit= */ Integer.MAX_VALUE,
           Pool.KEEP_ALIVE);
 
   /// Takes the place of the common pool. Its tasks may block.
@@ -71,7 +74,7 @@ public final class Timers {
     TIMER.allowCoreThreadTimeOut(true);
   }
 
-  /// Runs a task that does not block after a delay.
+  /// Runs a task after a delay, on the timer thread. The task must not block.
   public static void schedule(Runnable task, long delay, TimeUnit unit) {
     TIMER.schedule(task, delay, unit);
   }

@@ -9,16 +9,27 @@ import org.jspecify.annotations.Nullable;
 final class Uninterrupted {
   private Uninterrupted() {}
 
-  /// An operation on a channel.
   @FunctionalInterface
-  interface ChannelOperation<R extends @Nullable Object> {
-    R run() throws IOException;
+  interface IoRunnable {
+    void run() throws IOException;
   }
 
-  static <R extends @Nullable Object> R run(ChannelOperation<R> operation) throws IOException {
+  @FunctionalInterface
+  interface IoCallable<R extends @Nullable Object> {
+    R call() throws IOException;
+  }
+
+  static void run(IoRunnable operation) throws IOException {
+    call(() -> {
+      operation.run();
+      return true;
+    });
+  }
+
+  static <R extends @Nullable Object> R call(IoCallable<R> operation) throws IOException {
     boolean interrupted = Thread.interrupted();
     try {
-      return operation.run();
+      return operation.call();
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();

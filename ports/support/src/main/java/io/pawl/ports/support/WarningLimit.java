@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /// Limits a warning that a peer can provoke at will, because an application's log may keep every
-/// line. In each minute, it permits one warning per subject, for a few subjects. Thread-safe.
+/// line. In each minute, it permits one warning per subject, for up to [#MAX_SUBJECTS] subjects.
+/// Thread-safe.
 public final class WarningLimit {
   static final Duration PERIOD = Duration.ofMinutes(1);
   static final int MAX_SUBJECTS = 10;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Helpers for adapters: crash-safe file operations, directory locks and resource cleanup. Only the
-/// classes that are marked `@Api` are for the authors of other adapters. Start with
-/// [io.pawl.ports.support.DurableFile].
+/// Helpers for adapters: crash-safe file operations, directory locks, decorators of stores, threads
+/// and resource cleanup. Only the classes that are marked `@Api` are for the authors of other
+/// adapters. Start with [io.pawl.ports.support.DurableFile].
 @Internal
 @NullMarked
 package io.pawl.ports.support;
