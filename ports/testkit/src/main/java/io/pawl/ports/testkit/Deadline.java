@@ -54,7 +54,7 @@ public final class Deadline {
     try {
       return future.get(TIMEOUT.toNanos(), NANOSECONDS);
     } catch (ExecutionException e) {
-      return future.join();
+      return future.join(); // Throws the failure in the form that join does.
     } catch (TimeoutException e) {
       throw expired("a future completes");
     } catch (InterruptedException e) {
@@ -63,6 +63,8 @@ public final class Deadline {
   }
 
   /// Like [BlockingQueue#take].
+  ///
+  /// @param element what the queue holds, for the message on expiry
   public static <T> T take(BlockingQueue<T> queue, String element) throws InterruptedException {
     T next = queue.poll(TIMEOUT.toNanos(), NANOSECONDS);
     if (next == null) {

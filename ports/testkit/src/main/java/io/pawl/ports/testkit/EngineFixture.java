@@ -12,9 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.function.Executable;
 
-/// What the store contract shares with the child processes that it starts.
+/// The base class of [StoreContract], with the engine under test and helpers for all rules. A
+/// [StoreProcess] instantiates the test class as this type, to obtain the same engine in a child
+/// process.
 abstract class EngineFixture {
-
   /// The engine under test.
   protected abstract Engine engine();
 

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.PreInterruptCallback;
 import org.junit.jupiter.api.extension.PreInterruptContext;
 
-/// Explains a hang with the state of all running members, and the threads of this JVM and of those
-/// that it has started. JUnit also loads it as an extension, for a test that exceeds its overall
-/// timeout.
+/// Explains why a test hangs. A report has the state of all running members, and thread dumps of
+/// this JVM and its child JVMs. [Deadline] creates one on expiry. JUnit also loads this class as an
+/// extension, for a test that exceeds its overall timeout.
 public final class HangReport implements PreInterruptCallback {
   /// Limits each query, because whatever has made the test hang may also keep a member or a JVM
   /// from responding.
@@ -44,7 +44,7 @@ public final class HangReport implements PreInterruptCallback {
     throw create("Timed out in " + test.getDisplayName());
   }
 
-  /// Prints the threads, which are too many for a message, and returns the members' state.
+  /// Prints a whole report, and returns an error whose message omits the long thread dumps.
   static AssertionError create(String summary) {
     String members = members();
     System.err.printf("%s%n%s%n%s%n", summary, members, threads());
@@ -101,6 +101,7 @@ public final class HangReport implements PreInterruptCallback {
     }
   }
 
+  /// Runs a query on a thread of its own, and labels its response or failure with `name`.
   private static CompletableFuture<String> query(String name, Supplier<?> query) {
     return CompletableFuture.supplyAsync(
             query, Thread.ofPlatform().name("hang-report").daemon()::start)

@@ -28,6 +28,7 @@ public class InMemoryKek implements Kek {
     return "memory";
   }
 
+  /// A test may override this, to break the contract.
   long nextNonce() {
     return NONCE_COUNTER.incrementAndGet();
   }

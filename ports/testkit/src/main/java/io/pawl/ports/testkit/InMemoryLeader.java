@@ -17,7 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
-/// Appends the entries of one term, and responds once its process has applied them.
+/// The leader's part of an [InMemoryLog], for one term. It queues proposals, appends them in
+/// batches, and completes their results once its process has applied them.
 final class InMemoryLeader {
   private final long term;
   private final InMemoryLogDisk disk;
@@ -25,6 +26,8 @@ final class InMemoryLeader {
   private final Runnable onAppend;
   private final long firstIndex;
   private final List<Pending> queue = new ArrayList<>();
+
+  /// The proposals of each entry that was appended, but not applied yet.
   private final Map<LogPosition, List<Pending>> appended = new HashMap<>();
 
   private record Pending(Proposal proposal, CompletableFuture<Result> result) {}
@@ -69,9 +72,10 @@ final class InMemoryLeader {
     }
   }
 
-  private void append(boolean isConfiguration, UnaryOperator<byte[]> envelopeForContext) {
+  /// @param authenticate returns the entry's envelope, given the bytes that bind it to its position
+  private void append(boolean isConfiguration, UnaryOperator<byte[]> authenticate) {
     LogPosition position = new LogPosition(term, disk.last().index() + 1);
-    byte[] envelope = envelopeForContext.apply(InMemoryLogDisk.Entry.contextOf(position));
+    byte[] envelope = authenticate.apply(InMemoryLogDisk.Entry.contextOf(position));
     disk.append(new InMemoryLogDisk.Entry(position, isConfiguration, Bytes.wrap(envelope)));
     onAppend.run();
   }

@@ -22,21 +22,24 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// One member's entries and its snapshot. They are durable as soon as they are stored.
+/// The disk of one member of an [InMemoryCluster], with its log entries and its snapshot. They are
+/// durable as soon as they are stored.
 final class InMemoryLogDisk {
   private final NavigableMap<Long, Entry> entries = new TreeMap<>();
 
   /// The last entry that has been purged. The snapshot covers at least that much.
   private LogPosition purged = new LogPosition(0, 0);
 
-  /// The newest configuration among the purged entries, which a snapshot does not replace.
-  private Optional<Entry> configuration = Optional.empty();
+  /// The newest configuration among the purged entries. It is kept, because a snapshot holds only
+  /// the applier's state.
+  private Optional<Entry> purgedConfiguration = Optional.empty();
 
   private Snapshot snapshot = new Snapshot(0, Bytes.EMPTY, Optional.empty());
 
   /// A stored entry. A configuration entry has only a MAC and no content, and models the entries
   /// that Raft appends by itself.
   record Entry(LogPosition position, boolean isConfiguration, Bytes envelope) {
+    /// The bytes that an entry's MAC covers besides its content, so that it cannot be moved.
     static byte[] contextOf(LogPosition position) {
       return position.toShortString().getBytes(UTF_8);
     }
@@ -45,6 +48,8 @@ final class InMemoryLogDisk {
       return MacEnvelope.decode(envelope).orElseThrow().dek();
     }
 
+    /// Returns the content of an authentic entry. A failure of the KEK says nothing about the
+    /// entry, so it is passed on unchanged.
     Bytes verify(LogCipher cipher) {
       try {
         return Bytes.wrap(cipher.verify(envelope.toArray(), contextOf(position)));
@@ -83,11 +88,12 @@ final class InMemoryLogDisk {
         || entry(position.index()).filter(it -> it.position().equals(position)).isPresent();
   }
 
-  /// Everything that a restart must authenticate.
+  /// Everything that a restart must authenticate: the entries, and the purged configuration unless
+  /// a newer one is among them.
   List<Entry> stored() {
     boolean isSuperseded = entries.values().stream().anyMatch(Entry::isConfiguration);
     return Stream.concat(
-            entries.values().stream(), configuration.filter(any -> !isSuperseded).stream())
+            entries.values().stream(), purgedConfiguration.filter(any -> !isSuperseded).stream())
         .toList();
   }
 
@@ -96,9 +102,10 @@ final class InMemoryLogDisk {
     if (!contains(leader.purged)) {
       entries.clear();
       purged = leader.purged;
-      configuration = leader.configuration;
+      purgedConfiguration = leader.purgedConfiguration;
       snapshot = leader.snapshot;
     }
+    // Discard the entries that conflict with the leader's.
     while (!entries.isEmpty() && !leader.contains(last())) {
       entries.pollLastEntry();
     }
@@ -110,7 +117,9 @@ final class InMemoryLogDisk {
     while (purged.index() < Math.min(index, snapshot.index())) {
       Entry first = entries.pollFirstEntry().getValue();
       purged = first.position();
-      configuration = first.isConfiguration() ? Optional.of(first) : configuration;
+      if (first.isConfiguration()) {
+        purgedConfiguration = Optional.of(first);
+      }
     }
   }
 

@@ -67,6 +67,7 @@ public interface KekContract {
         assertThat(canUnwrap(kek, tampered)).as("bit %s", bit).isFalse();
       }
       int actual = wrapped.length;
+      // 12 and 28 are the lengths of a GCM nonce, without and with its tag.
       int[] lengths = {0, 1, 11, 12, 28, actual - 4, actual - 1, actual + 1, WrappedDek.MAX_LENGTH};
       for (int length : lengths) {
         assertThat(canUnwrap(kek, Arrays.copyOf(wrapped, length)))

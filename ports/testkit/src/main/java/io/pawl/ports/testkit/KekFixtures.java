@@ -49,6 +49,7 @@ final class KekFixtures {
     return SecretBytes.filledBy(bytes -> Arrays.fill(bytes, value));
   }
 
+  /// A key whose bytes all differ, so that a test can recognize it in any output.
   static SecretBytes dek() {
     byte[] bytes = new byte[SecretBytes.LENGTH];
     for (int i = 0; i < bytes.length; i++) {

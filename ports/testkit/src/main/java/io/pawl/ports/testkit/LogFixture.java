@@ -7,7 +7,8 @@ import io.pawl.ports.log.RunningLog;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// The three members that [ReplicatedLogContract] tests, addressed by their names.
+/// A cluster of three members, addressed by their names. Each implementation of the log provides
+/// one to [ReplicatedLogContract].
 public interface LogFixture {
   List<String> NAMES = List.of("n1", "n2", "n3");
 
@@ -19,7 +20,8 @@ public interface LogFixture {
   /// The cipher that a member's log gets at every start.
   FakeLogCipher cipher(String name);
 
-  /// The numbers of the proposals that a member has applied or got from a snapshot, in order.
+  /// The numbers of the proposals that a member has applied or got from a snapshot, in order. The
+  /// contract explains the numbers.
   List<Long> applied(String name);
 
   /// The entries of a stopped member, as they are on its disk.

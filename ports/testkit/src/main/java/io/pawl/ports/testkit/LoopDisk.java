@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -39,8 +38,8 @@ final class LoopDisk implements AutoCloseable {
         new LoopDisk(
             directory.resolve("disk.img"), Files.createDirectory(directory.resolve("disk")));
     try {
-      run("xfs_io", "-V");
-      run("mkfs.ext4", "-q", disk.image.toString(), "1G");
+      SystemCommand.run("xfs_io", "-V"); // Fail now if the tool that losePower needs is missing.
+      SystemCommand.run("mkfs.ext4", "-q", disk.image.toString(), "1G");
       disk.mount();
     } catch (IOException e) {
       throw new IOException(
@@ -59,27 +58,18 @@ final class LoopDisk implements AutoCloseable {
   /// Discards unsynced writes and remounts the disk, as a reboot would. No file may be open.
   void losePower() throws IOException {
     // ext4 supports the shutdown ioctl of XFS, which stops all I/O without flushing anything.
-    run("xfs_io", "-x", "-c", "shutdown", root.toString());
-    run("umount", root.toString());
+    SystemCommand.run("xfs_io", "-x", "-c", "shutdown", root.toString());
+    SystemCommand.run("umount", root.toString());
     mount();
   }
 
   private void mount() throws IOException {
-    run("mount", "-o", MOUNT_OPTIONS, image.toString(), root.toString());
+    SystemCommand.run("mount", "-o", MOUNT_OPTIONS, image.toString(), root.toString());
   }
 
   /// Unmounts the disk, even if a faulty engine has left files open.
   @Override
   public void close() throws IOException {
-    run("umount", "--lazy", root.toString());
-  }
-
-  /// Runs a system command, and throws if it fails.
-  static void run(String... command) throws IOException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.onExit().join().exitValue() != 0) {
-      throw new IOException("`%s` failed: %s".formatted(String.join(" ", command), output.strip()));
-    }
+    SystemCommand.run("umount", "--lazy", root.toString());
   }
 }

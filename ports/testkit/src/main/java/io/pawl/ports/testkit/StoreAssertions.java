@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/// Assertions whose failures show keys and rows, which [Bytes#toString] hides.
+/// The assertions of [StoreContract]. Their failures show keys and rows, which [Bytes#toString]
+/// hides.
 final class StoreAssertions {
   private static final int MAX_BYTES_SHOWN = 16;
 

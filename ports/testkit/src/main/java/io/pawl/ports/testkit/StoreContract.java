@@ -49,6 +49,9 @@ import org.junit.jupiter.api.Tag;
 
 /// The contract tests for [WriterRegistryStore]. The test class of each engine extends this class.
 /// `docs/reference/store-contract.md` explains the rules.
+///
+/// The text of each rule says why Pawl depends on it. The rules on files, locking and crashes are
+/// in the superclass.
 @Api(Audience.TESTS)
 public abstract class StoreContract extends StoreFilesContract {
   @Rule("The name selects the engine in a node's configuration, and is part of a directory's name.")

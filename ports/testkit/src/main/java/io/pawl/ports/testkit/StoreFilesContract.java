@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The part of [StoreContract] that covers files, locking and crashes.
+/// The part of [StoreContract] that covers files, locking and crashes. A rule that needs a crash
+/// runs the engine in a [StoreProcess], and then checks which commits of a [Workload] have
+/// survived.
 @ExtendWith({RuleReport.class, RuleTimeout.class})
 abstract class StoreFilesContract extends EngineFixture {
   private static final int CRASH_ROUNDS = Integer.getInteger("pawl.crash.rounds", 3);
@@ -113,16 +115,21 @@ abstract class StoreFilesContract extends EngineFixture {
   void a_kill_during_compaction_loses_no_synced_commit() throws IOException, InterruptedException {
     long synced;
     try (StoreProcess process = StoreProcess.start(OVERWRITES, getClass(), directory)) {
-      long peak = 0;
-      for (long size = 0;
-          process.isAlive() && peak - size < 1 << 20;
-          size = StoreFiles.sizeOf(directory)) {
-        peak = Math.max(peak, size);
-        MILLISECONDS.sleep(1);
-      }
+      awaitShrinkingOrExit(process);
       synced = process.isAlive() ? process.kill() : process.awaitSuccess();
     }
     verifyRecovery(directory, Workload.LARGE, "a kill during compaction", synced);
+  }
+
+  /// Waits until the files are 1 MiB smaller than at their peak, or the process has exited.
+  private void awaitShrinkingOrExit(StoreProcess process) throws InterruptedException {
+    long peak = 0;
+    long size = 0;
+    while (process.isAlive() && peak - size < 1 << 20) {
+      peak = Math.max(peak, size);
+      MILLISECONDS.sleep(1);
+      size = StoreFiles.sizeOf(directory);
+    }
   }
 
   @Rule("A small commit can delete gigabytes of pages, and would exhaust every member's heap.")
@@ -365,6 +372,7 @@ abstract class StoreFilesContract extends EngineFixture {
           length -> {
             throw stop;
           };
+      // An engine that verifies nothing never calls back, and so throws nothing.
       assertThat(catchThrowable(() -> store.verifyFiles(stopping)))
           .as("what verifyFiles() throws if its callback does")
           .isSameAs(hasPaused.get() ? stop : null);

@@ -11,9 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// A child process that opens a store, runs a [StoreScenario], and never closes the store.
+/// A child process that opens a store, runs a [StoreScenario], and never closes the store. This
+/// class is both the test's handle on the process and its [main][#main] class.
+///
+/// The child prints one number per line: 0 just before it opens the store, and after each sync the
+/// number of commits that are now durable.
 final class StoreProcess implements AutoCloseable {
-  private static final String LOG = "log";
+  private static final String ERROR_LOG = "log";
 
   private final Process process;
   private final BufferedReader output;
@@ -29,7 +33,8 @@ final class StoreProcess implements AutoCloseable {
   /// Starts the process, and returns when it is about to open the store.
   static StoreProcess start(StoreScenario scenario, Class<?> contract, Path directory)
       throws IOException {
-    // A killed process leaves its extracted native libraries behind.
+    // Give the child a temporary directory that close() deletes, because a killed process leaves
+    // its extracted native libraries behind.
     Path scratch = Files.createTempDirectory("pawl-process");
     Process process =
         new ProcessBuilder(
@@ -45,7 +50,7 @@ final class StoreProcess implements AutoCloseable {
                 scenario.name(),
                 contract.getName(),
                 directory.toString())
-            .redirectError(scratch.resolve(LOG).toFile())
+            .redirectError(scratch.resolve(ERROR_LOG).toFile())
             .start();
     StoreProcess started = new StoreProcess(process, scratch);
     started.awaitSync();
@@ -81,13 +86,15 @@ final class StoreProcess implements AutoCloseable {
     return lastSync();
   }
 
+  /// Reads the rest of the output, which ends when the process does, and returns the last number.
   private long lastSync() {
     return output.lines().mapToLong(Long::parseLong).max().orElse(synced);
   }
 
   private AssertionError failure() throws IOException {
     return new AssertionError(
-        "The process that writes to the store failed:\n" + Files.readString(scratch.resolve(LOG)));
+        "The process that writes to the store failed:\n"
+            + Files.readString(scratch.resolve(ERROR_LOG)));
   }
 
   @Override
@@ -97,15 +104,16 @@ final class StoreProcess implements AutoCloseable {
     MoreFiles.deleteRecursively(scratch, RecursiveDeleteOption.ALLOW_INSECURE);
   }
 
-  /// Takes the arguments of [#start]. Prints the number of commits after each sync.
+  /// Takes the names of the scenario, the contract's class and the directory.
   @SuppressWarnings("SystemOut")
   public static void main(String[] args) throws ReflectiveOperationException, IOException {
     PrintStream progress = System.out;
     // Keeps anything that the engine prints out of the progress reports.
     System.setOut(System.err);
-    var contract = Class.forName(args[1]).asSubclass(EngineFixture.class).getDeclaredConstructor();
-    contract.setAccessible(true);
-    WriterRegistryStore.Engine engine = contract.newInstance().engine();
+    var constructor =
+        Class.forName(args[1]).asSubclass(EngineFixture.class).getDeclaredConstructor();
+    constructor.setAccessible(true);
+    WriterRegistryStore.Engine engine = constructor.newInstance().engine();
     progress.println(0);
     StoreScenario.valueOf(args[0]).run(engine.open(Path.of(args[2])), progress::println);
     // An engine's threads must neither keep the process alive nor save anything.

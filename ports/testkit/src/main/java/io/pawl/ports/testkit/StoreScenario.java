@@ -33,8 +33,9 @@ enum StoreScenario {
   OVERWRITES {
     @Override
     void run(WriterRegistryStore store, LongConsumer synced) {
-      for (long last = 20; last <= 400; last += 20) {
-        Workload.LARGE.commit(store, last - 19, last);
+      int commitsPerSync = 20;
+      for (long last = commitsPerSync; last <= 400; last += commitsPerSync) {
+        Workload.LARGE.commit(store, last - commitsPerSync + 1, last);
         store.sync();
         synced.accept(last);
       }
@@ -46,7 +47,7 @@ enum StoreScenario {
     @Override
     void run(WriterRegistryStore store, LongConsumer synced) throws IOException {
       // The JVM ignores SIGXFSZ, so a write beyond this offset fails as it would on a full disk.
-      LoopDisk.run(PRLIMIT, "--pid=" + ProcessHandle.current().pid(), "--fsize=1000000");
+      SystemCommand.run(PRLIMIT, "--pid=" + ProcessHandle.current().pid(), "--fsize=1000000");
       try {
         for (long number = 1; number <= COMMITS_TO_FILL_DISK; number++) {
           Workload.LARGE.commit(store, number, number);
@@ -62,8 +63,9 @@ enum StoreScenario {
     }
   },
 
-  /// Stores large rows, fills the heap, and then makes small commits that affect all of those rows.
-  /// The free heap is the same for every engine, whatever it keeps in memory.
+  /// Stores large rows, fills the heap, and then makes small commits that affect all of those rows:
+  /// one inserts a neighbor after each, and one deletes them. An engine must not load them all at
+  /// once.
   LOW_MEMORY {
     @Override
     void run(WriterRegistryStore store, LongConsumer synced) {
@@ -96,6 +98,8 @@ enum StoreScenario {
   /// Runs the scenario, and reports the position after each successful sync.
   abstract void run(WriterRegistryStore store, LongConsumer synced) throws IOException;
 
+  /// Allocates all but [#FREE_BYTES], so that every engine has the same free heap, whatever it
+  /// keeps in memory.
   private static Object fillHeap() {
     System.gc();
     Runtime runtime = Runtime.getRuntime();

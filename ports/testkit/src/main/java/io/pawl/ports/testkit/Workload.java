@@ -16,11 +16,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 
-/// A repeatable sequence of commits. Each writes its number to a position row and to a random
-/// subset of the other rows, so the position determines what the whole store must hold.
+/// A repeatable sequence of numbered commits. Each writes its number to one fixed row, the
+/// *position*, and to a random subset of the other rows, so the position determines what the whole
+/// store must hold.
 ///
 /// @param rows the number of rows besides the position. Every key has 8 bytes
 /// @param period a commit writes one in this many rows
+/// @param rowBytes the size of a row, which starts with the number of the commit that wrote it
 record Workload(int rows, int period, int rowBytes) {
   /// About 10 tiny rows per commit.
   static final Workload SMALL = new Workload(1000, 100, Long.BYTES);
@@ -66,7 +68,8 @@ record Workload(int rows, int period, int rowBytes) {
     Random random = new Random(number);
     byte[] content = new byte[rowBytes];
     random.nextBytes(content);
-    Optional<Bytes> row = Optional.of(Bytes.wrap(ByteBuffer.wrap(content).putLong(number).array()));
+    ByteBuffer.wrap(content).putLong(number);
+    Optional<Bytes> row = Optional.of(Bytes.wrap(content));
     // Key order makes large commits several times faster on a B-tree.
     Map<Bytes, Optional<Bytes>> changes = new TreeMap<>(Map.of(POSITION, row));
     for (int key = 0; key < rows; key++) {
@@ -77,6 +80,8 @@ record Workload(int rows, int period, int rowBytes) {
     return changes;
   }
 
+  /// Returns what a store must hold after this many commits. It goes backwards from the last one,
+  /// until it has found the latest write of every row.
   Map<Bytes, Bytes> rowsAt(long position) {
     Map<Bytes, Bytes> expected = new HashMap<>();
     for (long number = position; number > 0 && expected.size() <= rows; number--) {
@@ -92,7 +97,8 @@ record Workload(int rows, int period, int rowBytes) {
     assertRows("commit " + position, actual, rowsAt(position));
   }
 
-  /// Asserts that no lookup finds an older commit than an earlier one. The period must be 1.
+  /// Asserts that a lookup never finds an older commit than the lookup before it, which would
+  /// reveal half a commit. The period must be 1, so that every commit writes every row.
   void assertLookupsAreConsistent(WriterRegistryStore store) {
     long newest = 0;
     for (int key : new Random().ints(100, 0, rows).toArray()) {
