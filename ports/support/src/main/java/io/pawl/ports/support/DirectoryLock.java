@@ -15,6 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /// An exclusive lock on a directory, held until it is closed or the process exits.
@@ -30,6 +31,7 @@ public final class DirectoryLock implements AutoCloseable {
   private final FileChannel channel;
   private final FileIdentity lockedDirectory;
   private final FileIdentity lockedFile;
+  private final AtomicBoolean isClosed = new AtomicBoolean();
 
   private DirectoryLock(Path directory, String fileName, FileChannel channel) throws IOException {
     this.directory = directory;
@@ -108,9 +110,12 @@ public final class DirectoryLock implements AutoCloseable {
     return lockedDirectory.isInPlace() && lockedFile.isInPlace();
   }
 
-  /// Releases the lock.
+  /// Releases the lock. A further call does nothing.
   @Override
   public void close() throws IOException {
+    if (isClosed.getAndSet(true)) {
+      return; // The directory may have been locked again.
+    }
     try {
       channel.close();
     } finally {

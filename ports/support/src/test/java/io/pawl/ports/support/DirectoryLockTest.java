@@ -32,6 +32,20 @@ final class DirectoryLockTest {
     DirectoryLock.acquire(directory, NAME).close();
   }
 
+  /// Otherwise, the next attempt would open the file and close it, which releases the file lock.
+  @Test
+  void closing_a_lock_again_leaves_its_successor_locked() throws IOException {
+    DirectoryLock first = DirectoryLock.acquire(directory, NAME);
+    first.close();
+
+    try (DirectoryLock _ = DirectoryLock.acquire(directory, NAME)) {
+      first.close();
+
+      assertThatThrownBy(() -> DirectoryLock.acquire(directory, NAME))
+          .hasMessageContaining("is locked by this process");
+    }
+  }
+
   @Test
   void the_lock_covers_every_path_to_the_directory() throws IOException {
     Path other =
