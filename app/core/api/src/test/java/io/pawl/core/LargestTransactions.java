@@ -4,7 +4,7 @@ package io.pawl.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pawl.core.internal.node.directory.Engines;
-import io.pawl.core.internal.replica.snapshot.SnapshotFile;
+import io.pawl.core.internal.replica.snapshot.SnapshotWriter;
 import io.pawl.domain.commit.ApplicationRows;
 import io.pawl.domain.wire.Bytes;
 import io.pawl.ports.store.WriterRegistryStore;
@@ -201,7 +201,7 @@ final class LargestTransactions {
     private static boolean isBackingUp() {
       return Thread.currentThread().getName().startsWith(ThreadRole.OPERATION.prefix())
           && Arrays.stream(Thread.currentThread().getStackTrace())
-              .anyMatch(frame -> frame.getClassName().equals(SnapshotFile.class.getName()));
+              .anyMatch(frame -> frame.getClassName().equals(SnapshotWriter.class.getName()));
     }
 
     @Override
