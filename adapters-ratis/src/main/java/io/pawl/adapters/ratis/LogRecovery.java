@@ -33,9 +33,10 @@ import org.slf4j.LoggerFactory;
 /// Prepares a member's files at startup, so that Ratis can open them. Ratis authenticates nothing,
 /// and hangs silently on entries that are in neither the log nor a snapshot.
 ///
-/// A recovery first checks that the log is authentic, and that the log, the snapshot and the store
-/// fit together. Only then does it repair what a crash or a faulty disk has left behind, which may
-/// mean writing a new snapshot and cutting entries from the log.
+/// A recovery first deletes temporary files, and installs the snapshot if that is ahead of the
+/// store. It then checks that the log is authentic, and that the log, the snapshot and the store
+/// fit together. Only then does it repair the log, which may mean writing a new snapshot and
+/// cutting entries.
 final class LogRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 

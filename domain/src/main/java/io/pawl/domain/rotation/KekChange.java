@@ -27,7 +27,8 @@ import java.util.Optional;
 /// The commands that replace the key encryption key (KEK), which wraps the keys of the [KeyRing].
 ///
 /// 1. [Replace] stores every key wrapped with the new KEK.
-/// 2. Each member erases its old files, which still need the old KEK. This takes no command.
+/// 2. A rekey replaces every key with [KeyChange] commands, and each member erases its old files,
+///    which still need the old KEK.
 /// 3. [Release] records that the old KEK is no longer needed.
 ///
 /// [KeyChangeCodec] describes the encoding.

@@ -7,16 +7,16 @@ import com.google.common.math.LongMath;
 /// bytes. The more important an activity is, the less free space it must leave:
 ///
 /// ```
-/// scheduled backups                   margin()     3/2 of the reserve
-/// writes                              reserve()
-/// removals, an operator's backups     floor()      1/2
-/// compactions                         logBytes()   1/16
+/// backups to a file, erasures     margin()     3/2 of the reserve
+/// writes                          reserve()
+/// removals, downloaded backups    floor()      1/2
+/// compactions                     logBytes()   1/16
 /// ```
 ///
 /// @param reserve the least free space with which the cluster accepts writes
 public record DiskSpace(long free, long reserve) {
 
-  /// The free space that even removals and an operator's backups must leave.
+  /// The free space that even removals and downloaded backups must leave.
   public long floor() {
     return reserve / 2;
   }
@@ -32,7 +32,7 @@ public record DiskSpace(long free, long reserve) {
     return reserve / 16;
   }
 
-  /// The free space that scheduled backups must leave, so that they never stop writes.
+  /// The free space that backups to a file and erasures must leave, so that they never stop writes.
   public long margin() {
     return LongMath.saturatedAdd(reserve, floor());
   }

@@ -39,6 +39,7 @@ final class RelayChannel implements AutoCloseable {
   RelayChannel(RaftMember leader, @Nullable SslContext tls, NetworkThreads threads) {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(leader.address())
+            // Members connect directly, even if the JVM has been given a proxy.
             .proxyDetector(_ -> null)
             .maxInboundMessageSize(MessageLimits.MAX_MESSAGE_BYTES)
             // A fixed window, because gRPC tunes an adaptive one with extra pings.
@@ -105,7 +106,8 @@ final class RelayChannel implements AutoCloseable {
     idleCalls.keySet().forEach(this::cancelIdle);
   }
 
-  /// A gRPC stream that carries one request at a time. Only the thread that acquired it may use it.
+  /// A gRPC stream that carries one request at a time. It belongs to one request, from `acquire`
+  /// until it is released or cancelled.
   private static final class RelayCall extends ClientCall.Listener<Bytes> {
     private final ClientCall<Bytes, Bytes> call;
 

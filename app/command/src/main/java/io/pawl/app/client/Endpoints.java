@@ -12,7 +12,8 @@ import java.util.Optional;
 /// The members to which a client can fail over: the addresses that it was given, and those that it
 /// learns from responses. With one address, a command can therefore outlast the member behind it.
 ///
-/// A running member sends the header `Pawl-Cluster: CLUSTER_ID URL,URL,...` with each response.
+/// Once its state is not empty, a running member sends the header `Pawl-Cluster: CLUSTER_ID
+/// URL,URL,...` with each response.
 final class Endpoints {
   private static final Splitter SEPARATOR = Splitter.onPattern("[ ,]");
 

@@ -34,7 +34,8 @@ final class Surveyor implements AutoCloseable {
   /// one.
   private final HttpClient http;
 
-  /// @param gracePeriod how long to wait for further nodes after one has listed its members
+  /// @param gracePeriod how long to wait for further nodes after each one that lists its members,
+  ///   and for a quorum
   Surveyor(Connection connection, Duration gracePeriod) {
     this.connection = connection;
     this.gracePeriod = gracePeriod;

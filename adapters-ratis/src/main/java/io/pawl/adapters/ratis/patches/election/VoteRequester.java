@@ -20,8 +20,9 @@ import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.Timestamp;
 
 /// Sends a candidate's requests for votes and pre-votes, and copes with voters that are slow or
-/// unreachable. It keeps asking until Ratis cancels the request. If no reply has arrived by then,
-/// it tells [SlowVotePatch] of a voter whose disk seems slow, and replaces the connection.
+/// unreachable. It resends a request whose deadline has expired. If a request fails or is
+/// cancelled, it tells [SlowVotePatch] of a voter whose disk seems slow, and replaces the
+/// connection, unless the cancellation came early.
 public final class VoteRequester {
   /// A cancelled request causes a reconnection only if it has waited this long. Ratis also cancels
   /// requests to healthy voters, as soon as the election is decided.

@@ -178,8 +178,8 @@ final class PatchedAppender extends GrpcLogAppender {
   // Step 3: build the request.
 
   /// Builds the next request and records it as sent, or returns null if there is nothing to send
-  /// yet. Ratis skips step 1 while the follower's commit index lags, so this method checks again
-  /// whether the entries must wait.
+  /// yet. Ratis goes on despite step 1 while the follower's commit index lags, so this method
+  /// checks again whether the entries must wait.
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 /// A KEK that never leaves a key service with Vault's transit API. A wrapped key is the service's
 /// ciphertext, in ASCII.
 ///
-/// [#unwrap] returns empty only for a ciphertext that is malformed, or that the service explicitly
-/// rejects. Every other failure is thrown as an outage, because a member discards data that appears
-/// to be corrupted.
+/// [#unwrap] returns empty only for a ciphertext that is malformed, that the service explicitly
+/// rejects, or whose plaintext is not the length of a key. Every other failure is thrown as an
+/// outage, because a member discards data that appears to be corrupted.
 final class TransitKek implements Kek {
   static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(3);
 

@@ -294,7 +294,8 @@ public final class Recovery {
         promises.stream()
             .max(Comparator.comparing(Promise::last, LogPosition.BY_RECENCY))
             .orElseThrow();
-    // The callers have ruled out a newer complete log, so a newer log is a damaged one.
+    // The callers have ruled out a complete log beyond the recovered data. A newer log is therefore
+    // a damaged one, unless this member's store is ahead of its own log.
     if (!newest.last().equals(own.last())) {
       return Optional.of(
           "%s is damaged, but its log ends at %s, and this one at %s. A recovery there may save more."

@@ -7,7 +7,7 @@ import io.pawl.core.internal.node.keys.KekOrderCheck;
 import io.pawl.core.internal.node.monitor.Readiness;
 
 /// The objects that [MemberStartup] creates before it starts the log, because the replica, the log
-/// or the [Housekeeping] call them. None of them has a thread or a timer of its own.
+/// or the [Housekeeping] call them. None of them does anything until it is called.
 record Collaborators(
     KekOrderCheck kekOrder,
     MemberDisk disk,

@@ -26,9 +26,9 @@ public record PeerFailure(String reason) {
         : Throwables.getCausalChain(failure).stream().anyMatch(PeerFailure::isTlsRefusal);
   }
 
-  /// Whether either side has rejected the other's certificate. This has to look at the message,
-  /// because a peer's TLS alert causes the same exception as a connection that was closed during
-  /// the handshake.
+  /// Whether this node has rejected the peer's certificate, or the peer has sent a fatal TLS alert.
+  /// This has to look at the message, because a peer's TLS alert causes the same exception as a
+  /// connection that was closed during the handshake.
   private static boolean isTlsRefusal(Throwable cause) {
     return cause instanceof CertificateException
         || (cause instanceof SSLException

@@ -51,9 +51,9 @@ final class Claimant {
   }
 
   /// Returns the keys that this transaction must claim, if an earlier claim holds its changes back.
-  /// If there are too many for a claim, only one range that conflicts with the earlier claim is
-  /// kept. Covering all keys with wider ranges instead could make large transactions on different
-  /// rows wait for each other again and again.
+  /// If its reads or its writes are too many for a claim, that set keeps at most one range, which
+  /// conflicts with the earlier claim. Covering all keys with wider ranges instead could make large
+  /// transactions on different rows wait for each other again and again.
   Optional<WantedKeys> keysIfHeldBack(Changes changes, Replica replica) {
     ClaimQueue queue = replica.transactions().claims();
     if (queue.isEmpty()) {
