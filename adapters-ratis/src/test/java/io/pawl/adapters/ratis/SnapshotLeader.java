@@ -63,7 +63,7 @@ final class SnapshotLeader implements AutoCloseable {
   /// Requests a snapshot of all entries, and waits until Ratis knows of it.
   void takeSnapshot() {
     RaftServer.Division division = leader.division();
-    long last = machine().snapshotter().take().join().index();
+    long last = machine().snapshotter().request().join().index();
     division
         .getRaftServer()
         .snapshotManagementAsync(

@@ -161,7 +161,7 @@ final class SnapshotSendingTest {
       leader.append();
       leader.applier().holdSnapshotsUntil(release);
 
-      leader.machine().snapshotter().take();
+      leader.machine().snapshotter().request();
 
       leader.appendUntil(() -> leader.snapshot().getIndex() > sent);
       release.complete(true);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.adapters.ratis.snapshot;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.LogPosition;
@@ -10,6 +11,7 @@ import io.pawl.domain.machine.RequestId;
 import io.pawl.ports.log.RunningLog;
 import io.pawl.ports.support.DurableFile;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
@@ -31,6 +33,9 @@ public final class LogCompactor {
 
   /// How many entries must follow the last snapshot before Ratis honors a request for another.
   private static final long MIN_NEW_ENTRIES = 1;
+
+  private static final Duration PURGE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration PURGE_INTERVAL = Duration.ofMillis(10);
 
   private final RunningLog log;
   private final RaftServer.Division division;
@@ -54,10 +59,9 @@ public final class LogCompactor {
 
   /// Implements [RunningLog#takeSnapshot].
   public CompletableFuture<LogPosition> takeSnapshot() {
-    return snapshotter
-        .needsEntryToPurge()
-        .thenCompose(needed -> needed ? takeAfterNoop() : snapshotter.take())
-        .thenCompose(written -> snapshotter.purgeUpTo(written, this::requestPurge));
+    return needsEntryToPurge()
+        .thenCompose(needed -> needed ? takeAfterNoop() : snapshotter.request())
+        .thenCompose(this::purgeUpTo);
   }
 
   /// Implements [RunningLog#compact].
@@ -96,18 +100,61 @@ public final class LogCompactor {
     DurableFile.sync(snapshots.path());
   }
 
+  /// Returns whether the reported snapshot is current, but the log has not been purged up to it, as
+  /// when a restart came in between.
+  private CompletableFuture<Boolean> needsEntryToPurge() {
+    long index = snapshotter.reportedIndex();
+    return snapshotter.hasAppliedAfter(index)
+        ? CompletableFuture.completedFuture(false)
+        : snapshotter.betweenSnapshots(() -> !isPurgedUpTo(index));
+  }
+
   /// Appends a no-op, and then takes a snapshot. Ratis purges only for a new snapshot, and there
   /// can be none without a new entry. The no-op's result is ignored, because even a refused
   /// proposal may have advanced the log.
   private CompletableFuture<LogPosition> takeAfterNoop() {
     return log.propose(NOOP)
         .thenCompose(_ -> log.readBarrier())
-        .thenCompose(_ -> snapshotter.needsEntryToPurge())
+        .thenCompose(_ -> needsEntryToPurge())
         .thenCompose(stillNeeded ->
             stillNeeded
                 ? CompletableFuture.failedFuture(
                     LogError.NO_LEADER.fault("Purging the log requires a new entry."))
-                : snapshotter.take());
+                : snapshotter.request());
+  }
+
+  /// Waits until Ratis has purged the log up to a requested snapshot, and deletes the older
+  /// snapshots. A follower that is still receiving one would need the latest anyway.
+  private CompletableFuture<LogPosition> purgeUpTo(LogPosition snapshot) {
+    return snapshotter.betweenSnapshots(() -> {
+      awaitPurge(snapshot.index());
+      snapshotter.deleteReplaced();
+      return snapshot;
+    });
+  }
+
+  /// Ratis deletes the segments in the background, and does not report when it has finished. The
+  /// request is repeated, because Ratis may answer it with a [poll][Snapshotter#poll] that began
+  /// earlier, and a restarted member reports no snapshot until it has a leader.
+  private void awaitPurge(long index) {
+    long deadline = System.nanoTime() + PURGE_TIMEOUT.toNanos();
+    while (snapshotter.reportedIndex() < index || !isPurgedUpTo(index)) {
+      if (snapshotter.isClosed() || System.nanoTime() - deadline > 0) {
+        throw LogError.LOG_NOT_PURGED.fault("The snapshot ends at entry %s.", index);
+      }
+      requestPurge();
+      Uninterruptibles.sleepUninterruptibly(PURGE_INTERVAL);
+    }
+  }
+
+  /// Returns whether the segments before an index are gone. The segment that contains the index may
+  /// remain, because it may have been open during the purge.
+  private boolean isPurgedUpTo(long index) {
+    try {
+      return !storedLog.hasSegmentBefore(index);
+    } catch (IOException e) {
+      throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", storedLog.directory());
+    }
   }
 
   /// Asks Ratis to purge the log. Ignores the response, which does not say whether anything was
@@ -121,7 +168,7 @@ public final class LogCompactor {
                 division.getId(),
                 division.getMemberId().getGroupId(),
                 CallId.getAndIncrement(),
-                Snapshotter.PURGE_TIMEOUT.toMillis(),
+                PURGE_TIMEOUT.toMillis(),
                 MIN_NEW_ENTRIES));
   }
 }

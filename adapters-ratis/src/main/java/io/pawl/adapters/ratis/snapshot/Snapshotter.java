@@ -3,7 +3,6 @@ package io.pawl.adapters.ratis.snapshot;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.pawl.adapters.ratis.disk.StoredLog;
 import io.pawl.domain.fault.LogError;
 import io.pawl.domain.machine.LogPosition;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
@@ -29,21 +29,18 @@ import org.slf4j.LoggerFactory;
 /// Writes snapshots in the background, one at a time, while entries continue to be applied.
 /// Thread-safe. A snapshot goes through three stages:
 ///
-/// 1. It is *due* once the log has reached its [LogLimit], or when [#take] requests one.
+/// 1. It is *due* once the log has reached its [LogLimit], or when [#request] requests one.
 /// 2. It is *written* to a temporary file, and then moved into the [SnapshotDirectory].
 /// 3. It is *reported* to Ratis, which then purges the log up to it. A leader delays this while a
 ///    follower still needs those entries.
 ///
 /// Ratis drives these stages, by calling [#poll] as it applies entries.
 ///
-/// Two smaller tasks share this state: installing a snapshot, which must not overlap with writing
-/// one, and estimating the disk space that snapshots need.
+/// Installing a snapshot must not overlap with writing one, so that goes through this class too.
+/// The [LogCompactor] builds on it to shrink the log on request.
 public final class Snapshotter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Snapshotter.class);
   private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
-
-  static final Duration PURGE_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration PURGE_INTERVAL = Duration.ofMillis(10);
 
   /// The log that is kept for a follower may exceed the size of the snapshot by this much.
   private static final long CATCH_UP_BYTES = 256L << 20;
@@ -76,20 +73,13 @@ public final class Snapshotter implements AutoCloseable {
   /// The index up to which explicit requests for a snapshot purge the log.
   private final AtomicLong requestedIndex = new AtomicLong();
 
-  /// An estimate of the log's size since a snapshot was last reported. It decides when the next is
-  /// due.
-  private final AtomicLong bytesSinceReport = new AtomicLong();
-
-  /// An estimate of the size of the entries that this member's last snapshot lacks, including those
-  /// that were applied while it was written. It predicts the size of the next one.
-  private final AtomicLong bytesAfterSnapshot = new AtomicLong();
+  private final LogGrowth growth = new LogGrowth();
 
   /// After a failure, the time until which only a request starts a snapshot. Guarded by `this`.
   private long retryAtNanos = System.nanoTime();
 
-  /// The snapshot that was started last. The initial value only has to be done. Guarded by `this`.
-  private CompletableFuture<LogPosition> lastStarted =
-      CompletableFuture.failedFuture(new IllegalStateException("No snapshot has been started."));
+  /// The snapshot that was started last, or null before the first. Guarded by `this`.
+  private @Nullable CompletableFuture<LogPosition> lastStarted;
 
   public Snapshotter(
       LogSettings settings,
@@ -122,14 +112,12 @@ public final class Snapshotter implements AutoCloseable {
 
   /// Counts the log from before a restart toward the next snapshot, in whole segments.
   public void countStoredLog() throws IOException {
-    bytesSinceReport.set(storedLog.sizeAfter(reportedIndex()));
-    bytesAfterSnapshot.set(bytesSinceReport.get());
+    growth.startAt(storedLog.sizeAfter(reportedIndex()));
   }
 
   /// Records that an entry of the given size was applied.
   public void onEntryApplied(int length) {
-    bytesSinceReport.addAndGet(length);
-    bytesAfterSnapshot.addAndGet(length);
+    growth.add(length);
   }
 
   /// Returns the latest snapshot that Ratis knows of, or null if there is none.
@@ -138,7 +126,7 @@ public final class Snapshotter implements AutoCloseable {
   }
 
   /// Returns 0 if no snapshot has been reported.
-  private long reportedIndex() {
+  long reportedIndex() {
     SingleFileSnapshotInfo snapshot = reported;
     return snapshot == null ? 0 : snapshot.getIndex();
   }
@@ -147,7 +135,7 @@ public final class Snapshotter implements AutoCloseable {
   public synchronized void report(SingleFileSnapshotInfo snapshot) {
     if (reported == null || snapshot.getIndex() > reportedIndex()) {
       reported = snapshot;
-      bytesSinceReport.set(0);
+      growth.onSnapshotReported();
     }
   }
 
@@ -187,7 +175,7 @@ public final class Snapshotter implements AutoCloseable {
   /// Returns whether the log since the last snapshot has too many entries or bytes.
   public boolean isDueAt(long index) {
     LogLimit limit = LogLimit.after(sizeOf(reported), snapshotEvery, HEAP_BYTES);
-    return index - reportedIndex() >= limit.entries() || bytesSinceReport.get() >= limit.bytes();
+    return index - reportedIndex() >= limit.entries() || growth.unpurgedBytes() >= limit.bytes();
   }
 
   /// Returns whether the log may be purged up to a snapshot. A leader keeps the entries that a
@@ -197,16 +185,16 @@ public final class Snapshotter implements AutoCloseable {
   private boolean mayPurge(SingleFileSnapshotInfo snapshot, long appliedIndex) {
     return lowestMatchIndex.applyAsLong(FOLLOWER_TIMEOUT) >= snapshot.getIndex()
         || requestedIndex.get() > reportedIndex()
-        || bytesSinceReport.get() >= CATCH_UP_BYTES + snapshot.getFile().getFileSize()
+        || growth.unpurgedBytes() >= CATCH_UP_BYTES + snapshot.getFile().getFileSize()
         || appliedIndex - reportedIndex() >= LogLimit.maxRetainedEntries(HEAP_BYTES);
   }
 
-  // Snapshots on request, for the LogCompactor.
+  // Snapshots on request.
 
   /// Returns a snapshot of every entry that has been applied so far. If an older one is in
   /// progress, this starts another after it. It does not wait out the delay after a failure,
   /// because the operator may just have freed space.
-  public synchronized CompletableFuture<LogPosition> take() {
+  public synchronized CompletableFuture<LogPosition> request() {
     long index = applier.lastApplied().position().index();
     if (index == 0) {
       return CompletableFuture.failedFuture(LogError.SNAPSHOT_EMPTY.fault(""));
@@ -223,56 +211,19 @@ public final class Snapshotter implements AutoCloseable {
         });
   }
 
-  /// Returns whether the reported snapshot is current, but the log has not been purged up to it, as
-  /// when a restart came in between. Ratis purges only when it switches to a later snapshot, and
-  /// there can be none without a later entry.
-  CompletableFuture<Boolean> needsEntryToPurge() {
-    long index = reportedIndex();
-    return applier.lastApplied().position().index() > index
-        ? CompletableFuture.completedFuture(false)
-        : CompletableFuture.supplyAsync(() -> !isPurgedUpTo(index), executor);
+  /// Returns whether an entry has been applied after an index.
+  boolean hasAppliedAfter(long index) {
+    return applier.lastApplied().position().index() > index;
   }
 
-  /// Waits until Ratis has purged the log up to a requested snapshot, and deletes the older
-  /// snapshots. A follower that is still receiving one would need the latest anyway.
-  ///
-  /// @param requestPoll asks Ratis to call [#poll]. It is repeated, because Ratis may answer with a
-  ///   poll that began earlier, and a restarted member reports nothing until it has a leader
-  CompletableFuture<LogPosition> purgeUpTo(LogPosition snapshot, Runnable requestPoll) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          awaitPurge(snapshot.index(), requestPoll);
-          deleteReplaced();
-          return snapshot;
-        },
-        executor);
-  }
-
-  /// Ratis deletes the segments in the background, and does not report when it has finished.
-  private void awaitPurge(long index, Runnable requestPoll) {
-    long deadline = System.nanoTime() + PURGE_TIMEOUT.toNanos();
-    while (reportedIndex() < index || !isPurgedUpTo(index)) {
-      if (isClosed || System.nanoTime() - deadline > 0) {
-        throw LogError.LOG_NOT_PURGED.fault("The snapshot ends at entry %s.", index);
-      }
-      requestPoll.run();
-      Uninterruptibles.sleepUninterruptibly(PURGE_INTERVAL);
-    }
-  }
-
-  /// Returns whether the segments before an index are gone. The segment that contains the index may
-  /// remain, because it may have been open during the purge.
-  private boolean isPurgedUpTo(long index) {
-    try {
-      return !storedLog.hasSegmentBefore(index);
-    } catch (IOException e) {
-      throw LogError.LOG_FAILED.fault(e, "Cannot read %s.", storedLog.directory());
-    }
+  /// Runs a task on the thread that writes snapshots, so that none is written meanwhile.
+  <T> CompletableFuture<T> betweenSnapshots(Supplier<T> task) {
+    return CompletableFuture.supplyAsync(task, executor);
   }
 
   /// Deletes the older snapshots, unless the latest has yet to be reported. Until then, Ratis still
   /// uses an older one.
-  private void deleteReplaced() {
+  void deleteReplaced() {
     try {
       if (directory.latestIndex() == reportedIndex()) {
         directory.deleteOldSnapshots();
@@ -280,6 +231,10 @@ public final class Snapshotter implements AutoCloseable {
     } catch (IOException e) {
       throw LogError.LOG_FAILED.fault(e, "Cannot delete a snapshot: %s.", e.getMessage());
     }
+  }
+
+  boolean isClosed() {
+    return isClosed;
   }
 
   // Writing and installing.
@@ -292,7 +247,7 @@ public final class Snapshotter implements AutoCloseable {
 
   /// Starts a snapshot, unless one is in progress.
   private synchronized CompletableFuture<LogPosition> startIfIdle() {
-    if (lastStarted.isDone()) {
+    if (lastStarted == null || lastStarted.isDone()) {
       // A failure is recorded before the future completes, so that no snapshot starts in between.
       lastStarted =
           CompletableFuture.supplyAsync(this::write, executor)
@@ -315,10 +270,10 @@ public final class Snapshotter implements AutoCloseable {
     synchronized (snapshotLock) {
       try {
         directory.deleteOldSnapshots();
-        long covered = bytesAfterSnapshot.get();
+        long covered = growth.uncoveredBytes();
         LogPosition position = snapshots.writeSnapshot(tempFile);
         directory.publish(tempFile, position);
-        bytesAfterSnapshot.addAndGet(-covered);
+        growth.onSnapshotWritten(covered);
         return position;
       } catch (IOException e) {
         throw LogError.LOG_FAILED.fault(e, "Cannot write the snapshot: %s.", e.getMessage());
@@ -341,11 +296,11 @@ public final class Snapshotter implements AutoCloseable {
   /// twice: their rows may add to the snapshot, and may still be in the store's memtables, which a
   /// snapshot flushes.
   public long nextSnapshotBytes() {
-    return sizeOf(directory.getLatestSnapshot()) + 2 * bytesAfterSnapshot.get();
+    return sizeOf(directory.getLatestSnapshot()) + 2 * growth.uncoveredBytes();
   }
 
   public long bytesAfterSnapshot() {
-    return bytesAfterSnapshot.get();
+    return growth.uncoveredBytes();
   }
 
   /// The size of the snapshot that is being written, and of those that have been replaced.
