@@ -43,6 +43,8 @@ final class Attack {
   /// difference between the unprotected writer and the protected one.
   @FunctionalInterface
   interface Startup {
+    /// Returns the registry for one start of the writer.
+    ///
     /// @param event the transcript's label for this start
     Writer.Registry registryFor(String event);
   }

@@ -20,6 +20,8 @@ import java.util.SortedMap;
 public record Changes(
     List<Read> reads, SortedMap<Bytes, Optional<Bytes>> writes, int commitBytes, int readBytes) {
 
+  /// Returns the command that applies these changes, if the reads are still current.
+  ///
   /// @param claim the ID of the transaction's claim, if it has one. The commit ends that claim
   public Commit toCommit(Optional<Long> claim) {
     List<Write> changed = new ArrayList<>();
