@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 /// [package][io.pawl.core.internal.node] lists the classes and the threads of a start.
 ///
 /// A member normally *serves* as soon as its log runs, even without a leader. It then reaches three
-/// more conditions in the background:
+/// more conditions in the background, in any order. A ready leader may still hold writes back:
 ///
 /// ```
 /// Condition       Decided by   The member...                      Until then...

@@ -14,11 +14,15 @@
 ///                  NodeResources   opens the KEK, and locks the data directory
 /// pawl-lifecycle   Supervisor      starts the stored member, if the Lifecycle lets it run
 ///                  MemberStartup   opens the store, unwraps the keys, and starts the Raft log
+///                  LogRecovery     authenticates the whole log, and repairs what a crash left
 /// those of Ratis   RatisLog        elects the member and replays the log, in the background
 /// pawl-operation   NodeStartup     resumes once the log runs, and starts to listen and to poll
 ///                  RunningNode     repeats a check in awaitReady, until the node is ready
 ///                  Readiness       passes after the election, the replay and a read barrier
 /// ```
+///
+/// The `Lifecycle` decides about joins, repairs and recoveries. It lets an intact member start at
+/// once, so you can skip it, and go from `Supervisor.startMember` to `MemberStartup`.
 ///
 /// A new database must also commit its first keys before it is ready. The start of a node with
 /// peers returns without waiting for readiness.

@@ -17,7 +17,7 @@ import java.util.Optional;
 /// @param cluster the [#clusterId], as text
 /// @param bootstrapper whether it was written as the first member of a new cluster, by a creation,
 ///   a restore or a recovery. Cleared once it is accepted
-/// @param accepted whether the cluster has accepted it as a member
+/// @param accepted whether the cluster has ever [confirmed][Event.Confirmed] that it is a member
 /// @param listen the Raft address that the other members know it by
 /// @param fingerprint that of the member's `CopyMarker`, which distinguishes the directory from its
 ///   copies

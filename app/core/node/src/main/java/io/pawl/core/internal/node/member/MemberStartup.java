@@ -100,7 +100,8 @@ public final class MemberStartup {
     Collaborators collaborators = createCollaborators(opened, kekOrder, lifecycle);
     Replica.Prepared prepared = unwrapKeys(opened, collaborators);
 
-    // 3. Start the log, which holds its election and replays its entries in the background.
+    // 3. Start the log. It authenticates and repairs its files now, which takes longest. It then
+    // holds its election and replays its entries in the background.
     RunningLog log = startRaftLog(prepared, opened.mayBootstrap(), collaborators.admission());
     Replica replica = prepared.attach(log);
     collaborators.disk().attach(log);
