@@ -33,8 +33,8 @@ final class Subcommands {
           new Subcommand(TOOLS, "kek", KekCommand.class),
           new Subcommand(TOOLS, "check-nonces", CheckNoncesCommand.class),
           new Subcommand(TOOLS, "inspect", InspectCommand.class),
-          new Subcommand(TOOLS, "generate-completion", CompletionCommand.class),
-          new Subcommand(TOOLS, "help", HelpCommand.class));
+          new Subcommand(TOOLS, "generate-completion", Pawl.Completion.class),
+          new Subcommand(TOOLS, "help", Pawl.HelpCommand.class));
 
   /// A top-level command, such as `rotate` in `pawl rotate`.
   ///

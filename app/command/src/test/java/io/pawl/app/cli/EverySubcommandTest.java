@@ -66,7 +66,7 @@ final class EverySubcommandTest {
 
     assertThat(succeeded)
         .as("The subcommands that this test has run")
-        .containsExactlyInAnyOrderElementsOf(leavesOf(CommandParser.create()).toList());
+        .containsExactlyInAnyOrderElementsOf(leavesOf(Pawl.commandLine()).toList());
   }
 
   private String createDatabase() {
@@ -233,8 +233,7 @@ final class EverySubcommandTest {
   }
 
   private void recordSuccess(String... arguments) {
-    List<CommandLine> path =
-        CommandParser.create(arguments).parseArgs(arguments).asCommandLineList();
+    List<CommandLine> path = Pawl.commandLine(arguments).parseArgs(arguments).asCommandLineList();
     succeeded.add(path.getLast().getCommandSpec().qualifiedName());
   }
 

@@ -39,7 +39,7 @@ final class PawlTest {
 
   /// Returns the rows that the table of commands in the reference must have, in order.
   private static Stream<String> referenceRows() {
-    return withSubcommands(CommandParser.create())
+    return withSubcommands(Pawl.commandLine())
         .skip(1)
         .filter(commandLine -> commandLine.getSubcommands().isEmpty())
         .map(commandLine ->
@@ -82,18 +82,17 @@ final class PawlTest {
       throws IOException {
     String name = "@" + Files.writeString(directory.resolve("token"), "s3cret");
 
-    assertThat(CommandParser.create().parseArgs("inspect", "--", name).expandedArgs())
-        .endsWith(name);
+    assertThat(Pawl.commandLine().parseArgs("inspect", "--", name).expandedArgs()).endsWith(name);
   }
 
   @Test
   void every_help_example_parses() {
-    assertThat(withSubcommands(CommandParser.create()))
+    assertThat(withSubcommands(Pawl.commandLine()))
         .allSatisfy(commandLine -> {
           String example = example(commandLine).replaceAll(".*\\((.*)\\)", "$1");
           List<String> words = Splitter.on(' ').splitToList(example);
           String[] arguments = words.stream().skip(1).toArray(String[]::new);
-          assertThat(CommandParser.create(arguments).parseArgs(arguments).errors()).isEmpty();
+          assertThat(Pawl.commandLine(arguments).parseArgs(arguments).errors()).isEmpty();
           assertThat(words).startsWith("pawl");
         });
   }
@@ -102,7 +101,7 @@ final class PawlTest {
   @Test
   void every_argument_has_an_explicit_label() {
     assertThat(
-            withSubcommands(CommandParser.create())
+            withSubcommands(Pawl.commandLine())
                 .flatMap(commandLine -> commandLine.getCommandSpec().args().stream()))
         .filteredOn(argument -> argument.arity().max() > 0)
         .isNotEmpty()
@@ -111,7 +110,7 @@ final class PawlTest {
 
   @Test
   void a_noun_needs_a_verb_and_every_command_has_help() {
-    for (CommandLine command : withSubcommands(CommandParser.create()).skip(1).toList()) {
+    for (CommandLine command : withSubcommands(Pawl.commandLine()).skip(1).toList()) {
       String name = command.getCommandSpec().qualifiedName().substring("pawl ".length());
       Set<String> verbs = command.getSubcommands().keySet();
 
