@@ -15,7 +15,7 @@ public record Proposal(RequestId id, Command command) {
   /// Encodes a whole log entry, which is a batch of concurrent proposals.
   ///
   /// ```
-  /// for each proposal: request id 24 | length u32 | command
+  /// for each proposal: seen u64 | digest 16 | length u32 | command
   /// ```
   public static Bytes encode(List<Proposal> proposals) {
     ByteWriter out = new ByteWriter();

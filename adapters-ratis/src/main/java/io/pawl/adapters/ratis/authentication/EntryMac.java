@@ -22,7 +22,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 /// is moved or one of these fields is modified. The [Link] is empty if there is none.
 ///
 /// ```
-/// link | group 16 | term u64 | index u64 | call_id u64 | type u8 | client_id
+/// [link 40] | group_id 16 | term u64 | index u64 | call_id u64 | type u8 | client_id
 /// ```
 public final class EntryMac {
   /// Well above Ratis' own field numbers. It is part of the on-disk format, so never change it.

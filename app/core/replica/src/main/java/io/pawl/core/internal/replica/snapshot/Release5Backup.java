@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 /// under several keys.
 ///
 /// ```
-/// "!sealed:" table "|" key      an envelope, whose context is this whole row key
+/// value      "!sealed:" table "|" key: an envelope, whose context is this whole row key
 /// ```
 final class Release5Backup implements Backup {
   /// The cluster version that a backup must have.
