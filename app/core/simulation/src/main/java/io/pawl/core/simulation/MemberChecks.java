@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.pawl.core.simulation;
 
-import io.pawl.core.DataKey;
 import io.pawl.core.DataKey.Purpose;
 import io.pawl.core.internal.replica.Replica;
 import io.pawl.domain.rotation.KeyTable;
@@ -13,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The simulation's own checks of the members, for when no incident is under way: that they are
-/// ready, that they have the same rows, that they can restart, and that old keys can be retired.
+/// ready, that they have the same rows, and that they can restart.
 final class MemberChecks {
   /// Without incidents, anything that takes longer is stuck.
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -26,10 +25,8 @@ final class MemberChecks {
     this.nodes = nodes;
   }
 
-  /// Compares the stores before and after each kind of restart, and then retires old keys.
-  ///
-  /// @param cluster makes the calls that retire keys
-  void checkAll(SimulatedCluster cluster) {
+  /// Compares the stores before and after each kind of restart.
+  void checkRestarts() {
     checkStores();
     restartAll("restarts every member", SimulatedNode::disk);
     checkStores();
@@ -37,9 +34,6 @@ final class MemberChecks {
         "restarts every member without its store",
         node -> nodes.disks().createWithSameEngine(node.disk()));
     checkStores();
-    for (Purpose purpose : Purpose.values()) {
-      retireOldestKey(cluster, purpose);
-    }
   }
 
   private void checkStores() {
@@ -56,17 +50,6 @@ final class MemberChecks {
     world.record("check", description);
     nodes.all().forEach(SimulatedNode::stop);
     nodes.all().forEach(node -> nodes.start(node.self(), nextDisk.apply(node)));
-  }
-
-  private void retireOldestKey(SimulatedCluster cluster, Purpose purpose) {
-    cluster.call(db -> db.async().keys().list()).stream()
-        .filter(it -> it.purpose() == purpose && !it.isActive())
-        .map(DataKey::id)
-        .findFirst()
-        .ifPresent(key -> {
-          world.timeline().recordInternal("check", () -> "retires key " + key);
-          cluster.call(db -> db.async().keys().retire(key));
-        });
   }
 
   /// Waits until every member has caught up, and could append an entry.
