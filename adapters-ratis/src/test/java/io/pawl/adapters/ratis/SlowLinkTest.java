@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pawl.adapters.ratis.transport.MessageLimits;
 import io.pawl.domain.machine.Proposal;
 import io.pawl.domain.machine.Result;
+import io.pawl.ports.log.LogSettings;
 import io.pawl.ports.testkit.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +36,11 @@ final class SlowLinkTest {
 
   @Test
   void a_follower_catches_up_without_being_flooded_with_duplicates() throws IOException {
-    try (TestCluster cluster = TestCluster.started(directory, 3)) {
+    TestCluster cluster = new TestCluster(directory, 3);
+    // On a busy machine, the backlog takes many entries, and a small snapshot would replace them.
+    cluster.setSnapshotEvery(LogSettings.AUTOMATIC_SNAPSHOTS);
+    try (cluster) {
+      cluster.startAll();
       String follower = cluster.awaitFollowers().get(0);
       cluster.stop(follower);
       appendBacklog(cluster);
