@@ -141,10 +141,14 @@ final class EntrySubmitter {
     if (info.isLeader() && !info.isLeaderReady()) {
       return Optional.of("It had not applied the first entry of its term.");
     }
-    if (inFlight.stream().anyMatch(entry -> entry.term() == info.getCurrentTerm())) {
-      return Optional.of("Ratis did not reply to an entry.");
+    // A refusal comes first, because the writer's retry is in flight until it is refused too.
+    Optional<String> refusal = lastRefusal.filter(Refusal::isRecent).map(Refusal::cause);
+    if (refusal.isPresent()) {
+      return refusal;
     }
-    return lastRefusal.filter(Refusal::isRecent).map(Refusal::cause);
+    return inFlight.stream().anyMatch(entry -> entry.term() == info.getCurrentTerm())
+        ? Optional.of("Ratis did not reply to an entry.")
+        : Optional.empty();
   }
 
   /// Records a write that this leader should have appended, but could not.
