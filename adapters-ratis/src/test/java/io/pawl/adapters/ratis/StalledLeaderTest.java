@@ -90,9 +90,9 @@ final class StalledLeaderTest {
   void a_sole_member_that_stalls_in_every_term_never_looks_healthy_in_between() {
     try (TestCluster cluster = TestCluster.started(directory, 1)) {
       RatisLog log = cluster.log("n1");
+      long first = log.status().term();
       cluster.cipher("n1").refusesEntries = true;
       assertThat(awaitProblemUnderLoad(log)).contains("KEK_UNAVAILABLE");
-      long first = log.status().term();
 
       await(() -> log.status().term() > first && isUnhealthyUnderLoad(log));
       long second = log.status().term();
