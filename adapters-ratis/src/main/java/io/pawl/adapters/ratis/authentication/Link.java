@@ -52,7 +52,7 @@ public record Link(long lineage, Parent parent) {
   }
 
   /// Returns the link for the entry that follows another. A configuration entry is never a parent,
-  /// so it passes on its own link.
+  /// so it forwards its own link.
   static Link after(LogEntryProto entry) {
     Link own = of(entry);
     return own.isAbsent() || entry.hasConfigurationEntry()

@@ -49,7 +49,7 @@ final class InMemoryLogDisk {
     }
 
     /// Returns the content of an authentic entry. A failure of the KEK says nothing about the
-    /// entry, so it is passed on unchanged.
+    /// entry, so it is forwarded unchanged.
     Bytes verify(LogCipher cipher) {
       try {
         return Bytes.wrap(cipher.verify(envelope.toArray(), contextOf(position)));

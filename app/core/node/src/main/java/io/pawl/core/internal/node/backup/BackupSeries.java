@@ -183,7 +183,7 @@ final class BackupSeries {
         .toString();
   }
 
-  /// The files that are named like backups of this series, whoever wrote them, by sequence number.
+  /// The files that are named like backups of this series, from any writer, by sequence number.
   private List<Entry> filesInSeries() throws IOException {
     return MoreFiles.listFiles(directory).stream()
         .flatMap(file -> parse(file).stream())

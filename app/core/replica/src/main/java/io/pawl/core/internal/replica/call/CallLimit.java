@@ -58,7 +58,7 @@ final class CallLimit {
   }
 
   /// Ends a slot's wait or frees its place, and returns the waiting slot that gets that place. A
-  /// place beyond the limit is not passed on.
+  /// place beyond the limit is not reassigned.
   private synchronized Optional<Slot> vacate(Slot slot) {
     if (waiting.remove(slot)) {
       return Optional.empty();

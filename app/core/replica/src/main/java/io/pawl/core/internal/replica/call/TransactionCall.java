@@ -288,7 +288,7 @@ final class TransactionCall<T> {
     // The trigger is normally removed after the last step. That step never runs if it is meant for
     // the thread of a blocking call that has already returned.
     call.outcome().onEnd(() -> readRowsChanged.complete(null));
-    // An exception must be passed on by one of the application's threads, as `run` explains.
+    // An exception must be delivered by one of the application's threads, as `run` explains.
     Executor threads = result.isCompletedExceptionally() ? functionThreads : Runnable::run;
     return barrier(replica)
         .thenApply(_ -> readRowsChanged.isDone())

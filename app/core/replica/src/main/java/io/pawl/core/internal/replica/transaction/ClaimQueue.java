@@ -143,7 +143,7 @@ public final class ClaimQueue {
     for (Place place : ended) {
       List.copyOf(place.successors).forEach(successor -> waitOrBeginTurn(successor, place.number));
     }
-    // Stop their timers, and release whoever still waits for their turns.
+    // Stop their timers, and release any call that waits for their turns.
     for (Place place : ended) {
       place.expiry.ifPresent(timer -> timer.complete(null));
       place.turn.complete(null);
